@@ -26,9 +26,9 @@ import org.junit.jupiter.api.Test;
 /** A token proves a run only when this very process started its Job; everything else about a Job can be copied. */
 class KubePodProofTest {
     private final KubeServer kube = new KubeServer();
-    private final Standbys standbys = new Standbys(Clock.systemUTC(), Duration.ofSeconds(1));
-    private final OwnJobs own = new OwnJobs(standbys);
-    private final KubeRuns runs = new KubeRuns(kube.client(), Orders.INSTALLATION, Orders.DESK, own);
+    private Standbys standbys;
+    private OwnJobs own;
+    private KubeRuns runs;
 
     /** Whose token it is; TokenReview believes it. */
     private Pod bearer;
@@ -38,6 +38,18 @@ class KubePodProofTest {
     @BeforeEach
     void authenticator() {
         kube.whenCreated(object -> object.path("kind").asText().equals("TokenReview") ? reviewed(object) : object);
+    }
+
+    /** No question ends by the clock while a test is on its way to answer it, however busy the machine is. */
+    @BeforeEach
+    void patientRole() {
+        holdQuestions(Duration.ofMinutes(2));
+    }
+
+    private void holdQuestions(Duration patience) {
+        standbys = new Standbys(Clock.systemUTC(), patience);
+        own = new OwnJobs(standbys);
+        runs = new KubeRuns(kube.client(), Orders.INSTALLATION, Orders.DESK, own);
     }
 
     @AfterEach
@@ -211,6 +223,7 @@ class KubePodProofTest {
 
     @Test
     void a_run_that_stands_by_is_told_to_ask_again() {
+        holdQuestions(Duration.ZERO);
         bearer = podOf(standby(RunKind.PLAN));
 
         assertThatThrownBy(this::proof).isInstanceOf(NotYet.class);
@@ -219,6 +232,7 @@ class KubePodProofTest {
     /** Who writes labels decides nothing: what it works for is known to this process alone. */
     @Test
     void nor_does_a_label_that_somebody_gave_its_job_send_it_to_a_change() {
+        holdQuestions(Duration.ZERO);
         Job job = standby(RunKind.PLAN);
         job.getMetadata().getLabels().putAll(RunJob.labels(Orders.order(RunKind.PLAN)));
         bearer = podOf(kube.client().resource(job).update());
@@ -250,9 +264,9 @@ class KubePodProofTest {
             Future<Optional<RunDesk.RunPod>> proof = threads.submit(this::proof);
             do {
                 Thread.sleep(1);
-            } while (!standbys.isAsked(only()));
+            } while (!proof.isDone() && !standbys.isAsked(only()));
             kube.client().resource(bearer).delete();
-            standbys.give(Orders.order(RunKind.PLAN));
+            assertThat(standbys.give(Orders.order(RunKind.PLAN))).isPresent();
 
             assertThat(proof.get()).isEmpty();
         }
