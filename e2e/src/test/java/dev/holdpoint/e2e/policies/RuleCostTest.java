@@ -12,6 +12,7 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -22,7 +23,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
  * What each rule of our kinds costs the API server at worst, of what it grants one rule. It tells that only of a rule that is
- * too dear, so each is sent as often as it takes to be that, in a copy of its kind that nobody keeps.
+ * too dear, so each is repeated as often as it takes to be that, in a copy of its kind that nobody keeps.
  */
 @ExtendWith(ClusterExtension.class)
 class RuleCostTest {
@@ -37,9 +38,6 @@ class RuleCostTest {
 
     /** The factor is told up to 100. */
     private static final int MOST_COPIES = 100;
-
-    /** CEL takes no expression of more than 100,000 characters. */
-    private static final int LONGEST = 95_000;
 
     /** Half is where a rule begins to stand in the way of the next field. */
     private static final int MOST = 50;
@@ -61,7 +59,9 @@ class RuleCostTest {
             for (Path file : files.sorted().toList()) {
                 ObjectNode crd = YAML.readValue(file.toFile(), ObjectNode.class);
                 copy(crd);
-                rows(test, crd, crd.at("/spec/versions/0/schema/openAPIV3Schema"), text);
+                for (Rule rule : takeRules(crd.at("/spec/versions/0/schema/openAPIV3Schema"))) {
+                    text.append(row(test, crd, rule));
+                }
             }
         }
         if (System.getProperty("holdpoint.write") != null) {
@@ -78,31 +78,39 @@ class RuleCostTest {
                 .put("name", crd.at("/spec/names/plural").asText() + "." + group);
     }
 
-    private static void rows(TestCluster test, ObjectNode crd, JsonNode schema, StringBuilder text) {
-        for (JsonNode rule : schema.path(RULES)) {
-            int share = share(test, crd, (ObjectNode) rule);
-            assertThat(share).as(rule.path("message").asText()).isLessThanOrEqualTo(MOST);
-            text.append("| ")
-                    .append(crd.at("/spec/names/kind").asText())
-                    .append(" | ")
-                    .append(rule.path("message").asText().replace("|", "\\|"))
-                    .append(" | ")
-                    .append(share == 0 ? "< 1" : share)
-                    .append(" |\n");
+    /** A rule, and the part of the schema that it is about. */
+    private record Rule(ObjectNode schema, ObjectNode words) {}
+
+    /** Each is sent without the others, which the API server would compile again for every request. */
+    private static List<Rule> takeRules(JsonNode schema) {
+        List<Rule> rules = new ArrayList<>();
+        if (schema instanceof ObjectNode part) {
+            part.path(RULES).forEach(rule -> rules.add(new Rule(part, (ObjectNode) rule)));
+            part.remove(RULES);
+            part.path("properties").forEach(child -> rules.addAll(takeRules(child)));
+            rules.addAll(takeRules(part.path("items")));
         }
-        schema.path("properties").forEach(child -> rows(test, crd, child, text));
-        if (schema.has("items")) {
-            rows(test, crd, schema.path("items"), text);
-        }
+        return rules;
+    }
+
+    private static String row(TestCluster test, ObjectNode crd, Rule rule) {
+        rule.schema().putArray(RULES).add(rule.words());
+        int share = share(test, crd, rule.words());
+        rule.schema().remove(RULES);
+        String message = rule.words().path("message").asText();
+        assertThat(share).as(message).isLessThanOrEqualTo(MOST);
+        return "| %s | %s | %s |\n"
+                .formatted(
+                        crd.at("/spec/names/kind").asText(), message.replace("|", "\\|"), share == 0 ? "< 1" : share);
     }
 
     /** In percent, rounded up. */
     private static int share(TestCluster test, ObjectNode crd, ObjectNode rule) {
         String once = rule.path("rule").asText();
-        int most = Math.min(MOST_COPIES, LONGEST / (once.length() + 6));
         try {
-            for (int copies : List.of(most, Math.min(most, 10), 1)) {
-                rule.put("rule", String.join(" && ", Collections.nCopies(copies, "(" + once + ")")));
+            for (int copies : List.of(MOST_COPIES, 10, 1)) {
+                // A loop is estimated as so many copies are, and compiled once.
+                rule.put("rule", Collections.nCopies(copies, 0) + ".all(copy, " + once + ")");
                 double factor = factor(test, crd);
                 if (factor == 0) {
                     return copies == MOST_COPIES ? 0 : Math.ceilDiv(100, copies);
