@@ -348,6 +348,8 @@
             <argLine>-Xmx1g -XX:+EnableDynamicAgentLoading --enable-native-access=ALL-UNNAMED</argLine>
             <systemPropertyVariables>
               <holdpoint.root>${maven.multiModuleProjectDirectory}</holdpoint.root>
+              <!-- As in the roles (ServerLimits): else each answer of a server in a test takes 40 ms. -->
+              <sun.net.httpserver.nodelay>true</sun.net.httpserver.nodelay>
               <jqwik.database>${project.build.directory}/jqwik-database-${surefire.forkNumber}</jqwik.database>
             </systemPropertyVariables>
           </configuration>

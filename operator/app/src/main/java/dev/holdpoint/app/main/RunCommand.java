@@ -83,6 +83,7 @@ final class RunCommand implements Callable<Integer> {
 
     /** Listens until the kubelet ends the pod; what is left to hand over then, is handed over within its grace period. */
     private int companion(RunPaths paths) throws IOException, InterruptedException {
+        ServerLimits.set();
         RunParts outside = parts.get();
         Companion companion = new Companion(
                 kind,

@@ -16,5 +16,7 @@ final class ServerLimits {
     static void set() {
         System.setProperty("jdk.httpserver.maxConnections", CONNECTIONS);
         System.setProperty("sun.net.httpserver.maxReqTime", REQUEST);
+        // It writes head and body apart; else the body waits for the other side's delayed ACK (RFC 1122, 4.2.3.2).
+        System.setProperty("sun.net.httpserver.nodelay", "true");
     }
 }
