@@ -70,6 +70,9 @@ public final class GoTools {
                 .with("CGO_ENABLED", "0")
                 .with("GOTOOLCHAIN", "local")
                 .with("GOFLAGS", "-mod=readonly")
+                // The compiler tidies up less often, until it takes this much.
+                .with("GOGC", "400")
+                .with("GOMEMLIMIT", "2GiB")
                 .within(BUILD_LIMIT)
                 .run();
         try {

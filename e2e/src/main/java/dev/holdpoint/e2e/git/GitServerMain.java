@@ -39,6 +39,7 @@ public final class GitServerMain {
                                         .toString(),
                                 "-Xmx512m",
                                 "-XX:+UseSerialGC",
+                                "-XX:TieredStopAtLevel=1",
                                 "-cp",
                                 System.getProperty("java.class.path"),
                                 GitServerMain.class.getName(),
