@@ -67,11 +67,11 @@ final class Rehearsal {
         System.exit(sound() && (args.length == 0 || runs(nowhere)) ? Exit.DONE : Exit.BUG);
     }
 
-    /** Whether the run pods did their work. */
+    /** Whether run pods and roles did their work. */
     static boolean runs(PrintStream nowhere) throws IOException, InterruptedException {
         Path folder = Files.createTempDirectory("holdpoint-rehearsal");
         try {
-            return new RunRehearsal(folder, nowhere).sound();
+            return new RunRehearsal(folder, nowhere).sound() && RoleRehearsal.sound(folder);
         } finally {
             try (Stream<Path> all = Files.walk(folder)) {
                 for (Path path : all.sorted(Comparator.reverseOrder()).toList()) {
