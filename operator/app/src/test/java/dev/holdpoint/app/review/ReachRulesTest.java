@@ -357,4 +357,22 @@ class ReachRulesTest {
                         ? all.isEmpty()
                         : all.size() == 1 && all.getFirst().startsWith(rule));
     }
+
+    @ParameterizedTest(name = "{0} {1} {2}")
+    @CsvSource(delimiter = '|', quoteCharacter = '~', textBlock = """
+        aws_db_instance | {"vpc_security_group_ids": ["sg-1"]} | {"vpc_security_group_ids": ["sg-1", "sg-2"]} | {} | true
+        aws_db_instance | {"vpc_security_group_ids": ["sg-1"]} | {"vpc_security_group_ids": ["sg-2"]} | {} | true
+        aws_db_instance | {"vpc_security_group_ids": ["sg-1"]} | {} | {"vpc_security_group_ids": true} | true
+        aws_opensearch_domain | {"vpc_options": [{"security_group_ids": []}]} | {"vpc_options": [{"security_group_ids": ["sg-2"]}]} | {} | true
+        aws_db_instance | {"vpc_security_group_ids": ["sg-1", "sg-2"]} | {"vpc_security_group_ids": ["sg-2", "sg-1"]} | {} | false
+        aws_db_instance | {"vpc_security_group_ids": ["sg-1", "sg-2"]} | {"vpc_security_group_ids": ["sg-1"]} | {} | false
+        aws_db_instance | null | {"vpc_security_group_ids": ["sg-1"]} | {} | false
+        aws_launch_template | {"vpc_security_group_ids": ["sg-1"]} | {"vpc_security_group_ids": ["sg-2"]} | {} | false
+        """)
+    void what_holds_data_is_asked_about_when_it_joins_a_security_group(
+            String type, String before, String after, String unknown, boolean asked) {
+        assertThat(found(type, before, after, unknown, "{\"vpc_security_group_ids\": {}}"))
+                .filteredOn(words -> words.startsWith("network-exposure: It joins another security group"))
+                .hasSize(asked ? 1 : 0);
+    }
 }

@@ -1,6 +1,7 @@
 package dev.holdpoint.core.verdict.check;
 
 import dev.holdpoint.core.plan.Address;
+import dev.holdpoint.core.plan.Effect;
 import dev.holdpoint.core.plan.Value;
 import dev.holdpoint.core.scan.WrittenThing;
 import dev.holdpoint.core.verdict.Finding;
@@ -11,6 +12,7 @@ import dev.holdpoint.core.verdict.catalog.Exposed;
 import dev.holdpoint.core.verdict.catalog.Holds;
 import dev.holdpoint.core.verdict.catalog.Traits;
 import dev.holdpoint.core.verdict.difference.Effort;
+import dev.holdpoint.core.verdict.difference.Firewalls;
 import dev.holdpoint.core.verdict.difference.Openings;
 import dev.holdpoint.core.verdict.difference.Outward;
 import dev.holdpoint.core.verdict.difference.Sources;
@@ -30,7 +32,8 @@ final class NetworkExposure implements Check {
     static final Rule RULE = new Rule(
             "network-exposure",
             "a firewall lets in as many public addresses as a /8 has, or more, in one rule or in several together; or a thing"
-                    + " gets a public address or endpoint. What was open before asks nobody again",
+                    + " gets a public address or endpoint; or what holds data joins another security group."
+                    + " What was open before asks nobody again",
             "ask, high",
             "Whoever scans the Internet finds it within the hour, and tries every password and every known flaw.");
 
@@ -77,6 +80,7 @@ final class NetworkExposure implements Check {
                     .approvers("Ask who has to reach it from outside: a private address behind a load balancer or a VPN"
                             + " serves nearly everybody else.")));
             found.addAll(byName(one, before, after));
+            found.addAll(joined(seen, one, before, after));
         }
         parts.values().forEach(together -> found.addAll(together(effort, together)));
         return found;
@@ -123,6 +127,27 @@ final class NetworkExposure implements Check {
                         .approvers(
                                 "Ask who has to come in, and allow them by name or network instead.",
                                 "If it is meant for everybody, ask what stands behind it, and who keeps it patched."));
+    }
+
+    /** A new thing holds nothing yet, and what replaces one is asked about for what is lost. */
+    private static List<Finding> joined(Case seen, Weighed one, Value before, Value after) {
+        if (one.judgedAs() != Effect.UPDATE || !one.facts().holds().stateful()) {
+            return List.of();
+        }
+        return Firewalls.joined(
+                        seen.terms().catalog(),
+                        before,
+                        after,
+                        path -> seen.plan().refersTo(one.action(), path).isPresent())
+                .stream()
+                .map(
+                        path -> RULE.ask(Tier.HIGH)
+                                .at(one.action())
+                                .saw("it joins another security group by `" + Sentences.place(path)
+                                        + "`, so whoever that group lets in can reach what it holds.")
+                                .approvers(
+                                        "Look up all rules of that group, also those that other stacks gave it: this plan need not show them."))
+                .toList();
     }
 
     /** One rule of a firewall that is a thing of its own. */
