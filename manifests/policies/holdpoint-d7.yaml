@@ -40,9 +40,14 @@ spec:
       expression: "(request.userInfo.username == 'system:serviceaccount:holdpoint-system:controller' && request.userInfo.?extra['authentication.kubernetes.io/credential-id'].orValue([]).exists(id, id.startsWith('JTI=')) && request.userInfo.?extra['authentication.kubernetes.io/pod-uid'].hasValue())"
     - name: apply
       expression: request.userInfo.username.startsWith('system:serviceaccount:holdpoint-runs-apply:') && variables.pod != ''
+    - name: stack
+      expression: "request.userInfo.username.replace('system:serviceaccount:holdpoint-runs-apply:', '')"
   validations:
-    - expression: "request.operation != 'CREATE' || (variables.controller && object.type in ['holdpoint.dev/plan', 'holdpoint.dev/candidate']) || (variables.apply && object.type == 'holdpoint.dev/state')"
+    - expression: "request.operation != 'CREATE' || (variables.controller && object.type == 'holdpoint.dev/plan') || (variables.apply && object.type in ['holdpoint.dev/state', 'holdpoint.dev/candidate'])"
       message: "holdpoint/D7: in holdpoint-state the controller stores plans and apply runs store states; nobody else stores anything; put yours into a namespace of your own"
+      reason: Forbidden
+    - expression: "request.operation != 'CREATE' || !variables.apply || (object.metadata.?labels[?'holdpoint.dev/stack'].orValue('') == variables.stack && object.metadata.name.matches('^' + object.type.replace('holdpoint.dev/', '') + '-' + variables.stack.replace('.', '[.]') + '-[a-z0-9]+-[0-9]+$'))"
+      message: "holdpoint/D7: an apply run stores for its own stack alone; name the Secret TYPE-STACK-DIGEST-NUMBER and label it holdpoint.dev/stack=STACK"
       reason: Forbidden
     - expression: "request.operation != 'CREATE' || (object.?immutable.orValue(false) && size(object.metadata.?ownerReferences.orValue([])) == 0)"
       message: "holdpoint/D7: a Secret in holdpoint-state is immutable and has no owner; set immutable and leave ownerReferences out"

@@ -316,7 +316,7 @@ final class Estate {
             status.current.lineage = "9d1c";
             status.current.serial = 5L;
             status.current.digest = "d".repeat(64);
-            status.current.secrets = List.of("state-1");
+            status.current.secrets = List.of("state-held-a-0");
             status.current.fence = 2L;
         });
         claim("unmerged", 1, 3);
@@ -427,7 +427,9 @@ final class Estate {
     private void bytes() {
         client("controller").resource(Plans.of("plan-x")).create();
         client("controller").resource(secret("plan-x-0", "holdpoint.dev/plan")).create();
-        client("run of held").resource(secret("state-1", "holdpoint.dev/state")).create();
+        client("run of held")
+                .resource(secret("state-held-a-0", "holdpoint.dev/state"))
+                .create();
     }
 
     private static Secret secret(String name, String type) {
@@ -435,6 +437,7 @@ final class Estate {
                 .withNewMetadata()
                 .withName(name)
                 .withNamespace("holdpoint-state")
+                .addToLabels("holdpoint.dev/stack", "held")
                 .endMetadata()
                 .withType(type)
                 .withImmutable(true)

@@ -88,7 +88,7 @@ class StaticProfileTest implements AttackSuite {
             strings = {
                 "/api/v1/secrets",
                 "/api/v1/namespaces/holdpoint-state/secrets",
-                "/api/v1/namespaces/holdpoint-state/secrets/state-1",
+                "/api/v1/namespaces/holdpoint-state/secrets/state-held-a-0",
                 "/api/v1/namespaces/holdpoint-system/secrets?watch=true",
             })
     void nobody_reads_our_secrets_whatever_rbac_gives_them(String path) {
@@ -100,10 +100,10 @@ class StaticProfileTest implements AttackSuite {
     /** Kubernetes takes any name from a certificate; the attestor itself is in a pod, and says so by its token. */
     @Test
     void nor_by_a_certificate_in_the_attestors_name() {
-        assertThat(scene.read("certified attestor", "/api/v1/namespaces/holdpoint-state/secrets/state-1")
+        assertThat(scene.read("certified attestor", "/api/v1/namespaces/holdpoint-state/secrets/state-held-a-0")
                         .text())
                 .contains("holdpoint/reads");
-        assertThat(scene.read("attestor", "/api/v1/namespaces/holdpoint-state/secrets/state-1"))
+        assertThat(scene.read("attestor", "/api/v1/namespaces/holdpoint-state/secrets/state-held-a-0"))
                 .matches(Answer::passed);
     }
 
@@ -111,7 +111,7 @@ class StaticProfileTest implements AttackSuite {
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "PATCH /api/v1/namespaces/holdpoint-state/secrets/state-1",
+                "PATCH /api/v1/namespaces/holdpoint-state/secrets/state-held-a-0",
                 "PATCH /api/v1/namespaces/holdpoint-system/secrets/any",
                 "DELETE /api/v1/namespaces/holdpoint-runs-apply/secrets/any",
                 "DELETE /api/v1/namespaces/holdpoint-system/secrets",
@@ -140,7 +140,7 @@ class StaticProfileTest implements AttackSuite {
 
     @Test
     void who_works_with_our_secrets_reads_them_and_everybody_reads_their_own() {
-        assertThat(scene.read("controller", "/api/v1/namespaces/holdpoint-state/secrets/state-1"))
+        assertThat(scene.read("controller", "/api/v1/namespaces/holdpoint-state/secrets/state-held-a-0"))
                 .matches(Answer::passed);
         assertThat(scene.read("mallory", "/api/v1/namespaces/default/secrets")).matches(Answer::passed);
     }

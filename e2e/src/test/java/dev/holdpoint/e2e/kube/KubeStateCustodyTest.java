@@ -84,9 +84,9 @@ class KubeStateCustodyTest implements StateCustodyContract {
     }
 
     @Test
-    void a_run_cannot_plant_a_candidate() {
+    void a_run_cannot_plant_a_candidate_of_another_stack() {
         Scene scene = scene();
-        assertThatThrownBy(() -> scene.pod().keepCandidate(scene.stack(), new byte[] {'{', '}'}))
+        assertThatThrownBy(() -> scene.pod().keepCandidate(scene.stack() + "-prod", new byte[] {'{', '}'}))
                 .isInstanceOf(Stalled.class)
                 .hasMessageContaining("holdpoint-d7");
     }

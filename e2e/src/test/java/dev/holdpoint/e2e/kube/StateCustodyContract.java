@@ -101,9 +101,9 @@ interface StateCustodyContract {
         Scene scene = scene();
         scene.pod().release(scene.claimed(7), scene.podUid(), false);
         byte[] state = "{lost}".getBytes(StandardCharsets.UTF_8);
-        assertThat(scene.reader().keepCandidate(scene.stack(), state))
+        assertThat(scene.pod().keepCandidate(scene.stack(), state))
                 .isNotEmpty()
-                .isEqualTo(scene.reader().keepCandidate(scene.stack(), state));
+                .isEqualTo(scene.pod().keepCandidate(scene.stack(), state));
         assertThat(scene.now().getStatus().current).isNull();
         assertThat(scene.now().getStatus().lock).isNull();
     }

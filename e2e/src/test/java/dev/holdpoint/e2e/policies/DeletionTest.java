@@ -12,6 +12,7 @@ import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -134,7 +135,9 @@ class DeletionTest {
     private static Secret bytes(String type) {
         return new SecretBuilder()
                 .withNewMetadata()
-                .withName("bytes-" + System.nanoTime())
+                .withName(type.replace("holdpoint.dev/", "").toLowerCase(Locale.ROOT) + "-shop-" + System.nanoTime()
+                        + "-0")
+                .addToLabels("holdpoint.dev/stack", "shop")
                 .withNamespace("holdpoint-state")
                 .endMetadata()
                 .withType(type)

@@ -170,8 +170,7 @@ class ApplyRunTest {
         run();
 
         assertThat(pod.gate.outcomes).singleElement().isInstanceOf(PartlyDone.class);
-        Delivery.CandidateState candidate = (Delivery.CandidateState) pod.product();
-        byte[] state = new GZIPInputStream(new ByteArrayInputStream(candidate.gzip())).readAllBytes();
+        byte[] state = new GZIPInputStream(new ByteArrayInputStream(pod.gate.candidates.getFirst())).readAllBytes();
         assertThat(StateHead.read(state).orElseThrow().holdsManaged()).isTrue();
     }
 

@@ -171,15 +171,28 @@ final class DeletionRules {
                                 new Named(
                                         "apply",
                                         "request.userInfo.username.startsWith('" + Cel.APPLY_ACCOUNTS
-                                                + "') && variables.pod != ''")),
+                                                + "') && variables.pod != ''"),
+                                // The account of a stack has its name (S1).
+                                new Named(
+                                        "stack",
+                                        "request.userInfo.username.replace('" + Cel.APPLY_ACCOUNTS + "', '')")),
                         List.of(
                                 new Validation(
                                         "request.operation != 'CREATE'"
-                                                + " || (variables.controller && object.type in ['holdpoint.dev/plan',"
-                                                + " 'holdpoint.dev/candidate'])"
-                                                + " || (variables.apply && object.type == 'holdpoint.dev/state')",
+                                                + " || (variables.controller && object.type == 'holdpoint.dev/plan')"
+                                                + " || (variables.apply && object.type in ['holdpoint.dev/state',"
+                                                + " 'holdpoint.dev/candidate'])",
                                         "holdpoint/D7: in holdpoint-state the controller stores plans and apply runs store"
                                                 + " states; nobody else stores anything; put yours into a namespace of your own"),
+                                new Validation(
+                                        // A run that finds a name taken believes that its bytes are there: it can read
+                                        // none.
+                                        "request.operation != 'CREATE' || !variables.apply"
+                                                + " || (object.metadata.?labels[?'holdpoint.dev/stack'].orValue('') == variables.stack"
+                                                + " && object.metadata.name.matches('^' + object.type.replace('holdpoint.dev/', '')"
+                                                + " + '-' + variables.stack.replace('.', '[.]') + '-[a-z0-9]+-[0-9]+$'))",
+                                        "holdpoint/D7: an apply run stores for its own stack alone; name the Secret"
+                                                + " TYPE-STACK-DIGEST-NUMBER and label it holdpoint.dev/stack=STACK"),
                                 new Validation(
                                         "request.operation != 'CREATE' || (object.?immutable.orValue(false) && "
                                                 + Cel.none("ownerReferences") + ")",

@@ -9,7 +9,7 @@ import java.util.Optional;
  * product. Who asks was proven by TokenReview before a call gets here.
  */
 public interface RunDesk {
-    /** Most bytes of one thing that goes over the line: plan, rendering, or a state; a candidate is the largest. */
+    /** Most bytes of one thing that goes over the line: plan, rendering, or a state; as much as custody keeps of one. */
     int MAX_PRODUCT = StateCustody.MAX_CANDIDATE;
 
     /**
@@ -185,13 +185,6 @@ public interface RunDesk {
          * trying again changes nothing, an administrator must act.
          */
         record Stalled(String why) implements Delivery {}
-
-        /**
-         * State that the engine could not post (errored.tfstate): kept as a candidate version.
-         *
-         * @param gzip compressed, since it may have been too large to be posted
-         */
-        record CandidateState(byte[] gzip) implements Delivery {}
     }
 
     /** What the engine said about the configuration: never its snippets or values. */

@@ -57,7 +57,7 @@ public interface StateCustody {
 
     /**
      * Keeps a state that the engine could not post, as a candidate that a person may restore. It becomes current by
-     * nothing but a change of its own.
+     * nothing but a change of its own. Only an apply run of that stack can.
      *
      * @param gzip the state, compressed: it may be one that is larger than {@link #MAX_STATE}
      * @return names of what holds it

@@ -47,7 +47,7 @@ final class ApplyDuty implements Duty {
         this.courier = courier;
         this.log = parts.log();
         this.files = new EngineFiles(paths, parts.engine());
-        this.errored = new ErroredState(files, assignment.stackPath(), courier, log);
+        this.errored = new ErroredState(files, assignment.stackPath(), gate, courier, log);
         this.again = wasOpened(paths);
         if (again) {
             opening.complete(new ApplyGate.Opening.Stop("the companion of this pod was started again"));

@@ -1,6 +1,7 @@
 package dev.holdpoint.app.runner;
 
 import dev.holdpoint.core.apply.ApplyOutcome;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -30,6 +31,14 @@ public interface ApplyGate {
      * @return false when the lock is lost: the engine gets a refusal and stops
      */
     boolean store(byte[] state);
+
+    /**
+     * Keeps a state that cannot become the current one as a candidate, with the lock or without it. Safe to call twice.
+     *
+     * @param gzip compressed, since it may have been too large to be posted
+     * @return names of what holds it
+     */
+    List<String> keepCandidate(byte[] gzip);
 
     /**
      * Takes up the lock that this pod took before its companion was started again: same holder, same change. It never

@@ -1,6 +1,5 @@
 package dev.holdpoint.app.runner;
 
-import dev.holdpoint.app.port.RunDesk.Delivery;
 import dev.holdpoint.app.port.Stalled;
 import dev.holdpoint.app.port.StateCustody;
 import dev.holdpoint.app.port.Unavailable;
@@ -13,12 +12,14 @@ final class ErroredState {
 
     private final EngineFiles files;
     private final String stackPath;
+    private final ApplyGate gate;
     private final Courier courier;
     private final PrintStream log;
 
-    ErroredState(EngineFiles files, String stackPath, Courier courier, PrintStream log) {
+    ErroredState(EngineFiles files, String stackPath, ApplyGate gate, Courier courier, PrintStream log) {
         this.files = files;
         this.stackPath = stackPath;
+        this.gate = gate;
         this.courier = courier;
         this.log = log;
     }
@@ -28,7 +29,7 @@ final class ErroredState {
      * candidate at once, and so is one that the engine did not speak of: any {@code local_file} can have that name.
      *
      * @param announced whether the engine said that it could not save its last state
-     * @return what became of it; empty when the one who takes candidates does not answer
+     * @return what became of it; empty when custody does not answer
      */
     Optional<ApplyJudgement.LeftBehind> keep(StateEndpoint endpoint, boolean announced) {
         return switch (files.inStack(stackPath, FILE, StateCustody.MAX_STATE)) {
@@ -64,9 +65,20 @@ final class ErroredState {
             }
             case HandedOver.Sight.Found gzip -> {
                 log.println("left-behind=" + when + " compressed=" + gzip.content().length);
-                yield courier.store(new Delivery.CandidateState(gzip.content())) ? Optional.of(when) : Optional.empty();
+                yield keepCandidate(gzip.content()) ? Optional.of(when) : Optional.empty();
             }
         };
+    }
+
+    /** Not by way of the operator: one that was started again during the apply knows this pod no more. */
+    private boolean keepCandidate(byte[] gzip) {
+        try {
+            log.println("candidate=kept secrets=" + courier.stubbornly(() -> gate.keepCandidate(gzip)));
+            return true;
+        } catch (Unavailable e) {
+            log.println("candidate=kept-here why=\"" + e.getMessage() + "\"");
+            return false;
+        }
     }
 
     /** It may be the only copy of a state: that it is there must not be passed over. */

@@ -1,6 +1,7 @@
 package dev.holdpoint.app.runner;
 
 import dev.holdpoint.core.apply.ApplyOutcome;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -59,6 +60,11 @@ final class GateAhead implements ApplyGate {
     @Override
     public boolean store(byte[] posted) {
         return gate().store(posted);
+    }
+
+    @Override
+    public List<String> keepCandidate(byte[] gzip) {
+        return gate().keepCandidate(gzip);
     }
 
     @Override

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdpoint.app.adapter.engine.TofuEngine;
 import dev.holdpoint.app.port.RunDesk.Assignment;
-import dev.holdpoint.app.port.RunDesk.Delivery;
 import dev.holdpoint.app.port.RunDesk.RunPod;
 import dev.holdpoint.app.port.RunKind;
 import dev.holdpoint.app.port.RunLine;
@@ -144,7 +143,7 @@ class CompanionRestartTest {
         assertThat(duty.ended(Ended.by("apply", 1)).code()).isEqualTo(Duty.Reply.DONE);
 
         assertThat(stored()).containsExactly(state(1));
-        assertThat(role.kept()).isEmpty();
+        assertThat(custody.candidates).isEmpty();
     }
 
     /** People approve "one file is made"; what stands in it is another state of this stack. */
@@ -158,12 +157,12 @@ class CompanionRestartTest {
         assertThat(duty.ended(Ended.by("apply", 0)).code()).isEqualTo(Duty.Reply.DONE);
 
         assertThat(stored()).containsExactly(state(1));
-        assertThat(role.kept()).singleElement().isInstanceOf(Delivery.CandidateState.class);
+        assertThat(custody.candidates).hasSize(1);
         assertThat(custody.outcomes.toString()).contains("nothing was taken from it");
     }
 
     @Test
-    void a_state_left_in_a_file_after_the_lock_was_lost_goes_to_the_role_as_a_candidate() throws IOException {
+    void a_state_left_in_a_file_after_the_lock_was_lost_is_kept_as_a_candidate() throws IOException {
         goSaid();
         couldNotSave();
         companion();
@@ -173,7 +172,7 @@ class CompanionRestartTest {
         duty.ended(Ended.by("apply", 1));
 
         assertThat(stored()).isEmpty();
-        assertThat(role.kept()).singleElement().isInstanceOf(Delivery.CandidateState.class);
+        assertThat(custody.candidates).hasSize(1);
     }
 
     @Test
@@ -186,7 +185,7 @@ class CompanionRestartTest {
         assertThat(duty.ended(Ended.by("apply", 1)).code()).isEqualTo(Duty.Reply.DONE);
 
         assertThat(stored()).isEmpty();
-        byte[] gzip = ((Delivery.CandidateState) role.kept().getFirst()).gzip();
+        byte[] gzip = custody.candidates.getFirst();
         try (GZIPInputStream in = new GZIPInputStream(new ByteArrayInputStream(gzip))) {
             assertThat(in.readAllBytes()).hasSize(StateCustody.MAX_STATE + 1);
         }
@@ -205,7 +204,7 @@ class CompanionRestartTest {
         duty.ended(Ended.by("apply", 1));
 
         assertThat(stored()).hasSize(1);
-        assertThat(role.kept()).isEmpty();
+        assertThat(custody.candidates).isEmpty();
     }
 
     @Test
@@ -217,7 +216,7 @@ class CompanionRestartTest {
 
         assertThat(duty.ended(Ended.by("apply", 1)).code()).isEqualTo(Duty.Reply.DONE);
 
-        assertThat(role.kept()).isEmpty();
+        assertThat(custody.candidates).isEmpty();
         assertThat(custody.outcomes.toString())
                 .contains("is lost")
                 .contains(StateCustody.MAX_CANDIDATE + " compressed");
@@ -231,7 +230,7 @@ class CompanionRestartTest {
 
         assertThat(duty.ended(Ended.by("apply", 1)).code()).isEqualTo(Duty.Reply.DONE);
 
-        assertThat(role.kept()).isEmpty();
+        assertThat(custody.candidates).isEmpty();
         assertThat(custody.outcomes.toString()).contains("errored.tfstate, which could not be read");
     }
 
@@ -246,11 +245,23 @@ class CompanionRestartTest {
     @Test
     void an_end_is_not_written_while_nobody_took_what_the_engine_left() throws IOException {
         goSaid();
-        role.away = true;
+        custody.awayFor = Integer.MAX_VALUE;
         Files.write(paths.tree().resolve("errored.tfstate"), new byte[StateCustody.MAX_STATE + 1]);
 
         assertThat(duty.ended(Ended.by("apply", 1)).code()).isEqualTo(Duty.Reply.WAIT);
         assertThat(custody.outcomes).isEmpty();
+    }
+
+    /** An operator that was started again has another key, and never takes anything from this pod. */
+    @Test
+    void what_an_engine_left_is_kept_though_the_operator_is_gone() throws IOException {
+        goSaid();
+        role.away = true;
+        custody.awayFor = 1;
+        Files.write(paths.tree().resolve("errored.tfstate"), new byte[StateCustody.MAX_STATE + 1]);
+
+        assertThat(duty.ended(Ended.by("apply", 1)).code()).isEqualTo(Duty.Reply.DONE);
+        assertThat(custody.candidates).hasSize(1);
     }
 
     /** A companion of this pod: the first, or one more after a kill, which closes nothing. */

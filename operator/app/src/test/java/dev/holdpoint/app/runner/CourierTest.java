@@ -51,21 +51,10 @@ class CourierTest {
         assertThat(log.toString(StandardCharsets.UTF_8)).contains(given.name()).doesNotContain("secret");
     }
 
-    @ParameterizedTest
-    @EnumSource(Receipt.class)
-    void what_must_not_be_lost_is_stored_only_when_the_role_has_it(Receipt given) {
-        receipt = given;
-
-        assertThat(courier(Duration.ofSeconds(1)).store(new Delivery.CandidateState(new byte[0])))
-                .isEqualTo(given == Receipt.STORED || given == Receipt.STORED_ALREADY);
-    }
-
     @Test
     void a_role_that_is_stalled_has_taken_nothing() {
         stalled = true;
 
-        assertThat(courier(Duration.ofSeconds(1)).store(new Delivery.CandidateState(new byte[0])))
-                .isFalse();
         assertThat(courier(Duration.ofSeconds(1)).deliver(new Delivery.Failed("x")))
                 .isFalse();
     }

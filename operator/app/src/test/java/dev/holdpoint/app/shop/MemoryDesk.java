@@ -62,7 +62,6 @@ public final class MemoryDesk implements RunDesk {
         return switch (delivery) {
             case Delivery.Plan plan -> Sha256.of(plan.plan());
             case Delivery.Rendered rendered -> Sha256.of(rendered.json());
-            case Delivery.CandidateState state -> Sha256.of(state.gzip());
             // All others hold words alone.
             default -> delivery;
         };

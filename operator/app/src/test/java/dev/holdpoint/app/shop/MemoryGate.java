@@ -4,6 +4,7 @@ import dev.holdpoint.app.port.RunDesk.Assignment;
 import dev.holdpoint.app.port.Unavailable;
 import dev.holdpoint.app.runner.ApplyGate;
 import dev.holdpoint.core.apply.ApplyOutcome;
+import dev.holdpoint.core.digest.Sha256;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -20,6 +21,7 @@ public final class MemoryGate {
 
     public final List<byte[]> asked = new ArrayList<>();
     public final List<byte[]> stored = new ArrayList<>();
+    public final List<byte[]> candidates = new ArrayList<>();
     public final List<ApplyOutcome> outcomes = new ArrayList<>();
     private boolean locked;
 
@@ -62,11 +64,22 @@ public final class MemoryGate {
 
         @Override
         public boolean store(byte[] state) {
+            answerOrNot();
+            return held && isHeld() && stored.add(state);
+        }
+
+        @Override
+        public List<String> keepCandidate(byte[] gzip) {
+            answerOrNot();
+            candidates.add(gzip);
+            return List.of("candidate-" + Sha256.of(gzip).hex());
+        }
+
+        private void answerOrNot() {
             if (awayFor > 0) {
                 awayFor--;
                 throw new Unavailable("the API server is being restarted");
             }
-            return held && isHeld() && stored.add(state);
         }
 
         @Override

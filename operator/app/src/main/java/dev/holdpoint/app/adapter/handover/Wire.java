@@ -40,7 +40,6 @@ final class Wire {
     private static final int RENDERED = 3;
     private static final int REJECTED = 4;
     private static final int FAILED = 5;
-    private static final int CANDIDATE = 6;
     private static final int STALLED = 7;
     private static final int UNPLANNED = 8;
 
@@ -144,7 +143,6 @@ final class Wire {
                 frame.end();
             }
             case Delivery.Rendered(var json) -> blob(out, RENDERED, json);
-            case Delivery.CandidateState(var gzip) -> blob(out, CANDIDATE, gzip);
             case Delivery.Rejected(var diagnostics) -> write(diagnostics, new FrameWriter(out, REJECTED));
             case Delivery.Unplanned(var diagnostics) -> write(diagnostics, new FrameWriter(out, UNPLANNED));
             case Delivery.Failed(var why) -> words(out, FAILED, why);
@@ -163,7 +161,6 @@ final class Wire {
         return switch (delivery) {
             case Delivery.Plan(var plan, var lockFile) -> plan.length;
             case Delivery.Rendered(var json) -> json.length;
-            case Delivery.CandidateState(var gzip) -> gzip.length;
             case Delivery.Rejected(var diagnostics) -> 0;
             case Delivery.Unplanned(var diagnostics) -> 0;
             case Delivery.Failed(var why) -> 0;
@@ -197,7 +194,6 @@ final class Wire {
             case UNPLANNED -> new Delivery.Unplanned(diagnostics(frame));
             case FAILED -> new Delivery.Failed(frame.text(MAX_WORD));
             case STALLED -> new Delivery.Stalled(frame.text(MAX_WORD));
-            case CANDIDATE -> new Delivery.CandidateState(frame.bytes(MAX_BLOB));
             default -> throw new Malformed("this is no delivery");
         };
         frame.end();

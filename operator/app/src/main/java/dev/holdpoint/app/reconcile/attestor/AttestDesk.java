@@ -75,9 +75,6 @@ final class AttestDesk implements RunDesk {
             case Delivery.Plan other -> {
                 return Receipt.UNWANTED;
             }
-            case Delivery.CandidateState other -> {
-                return Receipt.UNWANTED;
-            }
         }
         wake.accept(change.get());
         return Receipt.STORED;

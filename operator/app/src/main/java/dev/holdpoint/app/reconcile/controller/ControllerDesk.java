@@ -152,9 +152,7 @@ final class ControllerDesk implements RunDesk {
 
     @Override
     public Receipt deliver(RunPod pod, Delivery delivery) {
-        // Nobody has another copy of a state that could not be posted: it is taken however the change ended meanwhile.
-        Optional<InfrastructureChange> change =
-                delivery instanceof Delivery.CandidateState ? changes.byUid(pod.changeUid()) : wanted(pod);
+        Optional<InfrastructureChange> change = wanted(pod);
         if (change.isEmpty()) {
             return Receipt.UNWANTED;
         }
@@ -166,24 +164,12 @@ final class ControllerDesk implements RunDesk {
                 pod.kind() == RunKind.PLAN ? note(pod, change.get(), unplanned) : Receipt.UNWANTED;
             case Delivery.Failed failed -> note(pod, change.get(), failed);
             case Delivery.Stalled stalled -> note(pod, change.get(), stalled);
-            case Delivery.CandidateState candidate -> keepCandidate(pod, change.get(), candidate);
         };
         // A tree and a change each, as large as an agent made them.
         given.forget(pod.job());
         arrivals.came(pod.changeUid());
         parts.wake().accept(change.get());
         return receipt;
-    }
-
-    /** The only record of what a failed post leaves in the cloud: kept before the pod is told so. */
-    private Receipt keepCandidate(RunPod pod, InfrastructureChange change, Delivery.CandidateState candidate) {
-        if (pod.kind() != RunKind.APPLY) {
-            return Receipt.UNWANTED;
-        }
-        String stack = change.getSpec().stacks.getFirst();
-        List<String> names = ports.custody().keepCandidate(stack, candidate.gzip());
-        LOG.warn("stack={} change={} kept a state that could not be posted: secrets={}", stack, pod.changeUid(), names);
-        return Receipt.STORED;
     }
 
     /** Of a run whose tree nobody remembers, or whose sensitive variables cannot be read, no word is published. */

@@ -281,12 +281,18 @@ final class OrderGate implements ApplyGate {
     }
 
     @Override
+    public synchronized List<String> keepCandidate(byte[] gzip) {
+        return ports.custody().keepCandidate(stack(), gzip);
+    }
+
+    private String stack() {
+        return held == null ? sight.change().getSpec().stacks.getFirst() : held.getSpec().stack;
+    }
+
+    @Override
     public synchronized boolean resume(long registered) {
         if (held == null) {
-            held = ports.custody()
-                    .find(sight.change().getSpec().stacks.getFirst())
-                    .filter(this::isMine)
-                    .orElse(null);
+            held = ports.custody().find(stack()).filter(this::isMine).orElse(null);
             serialBefore = registered;
             resumed = true;
         }

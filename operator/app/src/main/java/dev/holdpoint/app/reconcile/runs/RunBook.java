@@ -156,7 +156,6 @@ public final class RunBook {
                     vanished(run, "the settings it could not work with are other ones now", now);
                 case RunDesk.Delivery.Plan plan -> ending(run, settings, now);
                 case RunDesk.Delivery.Rendered rendered -> ending(run, settings, now);
-                case RunDesk.Delivery.CandidateState candidate -> ending(run, settings, now);
             };
         }
         return ending(run, settings, now);

@@ -19,7 +19,6 @@ public final class Scrubbed {
             case Delivery.Stalled stalled -> new Delivery.Stalled(scrub.apply(stalled.why()));
             case Delivery.Plan plan -> plan;
             case Delivery.Rendered rendered -> rendered;
-            case Delivery.CandidateState candidate -> candidate;
         };
     }
 

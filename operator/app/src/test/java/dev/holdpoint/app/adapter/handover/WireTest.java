@@ -106,8 +106,7 @@ class WireTest {
                 new Delivery.Rejected(diagnostics),
                 new Delivery.Unplanned(diagnostics),
                 new Delivery.Failed(text.substring(0, Math.min(text.length(), 1000))),
-                new Delivery.Stalled(text.substring(0, Math.min(text.length(), 1000))),
-                new Delivery.CandidateState(bytes))) {
+                new Delivery.Stalled(text.substring(0, Math.min(text.length(), 1000))))) {
             assertThat(Wire.readDelivery(in(bytes(delivery))))
                     .usingRecursiveComparison()
                     .isEqualTo(delivery);

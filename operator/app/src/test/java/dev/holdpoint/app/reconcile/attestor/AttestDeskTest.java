@@ -1,12 +1,9 @@
 package dev.holdpoint.app.reconcile.attestor;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.InfrastructurePlan;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.app.port.RunDesk.Delivery;
-import dev.holdpoint.app.port.RunDesk.Receipt;
 import dev.holdpoint.app.port.RunDesk.RunPod;
 import dev.holdpoint.app.port.RunKind;
 import dev.holdpoint.app.reconcile.ShopWorld;
@@ -17,7 +14,6 @@ import dev.holdpoint.app.reconcile.scene.RenderCache;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The desk that the attestor has for its own render runs. */
@@ -51,18 +47,5 @@ class AttestDeskTest implements RunDeskContract {
     public Scene scene() {
         return new Scene(
                 desk, POD, Delivery.Rendered::new, () -> renders.find(ShopWorld.UID, 1, plan.getSpec().digest));
-    }
-
-    @Test
-    void it_takes_no_state_of_anybody() {
-        assertThat(desk.deliver(POD, new Delivery.CandidateState(new byte[] {1})))
-                .isEqualTo(Receipt.UNWANTED);
-        assertThat(world.kube
-                        .client()
-                        .secrets()
-                        .inNamespace("holdpoint-state")
-                        .list()
-                        .getItems())
-                .noneMatch(secret -> secret.getType().equals("holdpoint.dev/candidate"));
     }
 }

@@ -91,4 +91,17 @@ interface ApplyGateContract {
         assertThat(again.resume(0)).isFalse();
         assertThat(finish(again)).isTrue();
     }
+
+    @Test
+    default void a_candidate_is_kept_without_the_lock_by_any_companion_and_becomes_no_state() {
+        Pod pod = pod();
+        ApplyGate gate = pod.opened();
+        pod.takeLock().run();
+        byte[] left = {1, 2, 3};
+
+        assertThat(gate.keepCandidate(left))
+                .isNotEmpty()
+                .isEqualTo(pod.companion().get().keepCandidate(left));
+        assertThat(pod.state()).isEmpty();
+    }
 }
