@@ -375,4 +375,17 @@ class ReachRulesTest {
                 .filteredOn(words -> words.startsWith("network-exposure: It joins another security group"))
                 .hasSize(asked ? 1 : 0);
     }
+
+    @ParameterizedTest
+    @CsvSource({"aws_security_group.new.id, 0", "aws_security_group.new.description, 1", "terraform_data.any.id, 1"})
+    void a_group_that_is_not_known_yet_is_any_unless_the_plan_makes_it(String reference, int findings) {
+        assertThat(found(
+                        "aws_db_instance",
+                        "{\"vpc_security_group_ids\": [\"sg-1\"]}",
+                        "{}",
+                        "{\"vpc_security_group_ids\": true}",
+                        "{\"vpc_security_group_ids\": {\"references\": [\"" + reference + "\"]}}"))
+                .filteredOn(words -> words.startsWith("network-exposure"))
+                .hasSize(findings);
+    }
 }

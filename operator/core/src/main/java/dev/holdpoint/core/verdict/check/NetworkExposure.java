@@ -91,10 +91,19 @@ final class NetworkExposure implements Check {
      * account may be {@code allUsers}.
      */
     private static boolean isSomebody(Case seen, Weighed one, String path) {
+        return namesOnly(seen, one, path, name -> isGivenName(seen, name));
+    }
+
+    private static boolean isGroup(WrittenThing.Named name) {
+        return Address.type(name.thing()).endsWith("_security_group")
+                && name.attribute().equals("id");
+    }
+
+    private static boolean namesOnly(Case seen, Weighed one, String path, Predicate<WrittenThing.Named> kind) {
         Set<WrittenThing.Named> things = seen.written(one.action())
                 .map(written -> written.names().getOrDefault(path, Set.of()))
                 .orElseGet(() -> named(seen, one, path));
-        return !things.isEmpty() && things.stream().allMatch(name -> isGivenName(seen, name));
+        return !things.isEmpty() && things.stream().allMatch(kind);
     }
 
     /** By the plan alone, which tells what an expression names and not what it makes of it. */
@@ -129,7 +138,7 @@ final class NetworkExposure implements Check {
                                 "If it is meant for everybody, ask what stands behind it, and who keeps it patched."));
     }
 
-    /** A new thing holds nothing yet, and what replaces one is asked about for what is lost. */
+    /** Of things that are there: every new one joins some group, and what is replaced is asked about for its loss. */
     private static List<Finding> joined(Case seen, Weighed one, Value before, Value after) {
         if (one.judgedAs() != Effect.UPDATE || !one.facts().holds().stateful()) {
             return List.of();
@@ -138,7 +147,7 @@ final class NetworkExposure implements Check {
                         seen.terms().catalog(),
                         before,
                         after,
-                        path -> seen.plan().refersTo(one.action(), path).isPresent())
+                        path -> namesOnly(seen, one, path, NetworkExposure::isGroup))
                 .stream()
                 .map(
                         path -> RULE.ask(Tier.HIGH)

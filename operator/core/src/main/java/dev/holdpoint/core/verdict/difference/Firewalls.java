@@ -23,7 +23,7 @@ public final class Firewalls {
      *
      * @param before without marks of what is sensitive
      * @param after likewise, and without what the provider alone fills in
-     * @param planned whether what is unknown at a path comes from a thing of this plan, whose rules are judged there
+     * @param planned whether what is unknown at a path is the id of a group that this plan makes, whose rules are judged there
      */
     public static List<String> joined(Catalog catalog, Value before, Value after, Predicate<String> planned) {
         return Brought.in(catalog, TELLING, before, after).stream()
