@@ -163,7 +163,7 @@ class ApplyRunTest {
     }
 
     @Test
-    void a_state_that_custody_refuses_comes_back_as_a_candidate() throws Exception {
+    void a_state_that_custody_refuses_is_kept_as_a_candidate() throws Exception {
         applyPod(TWO, Optional.empty());
         pod.gate.holds = false;
 

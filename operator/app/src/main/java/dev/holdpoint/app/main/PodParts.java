@@ -56,6 +56,7 @@ final class PodParts implements RunParts {
                         change[1],
                         value(RunLabels.CHANGE_UID_ENV),
                         Integer.parseInt(value(RunLabels.ROUND_ENV)),
+                        value(RunLabels.STACK_ENV),
                         value(RunPaths.POD_UID)),
                 assignment);
     }

@@ -17,6 +17,9 @@ import java.util.Map;
 final class StateBytes {
     static final String STACK_LABEL = "holdpoint.dev/stack";
 
+    /** The same on all parts of one candidate, which no object lists. */
+    private static final String CANDIDATE_LABEL = "holdpoint.dev/candidate";
+
     private final ByteSecrets secrets;
     private final ByteSecrets candidates;
     private final Seal seal;
@@ -29,7 +32,11 @@ final class StateBytes {
 
     /** Keeps what never became current, under a type of its own, as it comes: compressed. */
     List<String> keepCandidate(String stack, byte[] gzip) {
-        return candidates.store("candidate-" + stack, seal.close(gzip, StoredState.WHAT), Map.of(STACK_LABEL, stack));
+        byte[] closed = seal.close(gzip, StoredState.WHAT);
+        return candidates.store(
+                "candidate-" + stack,
+                closed,
+                Map.of(STACK_LABEL, stack, CANDIDATE_LABEL, Sha256.of(closed).shortName(20)));
     }
 
     /** @throws Stalled if they are more than custody takes */

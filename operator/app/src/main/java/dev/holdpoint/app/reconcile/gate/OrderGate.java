@@ -282,17 +282,13 @@ final class OrderGate implements ApplyGate {
 
     @Override
     public synchronized List<String> keepCandidate(byte[] gzip) {
-        return ports.custody().keepCandidate(stack(), gzip);
-    }
-
-    private String stack() {
-        return held == null ? sight.change().getSpec().stacks.getFirst() : held.getSpec().stack;
+        return ports.custody().keepCandidate(subject.stack(), gzip);
     }
 
     @Override
     public synchronized boolean resume(long registered) {
         if (held == null) {
-            held = ports.custody().find(stack()).filter(this::isMine).orElse(null);
+            held = ports.custody().find(subject.stack()).filter(this::isMine).orElse(null);
             serialBefore = registered;
             resumed = true;
         }

@@ -88,6 +88,7 @@ class CandidateStateTest {
         assertThat(secrets(names)).allSatisfy(secret -> {
             assertThat(secret.getImmutable()).isTrue();
             assertThat(secret.getType()).isEqualTo("holdpoint.dev/candidate");
+            assertThat(secret.getMetadata().getLabels()).containsKey("holdpoint.dev/candidate");
             assertThat(secret.getMetadata().getLabels()).containsEntry("holdpoint.dev/stack", "shop");
         });
     }

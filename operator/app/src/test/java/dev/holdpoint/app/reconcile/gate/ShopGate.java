@@ -28,7 +28,7 @@ public final class ShopGate {
                 new RoundJudge(OperatorSignatures::good),
                 new OutcomeReporter(world.changes(), reporter),
                 Duration.ofSeconds(1));
-        GateSubject subject = new GateSubject("agents", "more-memory", ShopWorld.UID, 1, ShopAtWork.POD);
+        GateSubject subject = new GateSubject("agents", "more-memory", ShopWorld.UID, 1, "shop-prod", ShopAtWork.POD);
         return new OrderGate(ports, parts, subject, assignment);
     }
 }
