@@ -15,16 +15,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** The pod of a run as the node sees it: processes that can be stopped, continued and killed. */
 final class RunPod {
     private static final Duration PATIENCE = Duration.ofMinutes(8);
-
-    /** Far less than an engine takes from its start to the first thing that it makes. */
-    private static final Duration BEFORE_IT_WORKS = Duration.ofMillis(20);
 
     private final Place place;
     private final Pod pod;
@@ -95,10 +91,7 @@ final class RunPod {
     /** A hundred things are made in a fraction of a second, so it is never left alone for longer than a part of that. */
     private void goOnForAMoment() {
         String engines = engines().stream().map(e -> Long.toString(e.pid())).collect(Collectors.joining(" "));
-        if (engines.isEmpty()) {
-            // Looking without a pause would take one processor from the pod that is waited for.
-            LockSupport.parkNanos(BEFORE_IT_WORKS.toNanos());
-        } else {
+        if (!engines.isEmpty()) {
             String moment = stateWasRead() ? "0.002" : "0.01";
             Command.of("sh", "-c", "kill -CONT " + engines + "; sleep " + moment + "; kill -STOP " + engines)
                     .attempt();
