@@ -348,7 +348,7 @@
             <argLine>-Xmx1g -XX:+EnableDynamicAgentLoading --enable-native-access=ALL-UNNAMED</argLine>
             <systemPropertyVariables>
               <holdpoint.root>${maven.multiModuleProjectDirectory}</holdpoint.root>
-              <!-- As in the roles (ServerLimits): else each answer of a server in a test takes 40 ms. -->
+              <!-- As in the roles (ServerLimits): else an answer of a server in a test may wait for a delayed ACK. -->
               <sun.net.httpserver.nodelay>true</sun.net.httpserver.nodelay>
               <jqwik.database>${project.build.directory}/jqwik-database-${surefire.forkNumber}</jqwik.database>
             </systemPropertyVariables>
