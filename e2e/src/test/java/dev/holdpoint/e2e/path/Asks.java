@@ -30,14 +30,22 @@ final class Asks {
                 1);
     }
 
-    /** So many of them, which keeps an engine busy for a moment. */
+    /**
+     * So many of them, for an engine that is to be stopped in the middle. It makes a hundred in less time than a busy machine
+     * needs to find its process, so the last one costs it a second or two: {@code bcrypt} is worked out at apply and never in a
+     * plan.
+     */
     static InfrastructureChange things(String name, int count) {
-        return create(
-                name,
-                "stacks/shop/" + name + ".tf",
-                "resource \"terraform_data\" \"" + name.replace('-', '_') + "\" {\n  count = " + count
-                        + "\n  input = count.index\n}\n",
-                count);
+        String text = """
+                resource "terraform_data" "%s" {
+                  count = %d
+                  input = [count.index, length(bcrypt("work", count.index == %d ? 14 : 4))]
+                  lifecycle {
+                    ignore_changes = [input]
+                  }
+                }
+                """.formatted(name.replace('-', '_'), count, count - 1);
+        return create(name, "stacks/shop/" + name + ".tf", text, count);
     }
 
     /** A new file with this text, which creates so many things. */
