@@ -16,6 +16,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Whatever a request leaves out, a rule answers. An expression that stumbles over a missing field denies as well, but with words
@@ -26,8 +28,9 @@ class PrunedRequestsTest {
     private static final Pattern STUMBLED = Pattern.compile(
             "(Policy '[^']+'|[a-z]+ [^ ]+ is invalid).*?(?:resulted in error: |evaluating rule: |evaluation error)(.{0,200})",
             Pattern.CASE_INSENSITIVE);
-    /** What is there and no time: the API server says so, and the rule's own words after it. */
-    private static final String NO_TIME = "parsing time";
+    /** What is there, and is no time or no zone: the API server says so, and the rule's own words after it. */
+    private static final Pattern NO_TIME = Pattern.compile(
+            "parsing time|unknown time zone|type conversion error from 'string' to 'google\\.protobuf\\.Timestamp'");
 
     private static final long SEED = Long.getLong("holdpoint.seed", System.nanoTime() % 1_000_000);
     private static final int SAMPLE = 12;
@@ -83,9 +86,28 @@ class PrunedRequestsTest {
         assertThat(stumbled).isEmpty();
     }
 
+    /** These two are drawn on few days, and their answers look much like a stumble. */
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "let a stack be lost until a day that no calendar has",
+                "open a window by the clocks of a place that is not there"
+            })
+    void a_time_that_there_is_not_is_no_missing_field(String name, TestCluster test) {
+        Attack attack = AttackTable.attacks().stream()
+                .filter(one -> one.attack().equals(name))
+                .findFirst()
+                .orElseThrow();
+        try (Scene scene = Scene.open(test)) {
+            Answer answer = scene.send(attack);
+            assertThat(answer.text()).containsPattern(STUMBLED).contains("holdpoint/S1: ");
+            assertThat(stumbled(answer)).isEmpty();
+        }
+    }
+
     private static Optional<String> stumbled(Answer answer) {
         Matcher error = STUMBLED.matcher(answer.text());
-        return error.find() && !answer.text().contains(NO_TIME)
+        return error.find() && !NO_TIME.matcher(answer.text()).find()
                 ? Optional.of(error.group(1) + ": " + error.group(2))
                 : Optional.empty();
     }
