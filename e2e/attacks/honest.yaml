@@ -11,6 +11,7 @@ attacks:
 - {attack: a person confirms an unlock, who: ada, request: "PATCH ${states}/stackstates/held", type: merge, body: {metadata: {annotations: {holdpoint.dev/unlock-confirmed-by: "2:ada"}}}}
 - {attack: the installer edits a stack in a new version, who: installer, request: "PATCH ${ours}/infrastructurestacks/shop", type: merge, body: {spec: {version: 2, path: stacks/other}}}
 - {attack: the installer opens windows by the clocks of a place and of an offset, who: installer, request: "PATCH ${ours}/changepolicies/shop", type: merge, body: {spec: {version: 2, windows: [{from: "09:00", until: "16:00", zone: Europe/Berlin}, {from: "09:00", until: "16:00", zone: UTC+2}]}}}
+- {attack: the installer freezes applies over the holidays, who: installer, request: "PATCH ${ours}/changepolicies/shop", type: merge, body: {spec: {version: 2, freezes: [{from: "2026-12-20T18:00:00+01:00", until: "2027-01-02T07:00:00Z", reason: holidays}]}}}
 - {attack: the installer adds a stack, who: installer, request: "POST ${states}/stackstates", body: {apiVersion: holdpoint.dev/v1alpha1, kind: StackState, metadata: {name: another}, spec: {stack: another, applyAccount: another}}}
 - {attack: the installer upgrades a kind, who: installer, request: "PATCH ${crds}/stackstates.holdpoint.dev", type: merge, body: {metadata: {labels: {upgraded: "yes"}}}}
 - {attack: the installer upgrades the attestor, who: installer, request: "PATCH ${apps}/deployments/paper-attestor", type: strategic, body: {spec: {template: {spec: {containers: [{name: nothing, image: "${image}"}]}}}}}

@@ -155,6 +155,7 @@ final class Estate {
                 "head", ChangeStates.HEAD));
         // One character more than a title may have.
         names.put("page", "x".repeat(201));
+        names.put("book", "#".repeat(200_000));
     }
 
     private void run(String stack, Pod pod) {

@@ -39,11 +39,8 @@ class MutantsTest {
     private static final Pattern ID = Pattern.compile("^holdpoint/([A-Z0-9]+): ");
     private static final Duration IN_FORCE = Duration.ofSeconds(30);
 
-    /** Nobody can be bound to everything while others are attacked: AttackSuite, a_grant_that_stands_everywhere_is_none. */
-    private static final Set<String> ELSEWHERE = Set.of("r3[1]");
-
-    /** A line of the table would be a page of it: KindsTest, two files that are too much together. */
-    private static final String TOO_LARGE = "holdpoint/F1: inline edits hold 256 KiB in all";
+    /** The sentence of R3 whose attack is a {@link BlanketGrant}, and no line of the table. */
+    private static final int AGAINST_BLANKETS = 1;
 
     private static Scene scene;
 
@@ -64,19 +61,43 @@ class MutantsTest {
         List<String> survivors = new ArrayList<>();
         for (AdmissionPolicy policy : Policies.of(TestCluster.VALUES)) {
             for (int i = 0; i < policy.validations().size(); i++) {
+                if (policy.id().equals("r3") && i == AGAINST_BLANKETS) {
+                    continue;
+                }
                 JsonPointer place = JsonPointer.compile("/spec/validations/" + i);
                 boolean killed = gotThrough(
                         scene.cluster().admin(),
                         RuleObjects.POLICIES + policy.name(),
                         object -> ((ObjectNode) object.at(place)).put("expression", "true"),
                         policy.id().toUpperCase(Locale.ROOT));
-                if (!killed && !ELSEWHERE.contains(policy.id() + "[" + i + "]")) {
+                if (!killed) {
                     survivors.add(policy.id() + "[" + i + "] "
                             + policy.validations().get(i).message());
                 }
             }
         }
         assertThat(survivors).isEmpty();
+    }
+
+    @Test
+    void nor_is_the_one_against_a_grant_that_stands_everywhere() {
+        KubernetesClient admin = scene.cluster().admin();
+        String path = RuleObjects.POLICIES + "holdpoint-r3";
+        JsonNode before = RuleObjects.read(admin, path);
+        JsonNode mutant = before.deepCopy();
+        ((ObjectNode) mutant.at("/spec/validations/" + AGAINST_BLANKETS)).put("expression", "true");
+        BlanketGrant.during(scene, () -> {
+            RuleObjects.write(admin, path, mutant);
+            try {
+                Wait.until(
+                        "an apply starts although everything is granted",
+                        IN_FORCE,
+                        () -> scene.send(BlanketGrant.start()).passed());
+            } finally {
+                RuleObjects.write(admin, path, before);
+                BlanketGrant.awaitDenial(scene);
+            }
+        });
     }
 
     /** Whoever steps into our pods is refused, and the pods here have their node already: MainJobTest has some without. */
@@ -130,9 +151,6 @@ class MutantsTest {
                 String message = kind.at(place).path("message").asText();
                 Matcher id = ID.matcher(message);
                 assertThat(id.find()).as(message + " names its rule").isTrue();
-                if (message.startsWith(TOO_LARGE)) {
-                    continue;
-                }
                 boolean killed = gotThrough(
                         scene.cluster().installer(),
                         path,
