@@ -1,8 +1,8 @@
 #!/usr/bin/env bash
 # What the admission rules cost per write, eight writers at a time: a setting, the status of changes and of states, which the
-# roles write most, and a ConfigMap that is none of our business. Starts an API server of its own and stops it; with and
-# without the rules take turns.
-# usage: bench/admission.sh [ROUNDS] [WRITES per round and kind]
+# roles write most, and a ConfigMap that is none of our business. Starts two API servers of its own, one with the rules and
+# one without, and stops them.
+# usage: bench/admission.sh [WRITES per kind and side]
 set -euo pipefail
 here="$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)"
 "$here/holdpoint" dev status >/dev/null || true # builds
@@ -13,4 +13,4 @@ path="$here/e2e/target/classes:$(cat "$here/e2e/target/classpath.txt")"
 work="$(mktemp -d)"
 trap 'rm -rf "$work"' EXIT
 "$(dirname "$java")/javac" -d "$work" -cp "$path" "$here"/bench/java/{AdmissionBench,PaperRole}.java
-"$java" -cp "$work:$path" AdmissionBench "$here" "${1:-5}" "${2:-800}"
+"$java" -cp "$work:$path" AdmissionBench "$here" "${1:-4000}"

@@ -20,11 +20,13 @@ import dev.holdpoint.e2e.install.Kubectl;
 import dev.holdpoint.e2e.install.Release;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
+import io.fabric8.kubernetes.api.model.admissionregistration.v1.ValidatingAdmissionPolicy;
 import io.fabric8.kubernetes.api.model.admissionregistration.v1.ValidatingAdmissionPolicyBinding;
-import io.fabric8.kubernetes.api.model.admissionregistration.v1.ValidatingAdmissionPolicyBindingBuilder;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -37,20 +39,21 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.LongStream;
 
 /**
- * What a write costs with the admission rules and without them: eight writers at a time, on an API server of its own. The
- * two take turns, so that whatever else the machine does meets both.
+ * What a write costs with the admission rules and without them, eight writers at a time. Two API servers run side by side, one
+ * with the rules and one with neither policies nor bindings, and get short bursts in turn: a mark of 3 % is less than a machine
+ * drifts in ten seconds. Half way the rules change servers, so that whatever else tells the two apart meets both sides.
  */
 public final class AdmissionBench {
     private static final int WRITERS = 8;
+    private static final int BURST = 5 * WRITERS;
     private static final String DIGEST = "a".repeat(64);
     private static final String IMAGE = "localhost/holdpoint@sha256:" + DIGEST;
+    private static final PolicyValues VALUES = Release.values(List.of(IMAGE), DIGEST, "secrets", "");
+    private static final List<String> WHAT = List.of(
+            "DeletionGuard", "status of an InfrastructureChange", "status of a StackState", "ConfigMap elsewhere");
 
     private final AtomicInteger names = new AtomicInteger();
-    private final int writes;
-
-    private AdmissionBench(int writes) {
-        this.writes = writes;
-    }
+    private final ExecutorService writers = Executors.newFixedThreadPool(WRITERS, Thread.ofPlatform().daemon().factory());
 
     /** Makes the next write of one of the writers ready; what it returns is timed. */
     private interface Kind {
@@ -58,40 +61,72 @@ public final class AdmissionBench {
     }
 
     /** Microseconds of the writes of a kind. */
-    private record Row(String what, Kind kind, List<Long> without, List<Long> with) {
-        Row(String what, Kind kind) {
-            this(what, kind, new ArrayList<>(), new ArrayList<>());
+    private record Times(List<Long> without, List<Long> with) {
+        Times() {
+            this(new ArrayList<>(), new ArrayList<>());
+        }
+
+        double medians() {
+            return (double) at(with, 50) / at(without, 50);
+        }
+    }
+
+    /** @param kinds in the order of {@link #WHAT} */
+    private record Server(NativeCluster cluster, List<Kind> kinds) {
+        static Server on(NativeCluster cluster, Path root) {
+            cluster.up();
+            new Release(root, cluster.kubectl(), cluster, VALUES).install("shop");
+            KubernetesClient installer = client(cluster.kubeconfig(Release.INSTALLER));
+            KubernetesClient admin = client(cluster.adminKubeconfig());
+            return new Server(
+                    cluster,
+                    List.of(
+                            guards(installer),
+                            changes(admin, PaperRole.client(cluster, "controller", IMAGE)),
+                            states(installer, PaperRole.client(cluster, "attestor", IMAGE)),
+                            configMaps(admin)));
+        }
+
+        void withRules() {
+            new Kubectl(cluster.kubectl(), cluster.adminKubeconfig()).applyText(PolicyText.yaml(VALUES, Profile.API));
+        }
+
+        /** A policy without a binding is still asked whether it matches. Each has a finalizer that keeps it in force. */
+        void withoutRules() {
+            try (KubernetesClient admin = client(cluster.adminKubeconfig())) {
+                for (var type : List.of(ValidatingAdmissionPolicyBinding.class, ValidatingAdmissionPolicy.class)) {
+                    admin.resources(type).resources().forEach(rule -> {
+                        rule.patch(PatchContext.of(PatchType.JSON_MERGE), "{\"metadata\": {\"finalizers\": null}}");
+                        rule.delete();
+                    });
+                }
+            }
         }
     }
 
     public static void main(String[] arguments) throws Exception {
         Path root = Path.of(arguments[0]);
-        int rounds = Integer.parseInt(arguments[1]);
-        int writes = Integer.parseInt(arguments[2]);
-        Cache cache = Cache.ofThisMachine();
-        NativeCluster cluster = new NativeCluster(
-                NativeCluster.Options.of(root, cache, "bench", new Progress(System.err, cache))
-                        .withoutNode("only the API server is measured"));
-        cluster.up();
-        PolicyValues values = Release.values(List.of(IMAGE), DIGEST, "secrets", "");
+        int writes = Integer.parseInt(arguments[1]);
+        NativeCluster one = cluster(root, "bench");
         try {
-            new Release(root, cluster.kubectl(), cluster, values).install("shop");
-            try (KubernetesClient installer = client(cluster.kubeconfig(Release.INSTALLER));
-                    KubernetesClient admin = client(cluster.adminKubeconfig());
-                    KubernetesClient controller = PaperRole.client(cluster, "controller", IMAGE);
-                    KubernetesClient attestor = PaperRole.client(cluster, "attestor", IMAGE)) {
-                List<Row> rows = List.of(
-                        new Row("DeletionGuard", guards(installer)),
-                        new Row("status of an InfrastructureChange", changes(admin, controller)),
-                        new Row("status of a StackState", states(installer, attestor)),
-                        new Row("ConfigMap elsewhere", configMaps(admin)));
-                Kubectl kubectl = new Kubectl(cluster.kubectl(), cluster.adminKubeconfig());
-                new AdmissionBench(writes).measure(rows, rounds, admin, () -> kubectl.applyText(
-                        PolicyText.yaml(values, Profile.API)));
+            Server first = Server.on(one, root);
+            NativeCluster other = cluster(root, "bench-other");
+            try {
+                new AdmissionBench().measure(first, Server.on(other, root), writes);
+            } finally {
+                other.down();
             }
         } finally {
-            cluster.down();
+            one.down();
         }
+        // The clients' threads would keep it alive.
+        System.exit(0);
+    }
+
+    private static NativeCluster cluster(Path root, String name) {
+        Cache cache = Cache.ofThisMachine();
+        return new NativeCluster(NativeCluster.Options.of(root, cache, name, new Progress(System.err, cache))
+                .withoutNode("only the API server is measured"));
     }
 
     private static KubernetesClient client(Path kubeconfig) {
@@ -100,51 +135,57 @@ public final class AdmissionBench {
                 .build();
     }
 
-    private void measure(List<Row> rows, int rounds, KubernetesClient admin, Runnable install) throws Exception {
-        for (Row row : rows) {
-            write(row.kind());
-        }
-        for (int round = 0; round < rounds; round++) {
-            for (Row row : rows) {
-                row.with().addAll(write(row.kind()));
-            }
-            withoutRules(admin);
-            // The API server learns of its rules about once a second.
-            Thread.sleep(5000);
-            for (Row row : rows) {
-                row.without().addAll(write(row.kind()));
-            }
-            install.run();
-            // It compiles them anew, and until that is done every write waits for a processor.
-            Thread.sleep(20_000);
-        }
-        System.out.println("| write | without the rules: median, mean, 99 % (µs) | with them | median | mean |");
+    private void measure(Server first, Server second, int writes) throws Exception {
+        List<Times> one = half(first, second, writes / 2);
+        List<Times> other = half(second, first, writes / 2);
+        System.out.println(
+                "| write | without the rules: median, mean, 99 % (µs) | with them | median (each half) | mean |");
         System.out.println("|---|---|---|---|---|");
-        rows.forEach(row -> line(row.what(), row.without(), row.with()));
-    }
-
-    /** Each has a finalizer, so that one which somebody deletes stays in force. */
-    private static void withoutRules(KubernetesClient admin) {
-        for (ValidatingAdmissionPolicyBinding binding : admin.resources(ValidatingAdmissionPolicyBinding.class)
-                .list()
-                .getItems()) {
-            admin.resource(binding).edit(one -> new ValidatingAdmissionPolicyBindingBuilder(one)
-                    .editMetadata()
-                    .withFinalizers()
-                    .endMetadata()
-                    .build());
-            admin.resource(binding).delete();
+        for (int kind = 0; kind < WHAT.size(); kind++) {
+            line(WHAT.get(kind), one.get(kind), other.get(kind));
         }
     }
 
-    private static void line(String what, List<Long> without, List<Long> with) {
+    private List<Times> half(Server with, Server without, int writes) throws Exception {
+        with.withRules();
+        without.withoutRules();
+        // Rules are compiled anew, and until that is done every write waits for a processor.
+        Thread.sleep(20_000);
+        List<Times> all = new ArrayList<>();
+        for (int kind = 0; kind < WHAT.size(); kind++) {
+            turns(with.kinds().get(kind), without.kinds().get(kind), writes / 4); // warms up
+            all.add(turns(with.kinds().get(kind), without.kinds().get(kind), writes));
+        }
+        return all;
+    }
+
+    /** In the order with, without, without, with: a server still tells its watchers of a burst when the next one begins. */
+    private Times turns(Kind with, Kind without, int writes) throws Exception {
+        Times times = new Times();
+        while (times.with().size() < writes) {
+            times.with().addAll(burst(with));
+            times.without().addAll(burst(without));
+            times.without().addAll(burst(without));
+            times.with().addAll(burst(with));
+        }
+        return times;
+    }
+
+    private static void line(String what, Times one, Times other) {
+        Times all = new Times();
+        for (Times half : List.of(one, other)) {
+            all.without().addAll(half.without());
+            all.with().addAll(half.with());
+        }
         System.out.printf(
-                "| %s | %s | %s | %.2f× | %.2f× |%n",
+                "| %s | %s | %s | %.2f× (%.2f, %.2f) | %.2f× |%n",
                 what,
-                words(without),
-                words(with),
-                (double) at(with, 50) / at(without, 50),
-                mean(with) / mean(without));
+                words(all.without()),
+                words(all.with()),
+                Math.sqrt(one.medians() * other.medians()),
+                one.medians(),
+                other.medians(),
+                mean(all.with()) / mean(all.without()));
     }
 
     private static String words(List<Long> micros) {
@@ -161,21 +202,19 @@ public final class AdmissionBench {
     }
 
     /** Microseconds of each write. */
-    private List<Long> write(Kind kind) throws Exception {
-        try (ExecutorService writers = Executors.newFixedThreadPool(WRITERS)) {
-            List<Callable<long[]>> work = new ArrayList<>();
-            for (int i = 0; i < WRITERS; i++) {
-                int writer = i;
-                work.add(() -> LongStream.range(0, writes / WRITERS)
-                        .map(n -> once(kind.next(writer, names.incrementAndGet())))
-                        .toArray());
-            }
-            List<Long> all = new ArrayList<>();
-            for (Future<long[]> done : writers.invokeAll(work)) {
-                Arrays.stream(done.get()).forEach(all::add);
-            }
-            return all;
+    private List<Long> burst(Kind kind) throws Exception {
+        List<Callable<long[]>> work = new ArrayList<>();
+        for (int i = 0; i < WRITERS; i++) {
+            int writer = i;
+            work.add(() -> LongStream.range(0, BURST / WRITERS)
+                    .map(n -> once(kind.next(writer, names.incrementAndGet())))
+                    .toArray());
         }
+        List<Long> all = new ArrayList<>();
+        for (Future<long[]> done : writers.invokeAll(work)) {
+            Arrays.stream(done.get()).forEach(all::add);
+        }
+        return all;
     }
 
     private static long once(Runnable write) {
