@@ -6,6 +6,7 @@
 # databases
 aws_db_instance:
   holds: data
+  serves: [replicate_source_db, snapshot_identifier, s3_import.bucket_name, restore_to_point_in_time.source_db_instance_identifier, restore_to_point_in_time.source_dbi_resource_id, restore_to_point_in_time.source_db_instance_automated_backups_arn]
   protections: {deletion_protection: {safe: "true"}, storage_encrypted: {safe: "true"}}
   standards: {multi_az: {safe: "true"}}
   backups:
@@ -18,6 +19,7 @@ aws_db_instance:
   restore: a snapshot or a point in time, into a new instance; note engine version and parameter group
 aws_rds_cluster:
   holds: data
+  serves: [replication_source_identifier, global_cluster_identifier, snapshot_identifier, s3_import.bucket_name, restore_to_point_in_time.source_cluster_identifier, restore_to_point_in_time.source_cluster_resource_id]
   protections: {deletion_protection: {safe: "true"}, storage_encrypted: {safe: "true"}}
   backups:
     skip_final_snapshot: {safe: "false"}
@@ -36,13 +38,15 @@ aws_rds_cluster_snapshot_copy: {holds: data, exposures: {shared_accounts: {unsaf
 aws_rds_export_task: {holds: nothing, exposures: {s3_bucket_name: {unsafe: "*"}}}
 aws_db_snapshot_copy: {holds: data, exposures: {shared_accounts: {unsafe: "*"}}, identity: [target_db_snapshot_identifier]}
 aws_db_instance_automated_backups_replication: {holds: nothing, protects: {holds: data, by: source_db_instance_arn}, backups: {retention_period: {safe: increasing, floor: 1}}}
-aws_db_proxy: {holds: routing, standards: {require_tls: {safe: "true"}}, identity: [name]}
+aws_db_proxy: {holds: routing, serves: [auth.secret_arn], standards: {require_tls: {safe: "true"}}, identity: [name]}
+aws_db_proxy_endpoint: {holds: routing, serves: [db_proxy_name]}
 aws_db_subnet_group: {holds: nothing, identity: [name]}
 aws_db_parameter_group: {holds: nothing, standards: {parameter: {safe: "with rds.force_ssl=1, require_secure_transport=ON"}}, identity: [name]}
 aws_rds_cluster_parameter_group: {holds: nothing, standards: {parameter: {safe: "with rds.force_ssl=1, require_secure_transport=ON, server_audit_logging=1"}}, identity: [name]}
 aws_db_option_group: {holds: nothing, identity: [name]}
 aws_docdb_cluster:
   holds: data
+  serves: [global_cluster_identifier, snapshot_identifier, restore_to_point_in_time.source_cluster_identifier]
   protections: {deletion_protection: {safe: "true"}, storage_encrypted: {safe: "true"}}
   backups: {skip_final_snapshot: {safe: "false"}, backup_retention_period: {safe: increasing, floor: 1}}
   identity: [cluster_identifier]
@@ -53,6 +57,7 @@ aws_docdb_cluster_instance: {holds: compute, identity: [identifier]}
 aws_docdbelastic_cluster: {holds: data, backups: {backup_retention_period: {safe: increasing, floor: 1}}, identity: [name], restore: a snapshot}
 aws_neptune_cluster:
   holds: data
+  serves: [replication_source_identifier, global_cluster_identifier, snapshot_identifier]
   protections: {deletion_protection: {safe: "true"}, storage_encrypted: {safe: "true"}}
   backups: {skip_final_snapshot: {safe: "false"}, backup_retention_period: {safe: increasing, floor: 1}}
   identity: [cluster_identifier]
@@ -63,12 +68,14 @@ aws_neptunegraph_graph: {holds: data, protections: {deletion_protection: {safe: 
 aws_neptune_cluster_instance: {holds: compute, exposures: {publicly_accessible: {unsafe: "true"}}, identity: [identifier]}
 aws_redshift_cluster:
   holds: data
+  serves: [snapshot_identifier, snapshot_arn]
   protections: {encrypted: {safe: "true"}}
   backups: {skip_final_snapshot: {safe: "false"}, automated_snapshot_retention_period: {safe: increasing, floor: 1}}
   exposures: {publicly_accessible: {unsafe: "true"}}
   acts: {kms_key_id: {unsafe: "*"}, manual_snapshot_retention_period: {unsafe: ["1*", "2*", "3*", "4*", "5*", "6*", "7*", "8*", "9*"]}}
   identity: [cluster_identifier]
   restore: a cluster snapshot
+aws_redshift_endpoint_access: {holds: routing, serves: [cluster_identifier]}
 aws_redshift_cluster_snapshot: {holds: data, acts: {manual_snapshot_retention_period: {unsafe: ["1*", "2*", "3*", "4*", "5*", "6*", "7*", "8*", "9*"]}}, identity: [snapshot_identifier]}
 aws_redshiftserverless_snapshot: {holds: data, acts: {retention_period: {unsafe: ["1*", "2*", "3*", "4*", "5*", "6*", "7*", "8*", "9*"]}}, identity: [snapshot_name]}
 aws_redshiftserverless_namespace: {holds: data, identity: [namespace_name], restore: a snapshot or recovery point}
@@ -87,13 +94,14 @@ aws_dynamodb_table_replica: {holds: data, protections: {deletion_protection_enab
 aws_dynamodb_table_item: {holds: data}
 aws_dynamodb_table_export: {holds: nothing, exposures: {s3_bucket: {unsafe: "*"}}}
 aws_dynamodb_resource_policy: {holds: identity, policies: [policy]}
-aws_elasticache_replication_group: {holds: data, protections: {at_rest_encryption_enabled: {safe: "true"}}, standards: {transit_encryption_enabled: {safe: "true"}, transit_encryption_mode: {safe: required}, automatic_failover_enabled: {safe: "true"}, auth_token: {safe: present}}, backups: {snapshot_retention_limit: {safe: increasing, floor: 1}, final_snapshot_identifier: {safe: present}}, identity: [replication_group_id], restore: a snapshot}
-aws_elasticache_cluster: {holds: data, backups: {snapshot_retention_limit: {safe: increasing, floor: 1}, final_snapshot_identifier: {safe: present}}, identity: [cluster_id], restore: a snapshot}
-aws_elasticache_serverless_cache: {holds: data, backups: {snapshot_retention_limit: {safe: increasing, floor: 1}}, identity: [name], restore: a snapshot}
+aws_elasticache_replication_group: {holds: data, serves: [global_replication_group_id, snapshot_name, snapshot_arns], protections: {at_rest_encryption_enabled: {safe: "true"}}, standards: {transit_encryption_enabled: {safe: "true"}, transit_encryption_mode: {safe: required}, automatic_failover_enabled: {safe: "true"}, auth_token: {safe: present}}, backups: {snapshot_retention_limit: {safe: increasing, floor: 1}, final_snapshot_identifier: {safe: present}}, identity: [replication_group_id], restore: a snapshot}
+aws_elasticache_cluster: {holds: data, serves: [snapshot_name, snapshot_arns], backups: {snapshot_retention_limit: {safe: increasing, floor: 1}, final_snapshot_identifier: {safe: present}}, identity: [cluster_id], restore: a snapshot}
+aws_elasticache_serverless_cache: {holds: data, serves: [snapshot_arns_to_restore], backups: {snapshot_retention_limit: {safe: increasing, floor: 1}}, identity: [name], restore: a snapshot}
 aws_elasticache_subnet_group: {holds: nothing, identity: [name]}
 aws_elasticache_parameter_group: {holds: nothing, standards: {parameter: {safe: "with maxmemory-policy=noeviction"}}, identity: [name]}
-aws_memorydb_cluster: {holds: data, standards: {acl_name: {safe: not open-access}}, backups: {snapshot_retention_limit: {safe: increasing, floor: 1}, final_snapshot_name: {safe: present}}, identity: [name], restore: a snapshot}
+aws_memorydb_cluster: {holds: data, serves: [snapshot_name, snapshot_arns], standards: {acl_name: {safe: not open-access}}, backups: {snapshot_retention_limit: {safe: increasing, floor: 1}, final_snapshot_name: {safe: present}}, identity: [name], restore: a snapshot}
 aws_memorydb_snapshot: {holds: data, identity: [name]}
+aws_opensearch_vpc_endpoint: {holds: routing, serves: [domain_arn]}
 aws_opensearch_domain: {holds: data, standards: {domain_endpoint_options.enforce_https: {safe: "true"}}, policies: [access_policies], identity: [domain_name], restore: a manual snapshot}
 aws_opensearch_domain_policy: {holds: identity, policies: [access_policies]}
 aws_opensearchserverless_collection: {holds: data, identity: [name]}
@@ -190,16 +198,16 @@ aws_s3_access_point: {holds: routing, policies: [policy], identity: [name]}
 aws_efs_file_system: {holds: data, protections: {encrypted: {safe: "true"}, protection.replication_overwrite: {safe: ENABLED}}, identity: [creation_token], restore: a recovery point of AWS Backup}
 aws_efs_file_system_policy: {holds: identity, policies: [policy]}
 aws_efs_backup_policy: {holds: nothing, protects: {holds: data, by: file_system_id, resets: "true"}, backups: {backup_policy.status: {safe: ENABLED}}}
-aws_efs_mount_target: {holds: routing}
+aws_efs_mount_target: {holds: routing, serves: [file_system_id]}
 aws_fsx_backup: {holds: data}
 aws_fsx_openzfs_snapshot: {holds: data, identity: [name]}
 aws_fsx_openzfs_volume: {holds: data, identity: [name]}
-aws_fsx_lustre_file_system: {holds: data, backups: {skip_final_backup: {safe: "false"}, automatic_backup_retention_days: {safe: increasing, floor: 1}}, restore: a backup}
+aws_fsx_lustre_file_system: {holds: data, serves: [backup_id, import_path], backups: {skip_final_backup: {safe: "false"}, automatic_backup_retention_days: {safe: increasing, floor: 1}}, restore: a backup}
 aws_fsx_ontap_file_system: {holds: data, backups: {automatic_backup_retention_days: {safe: increasing, floor: 1}}, restore: a backup}
 aws_fsx_ontap_storage_virtual_machine: {holds: data, identity: [name], restore: nothing; its volumes go with it}
 aws_fsx_ontap_volume: {holds: data, backups: {skip_final_backup: {safe: "false"}}, identity: [name], restore: a backup}
-aws_fsx_openzfs_file_system: {holds: data, backups: {skip_final_backup: {safe: "false"}, automatic_backup_retention_days: {safe: increasing, floor: 1}}, restore: a backup}
-aws_fsx_windows_file_system: {holds: data, backups: {skip_final_backup: {safe: "false"}, automatic_backup_retention_days: {safe: increasing, floor: 1}}, restore: a backup}
+aws_fsx_openzfs_file_system: {holds: data, serves: [backup_id], backups: {skip_final_backup: {safe: "false"}, automatic_backup_retention_days: {safe: increasing, floor: 1}}, restore: a backup}
+aws_fsx_windows_file_system: {holds: data, serves: [backup_id], backups: {skip_final_backup: {safe: "false"}, automatic_backup_retention_days: {safe: increasing, floor: 1}}, restore: a backup}
 aws_ebs_volume: {holds: data, protections: {encrypted: {safe: "true"}}, backups: {final_snapshot: {safe: "true"}}, restore: a snapshot of the volume}
 aws_ebs_snapshot: {holds: data}
 aws_ebs_snapshot_copy: {holds: data}

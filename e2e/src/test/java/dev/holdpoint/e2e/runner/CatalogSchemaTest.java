@@ -94,6 +94,7 @@ class CatalogSchemaTest {
                         facts.traits().acts().keySet().stream(),
                         facts.traits().policies().stream(),
                         facts.traits().holders().stream(),
+                        facts.traits().serves().stream(),
                         facts.traits().filled().stream(),
                         facts.traits().doors().stream()
                                 .flatMap(door -> Stream.of(

@@ -388,4 +388,26 @@ class ReachRulesTest {
                 .filteredOn(words -> words.startsWith("network-exposure"))
                 .hasSize(findings);
     }
+
+    @ParameterizedTest(name = "{0} {2} {3} {4}")
+    @CsvSource(delimiter = '|', quoteCharacter = '~', textBlock = """
+        aws_db_instance | null | {"replicate_source_db": "orders", "vpc_security_group_ids": ["sg-open"]} | {} | {} | true
+        aws_db_instance | null | {"restore_to_point_in_time": [{"source_dbi_resource_id": "db-1"}], "vpc_security_group_ids": ["sg-open"]} | {} | {} | true
+        aws_rds_cluster | null | {"vpc_security_group_ids": ["sg-open"]} | {"snapshot_identifier": true} | {"snapshot_identifier": {"references": ["terraform_data.any.output"]}} | true
+        aws_elasticache_cluster | null | {"snapshot_arns": ["arn:aws:s3:::dumps/a.rdb"], "security_group_ids": ["sg-open"]} | {} | {} | true
+        aws_efs_mount_target | null | {"file_system_id": "fs-1", "security_groups": ["sg-open"]} | {} | {} | true
+        aws_efs_mount_target | {"file_system_id": "fs-1", "security_groups": ["sg-1"]} | {"file_system_id": "fs-1", "security_groups": ["sg-open"]} | {} | {} | true
+        aws_db_proxy | null | {"auth": [{"secret_arn": "arn"}], "vpc_security_group_ids": ["sg-open"]} | {} | {} | true
+        aws_db_proxy | {"auth": [{"secret_arn": "arn"}], "vpc_security_group_ids": ["sg-1"]} | {"auth": [{"secret_arn": "other"}], "vpc_security_group_ids": ["sg-1"]} | {} | {} | false
+        aws_db_instance | null | {"replicate_source_db": "orders"} | {"vpc_security_group_ids": true} | {"vpc_security_group_ids": {"references": ["aws_security_group.new.id"]}} | false
+        aws_db_instance | null | {"vpc_security_group_ids": ["sg-1"]} | {"snapshot_identifier": true} | {"vpc_security_group_ids": {}} | false
+        aws_db_instance | null | {"snapshot_identifier": "", "restore_to_point_in_time": [], "vpc_security_group_ids": ["sg-1"]} | {} | {} | false
+        """)
+    void so_is_what_serves_data_from_its_first_moment(
+            String type, String before, String after, String unknown, String configured, boolean asked) {
+        assertThat(found(type, before, after, unknown, configured))
+                .filteredOn(words -> words.startsWith("network-exposure: It joins "))
+                .hasSize(asked ? 1 : 0)
+                .allMatch(words -> words.endsWith("can reach the data that it serves."));
+    }
 }

@@ -28,6 +28,7 @@ final class CatalogEntry {
     private final List<Traits.Door> doors = new ArrayList<>();
     private final List<String> policies = new ArrayList<>();
     private final List<String> holders = new ArrayList<>();
+    private final List<String> serves = new ArrayList<>();
     private final List<String> filled = new ArrayList<>();
     private final List<String> identity = new ArrayList<>();
     private final List<TypeFacts.Protector> protector = new ArrayList<>();
@@ -57,6 +58,7 @@ final class CatalogEntry {
             }
             case "policies" -> policies.addAll(CatalogFiles.words(parser, place));
             case "holders" -> holders.addAll(CatalogFiles.words(parser, place));
+            case "serves" -> serves.addAll(CatalogFiles.words(parser, place));
             case "filled" -> filled.addAll(CatalogFiles.words(parser, place));
             case "identity" -> identity.addAll(CatalogFiles.words(parser, place));
             case "protects" -> protector.add(CatalogFiles.protector(parser, place));
@@ -119,6 +121,7 @@ final class CatalogEntry {
                 standards,
                 acts,
                 holders,
+                serves,
                 Set.copyOf(filled),
                 CatalogFiles.flag(words, "beyond", place),
                 CatalogFiles.flag(words, "overwrites", place));

@@ -20,6 +20,7 @@ import java.util.stream.Stream;
  * @param standards those of the protections whose end loses nothing by itself, as that of a second zone or of encryption on the way
  * @param acts attribute path → patterns of values with which it later deletes, changes or starts something by itself
  * @param holders attributes that name who gets a role or policy
+ * @param serves attributes that name data from elsewhere which can be reached through it, as the source of a replica
  * @param filled blocks that the provider fills in when nobody writes them
  * @param beyond whether it acts on more than itself and what it was made with, as a template does
  * @param overwrites whether making one writes over what has its name already
@@ -34,13 +35,14 @@ public record Traits(
         Set<String> standards,
         Map<String, Set<String>> acts,
         List<String> holders,
+        List<String> serves,
         Set<String> filled,
         boolean beyond,
         boolean overwrites) {
     /** Nobody and nothing. */
     public static final Traits NONE = new Traits(
-            Map.of(), List.of(), Map.of(), List.of(), false, Set.of(), Set.of(), Map.of(), List.of(), Set.of(), false,
-            false);
+            Map.of(), List.of(), Map.of(), List.of(), false, Set.of(), Set.of(), Map.of(), List.of(), List.of(),
+            Set.of(), false, false);
 
     /** In lists of values: where the attribute is not set. */
     public static final String ABSENT = "absent";
@@ -57,6 +59,7 @@ public record Traits(
         standards = Set.copyOf(standards);
         acts = new LinkedHashMap<>(acts);
         holders = List.copyOf(holders);
+        serves = List.copyOf(serves);
         filled = Set.copyOf(filled);
     }
 

@@ -32,7 +32,8 @@ final class NetworkExposure implements Check {
     static final Rule RULE = new Rule(
             "network-exposure",
             "a firewall lets in as many public addresses as a /8 has, or more, in one rule or in several together; or a thing"
-                    + " gets a public address or endpoint; or what holds data joins another security group."
+                    + " gets a public address or endpoint; or what holds data joins another security group, or a replica, a"
+                    + " restored copy, a mount target or a proxy joins one that the plan does not make."
                     + " What was open before asks nobody again",
             "ask, high",
             "Whoever scans the Internet finds it within the hour, and tries every password and every known flaw.");
@@ -138,11 +139,18 @@ final class NetworkExposure implements Check {
                                 "If it is meant for everybody, ask what stands behind it, and who keeps it patched."));
     }
 
-    /** Of things that are there: every new one joins some group, and what is replaced is asked about for its loss. */
+    /**
+     * Of things that are there, and of those that serve data from their first moment. Every other new one joins some group while
+     * it is empty, and what is replaced is asked about for its loss.
+     */
     private static List<Finding> joined(Case seen, Weighed one, Value before, Value after) {
-        if (one.judgedAs() != Effect.UPDATE || !one.facts().holds().stateful()) {
+        boolean holds = one.judgedAs() == Effect.UPDATE && one.facts().holds().stateful();
+        if (!holds && !Firewalls.serves(one.facts().traits(), after)) {
             return List.of();
         }
+        String group = one.judgedAs() == Effect.CREATE
+                ? "a security group that this plan does not make"
+                : "another security group";
         return Firewalls.joined(
                         seen.terms().catalog(),
                         before,
@@ -152,8 +160,9 @@ final class NetworkExposure implements Check {
                 .map(
                         path -> RULE.ask(Tier.HIGH)
                                 .at(one.action())
-                                .saw("it joins another security group by `" + Sentences.place(path)
-                                        + "`, so whoever that group lets in can reach what it holds.")
+                                .saw("it joins " + group + " by `" + Sentences.place(path)
+                                        + "`, so whoever that group lets in can reach "
+                                        + (holds ? "what it holds." : "the data that it serves."))
                                 .approvers(
                                         "Look up all rules of that group, also those that other stacks gave it: this plan need not show them."))
                 .toList();

@@ -2,6 +2,7 @@ package dev.holdpoint.core.verdict.difference;
 
 import dev.holdpoint.core.plan.Value;
 import dev.holdpoint.core.verdict.catalog.Catalog;
+import dev.holdpoint.core.verdict.catalog.Traits;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
@@ -16,6 +17,15 @@ public final class Firewalls {
             Pattern.compile("security_group(s|_ids?|_names)$").asPredicate();
 
     private Firewalls() {}
+
+    /**
+     * Whether data from elsewhere can be reached through a thing. A source that is known only after apply can be any.
+     *
+     * @param after without marks of what is sensitive, and without what the provider alone fills in
+     */
+    public static boolean serves(Traits traits, Value after) {
+        return traits.serves().stream().flatMap(path -> after.at(path).stream()).anyMatch(source -> !source.isEmpty());
+    }
 
     /**
      * Paths of the attributes that name a group which they did not name before, or may: one that is known only after apply can be
