@@ -77,9 +77,11 @@ final class RunPod {
             }
             goOnForAMoment();
         }
-        if (!Objects.equals(serial(), before)) {
+        // It may have started and made its first thing between two looks, and then nobody has stopped it yet.
+        boolean stopped = signal("-STOP");
+        if (!stopped || !Objects.equals(serial(), before)) {
             letTheEngineGoOn();
-            throw new AssertionError("the engine was quicker than who should stop it: its state is stored");
+            throw new AssertionError("the engine was quicker than who should stop it");
         }
     }
 
@@ -111,9 +113,18 @@ final class RunPod {
 
     /** Lets it go on. */
     void letTheEngineGoOn() {
-        engines()
-                .forEach(engine ->
-                        Command.of("kill", "-CONT", Long.toString(engine.pid())).attempt());
+        signal("-CONT");
+    }
+
+    /** Whether an engine got it. */
+    private boolean signal(String signal) {
+        boolean sent = false;
+        for (ProcessHandle engine : engines()) {
+            sent |= Command.of("kill", signal, Long.toString(engine.pid()))
+                    .attempt()
+                    .ok();
+        }
+        return sent;
     }
 
     /** {@code kill -9} of the companion alone; returns when the kubelet has started another and it listens. */
