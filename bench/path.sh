@@ -70,13 +70,16 @@ since() {
 }
 
 path() { # NAME COUNT -> one line of milliseconds
-  local start
+  local start end
   ask "$1" "$2" >"$work/$1.yaml"
   start="$(now)"
   "$kubectl" create -f "$work/$1.yaml" >/dev/null
   "$kubectl" wait -n "$agents" "ichg/$1" --for=jsonpath='{.status.phase}'=AwaitingApproval --timeout=180s >/dev/null
-  echo "$(($(now) - start)) $(since "$start" '/namespaces/holdpoint-runs-plan/jobs[^"]*","verb":"create"')" \
-    "$(since "$start" '/infrastructureplans[^"]*","verb":"create"')"
+  end="$(now)"
+  # The preview is the last that was pushed to the branch.
+  echo "$((end - start)) $(since "$start" '/namespaces/holdpoint-runs-plan/jobs[^"]*","verb":"create"')" \
+    "$(since "$start" '/infrastructureplans[^"]*","verb":"create"')" \
+    "$(($(date -r "$cluster/git/infra.git/refs/heads/holdpoint/$agents/$1" +%s%3N) - start))"
   "$kubectl" patch -n "$agents" "ichg/$1" --type=merge -p '{"spec":{"withdrawal":{"reason":"The measurement is over."}}}' >/dev/null
   sleep 5 # what the attestor started for it ends
 }
@@ -105,9 +108,9 @@ bare() { # COUNT
   echo $(($(now) - start))
 }
 
-echo "load average $(cut -d' ' -f1-3 /proc/loadavg), $(nproc) processors, $rounds rounds, medians in ms"
+echo "load average $(cut -d' ' -f1-3 /proc/loadavg), $(nproc) processors, $rounds rounds, medians in ms since kubectl create was started"
 echo
-echo "| resources | bare init + plan + show | runs | create → review | plan Job made | plan stored | the rest |"
+echo "| resources | bare init + plan + show | runs | plan Job made | plan stored | preview in Git | kubectl sees AwaitingApproval |"
 echo "|---|---|---|---|---|---|---|"
 column() { awk -v n="$1" '{print $n}' "$work/path" | median; }
 for stacks in 0 2; do
@@ -120,11 +123,9 @@ for stacks in 0 2; do
       bare "$count" >>"$work/bare"
       path "bench-$count-$(now)" "$count" >>"$work/path"
     done
-    total="$(column 1)"
-    stored="$(column 3)"
     runs=$([ "$stacks" = 0 ] && echo "start when asked" || echo "stood by")
     made=$([ "$stacks" = 0 ] && column 2 || echo "before")
-    echo "| $count | $(median <"$work/bare") | $runs | $total | $made | $stored | $((total - stored)) |"
+    echo "| $count | $(median <"$work/bare") | $runs | $made | $(column 3) | $(column 4) | $(column 1) |"
   done
 done
 
