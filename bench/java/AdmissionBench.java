@@ -36,6 +36,8 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.LongStream;
 
 /**
@@ -49,11 +51,18 @@ public final class AdmissionBench {
     private static final String DIGEST = "a".repeat(64);
     private static final String IMAGE = "localhost/holdpoint@sha256:" + DIGEST;
     private static final PolicyValues VALUES = Release.values(List.of(IMAGE), DIGEST, "secrets", "");
+    private static final String NO_FINALIZERS = "{\"metadata\": {\"finalizers\": null}}";
     private static final List<String> WHAT = List.of(
             "DeletionGuard", "status of an InfrastructureChange", "status of a StackState", "ConfigMap elsewhere");
 
     private final AtomicInteger names = new AtomicInteger();
     private final ExecutorService writers = Executors.newFixedThreadPool(WRITERS, Thread.ofPlatform().daemon().factory());
+    private final Predicate<String> rules;
+
+    /** @param rules names of the policies that are measured */
+    private AdmissionBench(Predicate<String> rules) {
+        this.rules = rules;
+    }
 
     /** Makes the next write of one of the writers ready; what it returns is timed. */
     private interface Kind {
@@ -87,18 +96,22 @@ public final class AdmissionBench {
                             configMaps(admin)));
         }
 
-        void withRules() {
+        void withRules(Predicate<String> wanted) {
             new Kubectl(cluster.kubectl(), cluster.adminKubeconfig()).applyText(PolicyText.yaml(VALUES, Profile.API));
+            withoutRules(wanted.negate());
         }
 
         /** A policy without a binding is still asked whether it matches. Each has a finalizer that keeps it in force. */
-        void withoutRules() {
+        void withoutRules(Predicate<String> named) {
             try (KubernetesClient admin = client(cluster.adminKubeconfig())) {
                 for (var type : List.of(ValidatingAdmissionPolicyBinding.class, ValidatingAdmissionPolicy.class)) {
-                    admin.resources(type).resources().forEach(rule -> {
-                        rule.patch(PatchContext.of(PatchType.JSON_MERGE), "{\"metadata\": {\"finalizers\": null}}");
-                        rule.delete();
-                    });
+                    admin.resources(type)
+                            .resources()
+                            .filter(rule -> named.test(rule.item().getMetadata().getName()))
+                            .forEach(rule -> {
+                                rule.patch(PatchContext.of(PatchType.JSON_MERGE), NO_FINALIZERS);
+                                rule.delete();
+                            });
                 }
             }
         }
@@ -112,7 +125,8 @@ public final class AdmissionBench {
             Server first = Server.on(one, root);
             NativeCluster other = cluster(root, "bench-other");
             try {
-                new AdmissionBench().measure(first, Server.on(other, root), writes);
+                new AdmissionBench(Pattern.compile("holdpoint-(" + arguments[2] + ")").asMatchPredicate())
+                        .measure(first, Server.on(other, root), writes);
             } finally {
                 other.down();
             }
@@ -147,8 +161,8 @@ public final class AdmissionBench {
     }
 
     private List<Times> half(Server with, Server without, int writes) throws Exception {
-        with.withRules();
-        without.withoutRules();
+        with.withRules(rules);
+        without.withoutRules(name -> true);
         // Rules are compiled anew, and until that is done every write waits for a processor.
         Thread.sleep(20_000);
         List<Times> all = new ArrayList<>();
