@@ -11,15 +11,8 @@ work="$(mktemp -d)"
 trap 'rm -rf "$work"' EXIT
 
 [ -x /usr/bin/time ] || { echo "GNU time is needed for peak memory (Debian: apt-get install time)" >&2; exit 6; }
-if [ ! -x "$conftest" ]; then
-  PATH="$cache/tools/go/bin:$PATH"
-  command -v go >/dev/null || { echo "Go 1.26 or newer is needed to build conftest (https://go.dev/dl)" >&2; exit 6; }
-  echo "building conftest from its Go module, once" >&2
-  mkdir -p "$(dirname "$conftest")"
-  (cd "$here/e2e/tools/conftest" && CGO_ENABLED=0 GOTOOLCHAIN=local \
-    go build -mod=readonly -trimpath -ldflags '-s -w' -o "$conftest.unfinished" github.com/open-policy-agent/conftest)
-  mv "$conftest.unfinished" "$conftest"
-fi
+. "$here/bench/tool.sh"
+go_tool conftest github.com/open-policy-agent/conftest "$conftest"
 
 "$here/holdpoint" version >/dev/null # builds and rehearses, uncounted
 jar="$(echo "$here"/operator/app/target/holdpoint-app-*-all.jar)"

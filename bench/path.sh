@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
-# From `kubectl create` to the review in Git, beside the bare engine on the same tree, in one run; and where the time goes.
+# From `kubectl create` to the review in Git, beside the bare engine and beside Atlantis on the same tree, in turn; and where the
+# time goes. Atlantis needs a `gitea` on the PATH (conda-forge has one), curl and python3; without Gitea its column stays empty.
 # Needs the cluster that `./holdpoint demo --estate=plain` leaves up. Only opens changes, and withdraws them again.
 # usage: bench/path.sh [ROUNDS] [RESOURCES…]
 set -euo pipefail
@@ -18,7 +19,9 @@ newest() { ls -t "$cache"/tools/$1 2>/dev/null | head -1; }
 kubectl="$(newest 'kubernetes-*/kubectl')"
 tofu="$(newest 'opentofu-*/tofu')"
 work="$(mktemp -d)"
-trap 'rm -rf "$work"' EXIT
+gitea="$(command -v gitea || true)"
+. "$here/bench/atlantis.sh"
+trap 'atlantis_down; rm -rf "$work"' EXIT
 export KUBECONFIG="$work/agent"
 # A provider and its fake cloud would be measured along, and the bare engine has neither.
 if [ -n "$("$kubectl" --kubeconfig "$admin" get infrastructurestack shop -o 'jsonpath={.spec.providers}')" ]; then
@@ -37,6 +40,7 @@ server="$("$kubectl" --kubeconfig "$admin" config view --minify -o 'jsonpath={.c
 now() { date +%s%3N; }
 content() { printf 'resource "terraform_data" "bench" {\n  count = %s\n  input = count.index\n}\n' "$1"; }
 median() { sort -n | awk '{a[NR]=$1} END {print a[int((NR + 1) / 2)]}'; }
+spread() { sort -n | awk '{a[NR]=$1} END {print NR ? a[int((NR + 1) / 2)] " (" a[1] " to " a[NR] ")" : "no Gitea"}'; }
 
 ask() { # NAME COUNT
   cat <<EOF
@@ -108,24 +112,35 @@ bare() { # COUNT
   echo $(($(now) - start))
 }
 
-echo "load average $(cut -d' ' -f1-3 /proc/loadavg), $(nproc) processors, $rounds rounds, medians in ms since kubectl create was started"
+if [ -n "$gitea" ]; then
+  atlantis_up
+  atlantis_path 10 >/dev/null # as ours, it has worked before
+fi
+
+echo "load average $(cut -d' ' -f1-3 /proc/loadavg), $(nproc) processors, $rounds rounds, medians (and least to most) in ms since the client was started"
 echo
-echo "| resources | bare init + plan + show | runs | plan Job made | plan stored | preview in Git | kubectl sees AwaitingApproval |"
-echo "|---|---|---|---|---|---|---|"
-column() { awk -v n="$1" '{print $n}' "$work/path" | median; }
+echo "| resources | bare init + plan + show | Atlantis: comment | runs | plan Job made | plan stored | preview in Git | kubectl sees AwaitingApproval |"
+echo "|---|---|---|---|---|---|---|---|"
+column() { awk -v n="$1" '{print $n}' "$work/path" | "${2:-median}"; }
 for stacks in 0 2; do
   standby "$stacks"
   for count in "${counts[@]}"; do
     : >"$work/bare"
     : >"$work/path"
+    : >"$work/atlantis"
     for ((i = 1; i <= rounds; i++)); do
       ready "$stacks"
       bare "$count" >>"$work/bare"
+      if [ -n "$gitea" ]; then
+        atlantis_path "$count" >>"$work/atlantis"
+        sleep 2
+      fi
       path "bench-$count-$(now)" "$count" >>"$work/path"
     done
     runs=$([ "$stacks" = 0 ] && echo "start when asked" || echo "stood by")
     made=$([ "$stacks" = 0 ] && column 2 || echo "before")
-    echo "| $count | $(median <"$work/bare") | $runs | $made | $(column 3) | $(column 4) | $(column 1) |"
+    echo "| $count | $(median <"$work/bare") | $(spread <"$work/atlantis") | $runs | $made | $(column 3) |" \
+      "$(column 4 spread) | $(column 1) |"
   done
 done
 
