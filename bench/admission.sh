@@ -3,6 +3,7 @@
 # roles write most, and a ConfigMap that is none of our business. Starts two API servers of its own, one with the rules and
 # one without, and stops them.
 # usage: bench/admission.sh [WRITES per kind and side] [RULES, a pattern: a1 for that one alone, none to see the noise]
+#   [KINDS, a pattern: ConfigMap for that row alone]
 set -euo pipefail
 here="$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)"
 "$here/holdpoint" dev status >/dev/null || true # builds
@@ -13,4 +14,4 @@ path="$here/e2e/target/classes:$(cat "$here/e2e/target/classpath.txt")"
 work="$(mktemp -d)"
 trap 'rm -rf "$work"' EXIT
 "$(dirname "$java")/javac" -d "$work" -cp "$path" "$here"/bench/java/{AdmissionBench,PaperRole}.java
-"$java" -cp "$work:$path" AdmissionBench "$here" "${1:-4000}" "${2:-.*}"
+"$java" -cp "$work:$path" AdmissionBench "$here" "${1:-4000}" "${2:-.*}" "${3:-.}"

@@ -58,10 +58,15 @@ public final class AdmissionBench {
     private final AtomicInteger names = new AtomicInteger();
     private final ExecutorService writers = Executors.newFixedThreadPool(WRITERS, Thread.ofPlatform().daemon().factory());
     private final Predicate<String> rules;
+    private final List<String> measured;
 
-    /** @param rules names of the policies that are measured */
-    private AdmissionBench(Predicate<String> rules) {
+    /**
+     * @param rules names of the policies that are measured
+     * @param kinds which of {@link #WHAT}
+     */
+    private AdmissionBench(Predicate<String> rules, Predicate<String> kinds) {
         this.rules = rules;
+        this.measured = WHAT.stream().filter(kinds).toList();
     }
 
     /** Makes the next write of one of the writers ready; what it returns is timed. */
@@ -125,7 +130,9 @@ public final class AdmissionBench {
             Server first = Server.on(one, root);
             NativeCluster other = cluster(root, "bench-other");
             try {
-                new AdmissionBench(Pattern.compile("holdpoint-(" + arguments[2] + ")").asMatchPredicate())
+                new AdmissionBench(
+                                Pattern.compile("holdpoint-(" + arguments[2] + ")").asMatchPredicate(),
+                                Pattern.compile(arguments[3]).asPredicate())
                         .measure(first, Server.on(other, root), writes);
             } finally {
                 other.down();
@@ -155,8 +162,8 @@ public final class AdmissionBench {
         System.out.println(
                 "| write | without the rules: median, mean, 99 % (µs) | with them | median (each half) | mean |");
         System.out.println("|---|---|---|---|---|");
-        for (int kind = 0; kind < WHAT.size(); kind++) {
-            line(WHAT.get(kind), one.get(kind), other.get(kind));
+        for (int kind = 0; kind < measured.size(); kind++) {
+            line(measured.get(kind), one.get(kind), other.get(kind));
         }
     }
 
@@ -166,7 +173,8 @@ public final class AdmissionBench {
         // Rules are compiled anew, and until that is done every write waits for a processor.
         Thread.sleep(20_000);
         List<Times> all = new ArrayList<>();
-        for (int kind = 0; kind < WHAT.size(); kind++) {
+        for (String what : measured) {
+            int kind = WHAT.indexOf(what);
             turns(with.kinds().get(kind), without.kinds().get(kind), writes / 4); // warms up
             all.add(turns(with.kinds().get(kind), without.kinds().get(kind), writes));
         }
