@@ -9,6 +9,11 @@
   </parent>
   <artifactId>holdpoint-app</artifactId>
   <name>Holdpoint app: the hands</name>
+  <properties>
+    <!-- Short tests are over before the other compiler pays: it took nearly half of their processor time (ADR 0046). -->
+    <test.compilers>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</test.compilers>
+    <test.forks>3</test.forks>
+  </properties>
   <dependencies>
     <dependency>
       <groupId>dev.holdpoint</groupId>
@@ -159,7 +164,8 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
           <!-- Nothing works beside these tests, and each class of them has its own folder and its own servers. -->
-          <forkCount>2</forkCount>
+          <forkCount>${test.forks}</forkCount>
+          <argLine>-Xmx1g ${test.compilers} -XX:+EnableDynamicAgentLoading --enable-native-access=ALL-UNNAMED</argLine>
         </configuration>
       </plugin>
       <plugin>
@@ -254,4 +260,20 @@
       </plugin>
     </plugins>
   </build>
+  <profiles>
+    <profile>
+      <id>full</id>
+      <activation>
+        <property>
+          <name>holdpoint.full</name>
+          <value>true</value>
+        </property>
+      </activation>
+      <properties>
+        <!-- The long fuzz waits for nothing, and there the other compiler pays. -->
+        <test.compilers>-XX:TieredStopAtLevel=4</test.compilers>
+        <test.forks>2</test.forks>
+      </properties>
+    </profile>
+  </profiles>
 </project>
