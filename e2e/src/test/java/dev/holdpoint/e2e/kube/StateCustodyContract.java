@@ -10,6 +10,7 @@ import dev.holdpoint.app.port.StateCustody;
 import dev.holdpoint.app.port.StateCustody.Claim;
 import dev.holdpoint.app.port.StateCustody.NewState;
 import dev.holdpoint.core.digest.Sha256;
+import dev.holdpoint.e2e.cluster.OnlyInFull;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.Random;
@@ -297,6 +298,7 @@ interface StateCustodyContract {
     }
 
     @Test
+    @OnlyInFull
     default void the_largest_state_is_kept_though_it_compresses_to_nothing_less() {
         Scene scene = scene();
         byte[] noise = new byte[StateCustody.MAX_STATE];

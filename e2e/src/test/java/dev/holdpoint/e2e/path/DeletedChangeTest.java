@@ -10,6 +10,7 @@ import dev.holdpoint.api.StackStateStatus;
 import dev.holdpoint.app.adapter.kube.KubeGrants;
 import dev.holdpoint.app.port.RunKind;
 import dev.holdpoint.app.port.RunLabels;
+import dev.holdpoint.e2e.cluster.OnlyInFull;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -22,6 +23,7 @@ final class DeletedChangeTest {
     private static final int THINGS = 100;
 
     @Test
+    @OnlyInFull
     void a_change_can_be_deleted_until_it_is_ordered_and_its_name_used_again(Place place) {
         place.first();
         StackStateStatus before = place.state();

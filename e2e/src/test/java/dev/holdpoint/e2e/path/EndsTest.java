@@ -1,12 +1,12 @@
 package dev.holdpoint.e2e.path;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.holdpoint.api.ChangeStatus;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.StackStateStatus;
 import dev.holdpoint.app.port.RunKind;
+import dev.holdpoint.e2e.cluster.OnlyInFull;
 import org.junit.jupiter.api.Test;
 
 /** Changes that end without an apply leave nothing behind and stop nobody. */
@@ -32,6 +32,7 @@ final class EndsTest {
     }
 
     @Test
+    @OnlyInFull
     void a_change_can_be_taken_back_at_once_in_planning_and_in_the_queue(Place place) {
         place.first();
         StackStateStatus before = place.state();
@@ -78,6 +79,7 @@ final class EndsTest {
     }
 
     @Test
+    @OnlyInFull
     void a_change_taken_back_while_its_apply_pod_starts_is_withdrawn_when_the_pod_is_gone(Place place) {
         place.first();
         StackStateStatus before = place.state();
@@ -107,10 +109,8 @@ final class EndsTest {
     }
 
     @Test
+    @OnlyInFull
     void an_apply_pod_that_fits_on_no_node_ends_its_order_after_the_time_of_its_stack(Place place) {
-        assumeTrue(
-                Boolean.getBoolean("holdpoint.full"),
-                "waits for the time that an apply pod has to start; runs with -Dholdpoint.full=true");
         place.first();
         StackStateStatus before = place.state();
         place.ask(Asks.thing("no-room"));

@@ -11,6 +11,7 @@ import dev.holdpoint.api.GuardStatus;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.core.approval.DeviceKey;
+import dev.holdpoint.e2e.cluster.OnlyInFull;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -28,6 +29,7 @@ final class GuardLiftTest {
     private static final String THING = "terraform_data.retired";
 
     @Test
+    @OnlyInFull
     void a_guarded_thing_goes_after_people_lifted_the_guard_and_approved_a_change_that_came_later(Place place) {
         place.first();
         DeviceKey device = DeviceKey.ed25519();

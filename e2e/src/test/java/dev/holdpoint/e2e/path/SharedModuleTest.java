@@ -7,6 +7,7 @@ import dev.holdpoint.api.InfrastructureStack;
 import dev.holdpoint.api.ModuleSpec;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.e2e.cluster.Command;
+import dev.holdpoint.e2e.cluster.OnlyInFull;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,6 +26,7 @@ final class SharedModuleTest {
     Path elsewhere;
 
     @Test
+    @OnlyInFull
     void a_module_from_elsewhere_is_applied_once_people_signed_for_its_commit(Place place) throws IOException {
         place.first();
         place.ask(call("too-soon"));

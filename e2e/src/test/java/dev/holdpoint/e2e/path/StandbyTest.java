@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.app.port.RunKind;
 import dev.holdpoint.app.port.RunLabels;
+import dev.holdpoint.e2e.cluster.OnlyInFull;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.Test;
 @AtThePlace
 final class StandbyTest {
     @Test
+    @OnlyInFull
     void the_next_reviews_come_from_pods_that_stood_by_and_each_worked_once(Place place) {
         place.first();
         List<String> worked = new ArrayList<>();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.holdpoint.api.ChangeStatus;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.VoteStatus;
+import dev.holdpoint.e2e.cluster.OnlyInFull;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -59,6 +60,7 @@ final class VotesTest {
     }
 
     @Test
+    @OnlyInFull
     void a_reject_is_overruled_by_more_people_than_the_quorum_who_then_sign_the_new_round(Place place) {
         place.first();
         Rosters.welcome(place, "dana", "eve");

@@ -19,6 +19,7 @@ import dev.holdpoint.core.plan.ProviderLock;
 import dev.holdpoint.e2e.aws.AwsPackage;
 import dev.holdpoint.e2e.aws.ProviderHash;
 import dev.holdpoint.e2e.aws.ProviderPackage;
+import dev.holdpoint.e2e.cluster.OnlyInFull;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -130,6 +131,7 @@ class ProviderRunTest {
 
     /** A program of hundreds of megabytes, which is hashed before each use. */
     @Test
+    @OnlyInFull
     void the_aws_provider_goes_the_same_way() throws Exception {
         Optional<ProviderPackage> found = AwsPackage.find();
         assumeTrue(found.isPresent(), AwsPackage.missing());
