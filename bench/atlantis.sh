@@ -1,4 +1,4 @@
-# Sourced by path.sh: Atlantis on Gitea, both on loopback and as they come, with our engine and our estate.
+# Sourced by path.sh: Atlantis on Gitea, both on this machine and as they come, with our engine and our estate.
 # Needs `here`, `cache`, `work`, `tofu`, `gitea`, and the functions `now` and `content`.
 . "$here/bench/tool.sh"
 atlantis="$cache/tools/atlantis-0.35.0/atlantis"
@@ -57,7 +57,7 @@ atlantis_up() {
   local port
   port="$(free_port)"
   ln -s "$tofu" "$peer/bin/tofu"
-  # It listens on every interface and cannot be told otherwise: without this secret it does nothing.
+  # It listens on every interface and cannot be told otherwise: without this secret it takes no webhook.
   local secret
   secret="$(od -An -N16 -tx1 /dev/urandom | tr -d ' \n')"
   env -u TF_CLI_CONFIG_FILE "HOME=$peer" "PATH=$peer/bin:$PATH" "ATLANTIS_GITEA_TOKEN=$forge_token" \
