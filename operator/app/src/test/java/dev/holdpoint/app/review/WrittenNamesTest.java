@@ -52,14 +52,14 @@ class WrittenNamesTest {
                 .replace("NAME", attribute);
     }
 
-    private static Case read(String json) {
+    static Case read(String json) {
         if (!(PlanJson.read(json.getBytes(StandardCharsets.UTF_8)) instanceof PlanReading.Sound(var plan))) {
             throw new AssertionError("not a plan: " + json);
         }
         return Case.of(plan, TERMS).after(List.of());
     }
 
-    private static Case written(Case seen, String type, String attribute, String expression) {
+    static Case written(Case seen, String type, String attribute, String expression) {
         String main = "resource \"" + type + "\" \"x\" {\n  " + attribute + " = " + expression + "\n}\n";
         List<TreeEntry> files =
                 List.of(new TreeEntry("main.tf", TreeEntry.REGULAR, main.getBytes(StandardCharsets.UTF_8)));

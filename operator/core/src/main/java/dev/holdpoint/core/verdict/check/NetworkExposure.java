@@ -17,6 +17,7 @@ import dev.holdpoint.core.verdict.difference.Openings;
 import dev.holdpoint.core.verdict.difference.Outward;
 import dev.holdpoint.core.verdict.difference.Sources;
 import dev.holdpoint.core.verdict.evidence.Case;
+import dev.holdpoint.core.verdict.evidence.SecurityGroups;
 import dev.holdpoint.core.verdict.evidence.Weighed;
 import java.util.ArrayList;
 import java.util.List;
@@ -54,6 +55,7 @@ final class NetworkExposure implements Check {
         List<Finding> found = new ArrayList<>();
         Map<String, List<Part>> parts = new TreeMap<>();
         Effort effort = new Effort(seen.weighed().size());
+        SecurityGroups groups = new SecurityGroups(seen);
         for (Weighed one : seen.arriving()) {
             Traits traits = one.facts().traits();
             Value before = one.action().before().bare();
@@ -81,7 +83,7 @@ final class NetworkExposure implements Check {
                     .approvers("Ask who has to reach it from outside: a private address behind a load balancer or a VPN"
                             + " serves nearly everybody else.")));
             found.addAll(byName(one, before, after));
-            found.addAll(joined(seen, one, before, after));
+            found.addAll(joined(seen, groups, one, before, after));
         }
         parts.values().forEach(together -> found.addAll(together(effort, together)));
         return found;
@@ -93,11 +95,6 @@ final class NetworkExposure implements Check {
      */
     private static boolean isSomebody(Case seen, Weighed one, String path) {
         return namesOnly(seen, one, path, name -> isGivenName(seen, name));
-    }
-
-    private static boolean isGroup(WrittenThing.Named name) {
-        return Address.type(name.thing()).endsWith("_security_group")
-                && name.attribute().equals("id");
     }
 
     private static boolean namesOnly(Case seen, Weighed one, String path, Predicate<WrittenThing.Named> kind) {
@@ -143,7 +140,7 @@ final class NetworkExposure implements Check {
      * Of things that are there, and of those that serve data from their first moment. Every other new one joins some group while
      * it is empty, and what is replaced is asked about for its loss.
      */
-    private static List<Finding> joined(Case seen, Weighed one, Value before, Value after) {
+    private static List<Finding> joined(Case seen, SecurityGroups groups, Weighed one, Value before, Value after) {
         boolean holds = one.judgedAs() == Effect.UPDATE && one.facts().holds().stateful();
         if (!holds && !Firewalls.serves(one.facts().traits(), after)) {
             return List.of();
@@ -151,21 +148,29 @@ final class NetworkExposure implements Check {
         String group = one.judgedAs() == Effect.CREATE
                 ? "a security group that this plan does not make"
                 : "another security group";
-        return Firewalls.joined(
-                        seen.terms().catalog(),
-                        before,
-                        after,
-                        path -> namesOnly(seen, one, path, NetworkExposure::isGroup))
-                .stream()
-                .map(
-                        path -> RULE.ask(Tier.HIGH)
+        List<Finding> found = new ArrayList<>();
+        for (Firewalls.Joined list : Firewalls.joined(seen.terms().catalog(), before, after)) {
+            String place = "`" + Sentences.place(list.path()) + "`";
+            if (list.surely() || !namesOnly(seen, one, list.path(), name -> groups.isNewOr(name, list.before()))) {
+                found.add(
+                        RULE.ask(Tier.HIGH)
                                 .at(one.action())
-                                .saw("it joins " + group + " by `" + Sentences.place(path)
-                                        + "`, so whoever that group lets in can reach "
+                                .saw("it joins " + group + " by " + place + ", so whoever that group lets in can reach "
                                         + (holds ? "what it holds." : "the data that it serves."))
                                 .approvers(
-                                        "Look up all rules of that group, also those that other stacks gave it: this plan need not show them."))
-                .toList();
+                                        "Look up all rules of that group, also those that other stacks gave it: this plan need not show them."));
+            } else if (seen.source().isEmpty()) {
+                found.add(
+                        RULE.note(Tier.NONE)
+                                .at(one.action())
+                                .saw("not judged: " + place
+                                        + " is known only after apply, and beside the group that the plan"
+                                        + " names the id of any other may be written.")
+                                .requester(
+                                        "Give the configuration before and after the change as well (`--base DIR --head DIR`)."));
+            }
+        }
+        return found;
     }
 
     /** One rule of a firewall that is a thing of its own. */

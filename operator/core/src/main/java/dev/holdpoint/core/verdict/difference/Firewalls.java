@@ -3,9 +3,12 @@ package dev.holdpoint.core.verdict.difference;
 import dev.holdpoint.core.plan.Value;
 import dev.holdpoint.core.verdict.catalog.Catalog;
 import dev.holdpoint.core.verdict.catalog.Traits;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * Security groups that a thing joins. Their rules add up, and those of a group that exists need not stand in the plan: any stack
@@ -28,20 +31,33 @@ public final class Firewalls {
     }
 
     /**
-     * Paths of the attributes that name a group which they did not name before, or may: one that is known only after apply can be
-     * any.
+     * An attribute that names a group which it did not name before, or may.
+     *
+     * @param surely whether that group is known; one that is known only after apply can be any
+     * @param before the groups that it named
+     */
+    public record Joined(String path, boolean surely, Set<String> before) {}
+
+    /**
+     * Where a thing joins groups.
      *
      * @param before without marks of what is sensitive
      * @param after likewise, and without what the provider alone fills in
-     * @param planned whether what is unknown at a path is the id of a group that this plan makes, whose rules are judged there
      */
-    public static List<String> joined(Catalog catalog, Value before, Value after, Predicate<String> planned) {
-        return Brought.in(catalog, TELLING, before, after).stream()
-                .filter(brought -> MEMBERSHIP.test(brought.path()))
-                .filter(brought -> brought.more(group -> !group.isEmpty()).isPresent()
-                        || (brought.after().stream().anyMatch(Value.Unknown.class::isInstance)
-                                && !planned.test(brought.path())))
-                .map(Brought::path)
-                .toList();
+    public static List<Joined> joined(Catalog catalog, Value before, Value after) {
+        List<Joined> found = new ArrayList<>();
+        for (Brought brought : Brought.in(catalog, TELLING, before, after)) {
+            if (MEMBERSHIP.test(brought.path())) {
+                boolean surely = brought.more(group -> !group.isEmpty()).isPresent();
+                if (surely || brought.after().stream().anyMatch(Value.Unknown.class::isInstance)) {
+                    found.add(new Joined(brought.path(), surely, ids(brought.before())));
+                }
+            }
+        }
+        return found;
+    }
+
+    private static Set<String> ids(List<Value> groups) {
+        return groups.stream().flatMap(group -> group.plain().stream()).collect(Collectors.toSet());
     }
 }
