@@ -11,10 +11,10 @@ import dev.holdpoint.core.verdict.Finding;
 import dev.holdpoint.core.verdict.Verdict;
 import dev.holdpoint.core.verdict.catalog.Catalog;
 import dev.holdpoint.core.verdict.evidence.Case;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -77,7 +77,8 @@ public final class Redactor {
         Redactor redactor = new Redactor(documents, new Taint(all));
         redactor.knownKeys.addAll(plan.words().literals());
         registered.forEach(address -> redactor.knownKeys.addAll(Address.keys(address)));
-        List<String> changed = new ArrayList<>();
+        // In the order of the plan, which engines have sorted: to sort them once more then costs next to nothing.
+        Set<String> changed = new LinkedHashSet<>();
         for (PlannedAction action : plan.actions()) {
             changed.add(action.address());
             action.previousAddress().ifPresent(changed::add);
@@ -87,19 +88,27 @@ public final class Redactor {
         // The longest first, so that hidden keys are counted in the same order each time.
         changed.stream()
                 .filter(address -> address.contains("[\""))
-                .distinct()
                 .sorted(Comparator.comparingInt(String::length).reversed().thenComparing(Comparator.naturalOrder()))
                 .forEach(redactor::address);
         changed.addAll(registered);
         plan.drift().forEach(action -> changed.add(action.address()));
-        redactor.places = new Phrases(changed.stream()
-                .flatMap(address -> Stream.of(address, Address.configured(address), Address.type(address)))
-                .filter(name -> name.indexOf('_') > 0 || name.indexOf('.') > 0)
-                .collect(Collectors.toSet()));
+        redactor.places = new Phrases(names(changed));
         redactor.around = new Taint(all.stream()
                 .filter(secret -> !redactor.places.in(secret).isEmpty())
                 .collect(Collectors.toSet()));
         return redactor;
+    }
+
+    /** What stands in Git of these addresses, and could not be a plain word. */
+    private static Set<String> names(Set<String> addresses) {
+        Set<String> names = new LinkedHashSet<>(addresses);
+        for (String address : addresses) {
+            String place = Address.configured(address);
+            names.add(place);
+            names.add(Address.type(place));
+        }
+        names.removeIf(name -> name.indexOf('_') <= 0 && name.indexOf('.') <= 0);
+        return names;
     }
 
     /** Whether a word looks like a credential, whoever chose it. */
@@ -108,6 +117,9 @@ public final class Redactor {
     }
 
     private void noteShort(PlannedAction action) {
+        if (action.before().isEmpty() && action.after().isEmpty()) {
+            return;
+        }
         Stream.concat(
                         HiddenFields.of(documents, action).stream(),
                         Stream.of(action.before(), action.after()).flatMap(side -> Marks.secrets(side).stream()))

@@ -9,6 +9,8 @@ import java.util.function.UnaryOperator;
  * {@code module.a["x"].aws_subnet.b[0]}.
  */
 public final class Address {
+    private static final String MODULE = "module.";
+
     private Address() {}
 
     /** Without instance keys: as it stands in the configuration. */
@@ -56,41 +58,45 @@ public final class Address {
     /** The module that it is in, without instance keys; empty for the root. */
     public static String module(String address) {
         String plain = configured(address);
-        StringBuilder module = new StringBuilder();
-        String rest = plain;
-        while (rest.startsWith("module.")) {
-            int end = rest.indexOf('.', "module.".length());
-            if (end < 0) {
-                return plain;
-            }
-            module.append(module.isEmpty() ? "" : ".").append(rest, 0, end);
-            rest = rest.substring(end + 1);
-        }
-        return module.toString();
+        int end = modulesEnd(plain);
+        return end < 0 ? plain : plain.substring(0, Math.max(0, end - 1));
     }
 
     /** The type of the managed thing at an address; empty where the address has none. */
     public static String type(String address) {
-        String module = module(address);
         String plain = configured(address);
-        String rest = module.isEmpty() ? plain : plain.substring(Math.min(plain.length(), module.length() + 1));
-        int dot = rest.indexOf('.');
-        return dot < 0 ? "" : rest.substring(0, dot);
+        int start = modulesEnd(plain);
+        int dot = start < 0 ? -1 : plain.indexOf('.', start);
+        return dot < 0 ? "" : plain.substring(start, dot);
+    }
+
+    /** Index of what follows the module calls; -1 where the address is that of a module. */
+    private static int modulesEnd(String plain) {
+        int i = 0;
+        while (plain.startsWith(MODULE, i)) {
+            int dot = plain.indexOf('.', i + MODULE.length());
+            if (dot < 0) {
+                return -1;
+            }
+            i = dot + 1;
+        }
+        return i;
     }
 
     private static String walk(String address, UnaryOperator<String> replace) {
+        int open = address.indexOf('[');
+        if (open < 0) {
+            return address;
+        }
         StringBuilder out = new StringBuilder();
         int i = 0;
-        while (i < address.length()) {
-            if (address.charAt(i) != '[') {
-                out.append(address.charAt(i++));
-                continue;
-            }
-            int end = keyEnd(address, i + 1);
-            out.append(replace.apply(address.substring(i + 1, end)));
+        while (open >= 0) {
+            int end = keyEnd(address, open + 1);
+            out.append(address, i, open).append(replace.apply(address.substring(open + 1, end)));
             i = Math.min(address.length(), end + 1);
+            open = address.indexOf('[', i);
         }
-        return out.toString();
+        return out.append(address, i, address.length()).toString();
     }
 
     /** Index of the bracket that closes the key, or the length where none does. */
