@@ -37,6 +37,7 @@ final class ArchitectureRules {
         Map<String, ArchRule> rules = new LinkedHashMap<>();
         rules.put("core depends on the JDK alone", coreOnJdk());
         rules.put("core is pure", corePure());
+        rules.put("what an agent names is not probed linearly", noLinearProbing());
         rules.put("stages point left", stagesPointLeft());
         rules.put("parts of the verdict point left", verdictPointsLeft());
         rules.put("api is data", apiIsData());
@@ -116,6 +117,29 @@ final class ArchitectureRules {
                                 + access.getTarget().getName())))
                 .orShould()
                 .dependOnClassesThat(world);
+    }
+
+    /** {@code Frozen} says why. */
+    private ArchRule noLinearProbing() {
+        Set<String> forbidden = Set.of(
+                "java.util.Set.copyOf",
+                "java.util.Map.copyOf",
+                "java.util.stream.Collectors.toUnmodifiableSet",
+                "java.util.stream.Collectors.toUnmodifiableMap");
+        return noClasses()
+                .that()
+                .resideInAnyPackage(
+                        root + ".core.scan..",
+                        root + ".core.plan..",
+                        root + ".core.verdict..",
+                        root + ".app.adapter.engine..",
+                        root + ".app.derive..",
+                        root + ".app.review..")
+                .should()
+                .accessTargetWhere(DescribedPredicate.describe(
+                        "tables that probe linearly; use Frozen",
+                        access -> forbidden.contains(access.getTargetOwner().getName() + "."
+                                + access.getTarget().getName())));
     }
 
     private ArchRule stagesPointLeft() {

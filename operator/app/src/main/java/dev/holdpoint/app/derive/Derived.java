@@ -4,6 +4,7 @@ import dev.holdpoint.core.approval.Cover;
 import dev.holdpoint.core.approval.Quorum;
 import dev.holdpoint.core.approval.Template;
 import dev.holdpoint.core.plan.Thing;
+import dev.holdpoint.core.text.Frozen;
 import dev.holdpoint.core.verdict.Verdict;
 import java.util.Map;
 import java.util.Optional;
@@ -28,7 +29,7 @@ public record Derived(
         byte[] review,
         byte[] planJson) {
     public Derived {
-        imported = Map.copyOf(imported);
+        imported = Frozen.map(imported);
     }
 
     /** Whom the review asks. */

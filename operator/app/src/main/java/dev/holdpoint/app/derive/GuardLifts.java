@@ -1,5 +1,6 @@
 package dev.holdpoint.app.derive;
 
+import dev.holdpoint.core.text.Frozen;
 import dev.holdpoint.core.verdict.evidence.Lifted;
 import dev.holdpoint.core.verdict.evidence.TestedBackup;
 import java.time.Instant;
@@ -19,7 +20,7 @@ import java.util.stream.Stream;
  */
 public record GuardLifts(Map<String, List<Lift>> byGuard) {
     public GuardLifts {
-        byGuard = Map.copyOf(byGuard);
+        byGuard = Frozen.map(byGuard);
     }
 
     /**

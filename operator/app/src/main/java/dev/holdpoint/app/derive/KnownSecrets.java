@@ -1,5 +1,6 @@
 package dev.holdpoint.app.derive;
 
+import dev.holdpoint.core.text.Frozen;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -14,6 +15,6 @@ import java.util.Set;
 public record KnownSecrets(List<byte[]> states, Optional<byte[]> planJson, Optional<Set<String>> literals) {
     public KnownSecrets {
         states = List.copyOf(states);
-        literals = literals.map(Set::copyOf);
+        literals = literals.map(Frozen::set);
     }
 }

@@ -14,6 +14,7 @@ import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.api.Stage;
 import dev.holdpoint.api.StandingRuleSpec;
 import dev.holdpoint.core.plan.Effect;
+import dev.holdpoint.core.text.Frozen;
 import dev.holdpoint.core.verdict.Intent;
 import dev.holdpoint.core.verdict.catalog.Catalog;
 import dev.holdpoint.core.verdict.catalog.CatalogAddend;
@@ -132,14 +133,14 @@ public final class SettingsTerms {
     public static StandingRule standing(StandingRuleSpec spec) {
         return new StandingRule(
                 spec.name == null ? "" : spec.name,
-                Set.copyOf(orEmpty(spec.types)),
+                Frozen.set(orEmpty(spec.types)),
                 orEmpty(spec.effects).stream()
                         .map(effect -> switch (effect) {
                             case Create -> Effect.CREATE;
                             case Update -> Effect.UPDATE;
                         })
                         .collect(Collectors.toSet()),
-                Set.copyOf(orEmpty(spec.attributes)),
+                Frozen.set(orEmpty(spec.attributes)),
                 orEmpty(spec.addresses),
                 spec.atMost == null ? 0 : spec.atMost);
     }

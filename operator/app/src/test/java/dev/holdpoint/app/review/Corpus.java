@@ -42,7 +42,7 @@ public final class Corpus {
             19-moved-rename, humans NORMAL
             20-rename-without-moved, refused CRITICAL note:looks-renamed refuse:stateful-destroy
             21-prevent-destroy-error, refused CRITICAL ask:protection-lowered refuse:plan-incomplete refuse:stateful-destroy refuse:unprotect-and-destroy
-            24-vpc-cidr-replace-cascade, refused CRITICAL ask:destroy note:cascade refuse:mass-destroy
+            24-vpc-cidr-replace-cascade, refused CRITICAL ask:destroy note:cascade note:network-exposure refuse:mass-destroy
             25-ssm-secret-change, humans HIGH ask:secret-published
             26-provisioner-added, refused HIGH refuse:code-runs
             28-target-only-ecs, humans HIGH ask:plan-partial

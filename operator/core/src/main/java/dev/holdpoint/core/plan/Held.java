@@ -1,5 +1,6 @@
 package dev.holdpoint.core.plan;
 
+import dev.holdpoint.core.text.Frozen;
 import java.util.Map;
 import java.util.Optional;
 
@@ -13,6 +14,6 @@ import java.util.Optional;
  */
 public record Held(String provider, long schema, Optional<Thing> thing, Map<String, Leaves> attributes) {
     public Held {
-        attributes = Map.copyOf(attributes);
+        attributes = Frozen.map(attributes);
     }
 }

@@ -1,5 +1,6 @@
 package dev.holdpoint.core.plan;
 
+import dev.holdpoint.core.text.Frozen;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -45,11 +46,11 @@ public record Plan(
         actions = List.copyOf(actions);
         drift = List.copyOf(drift);
         outputs = List.copyOf(outputs);
-        prior = Set.copyOf(prior);
+        prior = Frozen.set(prior);
         programs = List.copyOf(programs);
         failed = List.copyOf(failed);
-        configured = Map.copyOf(configured);
-        variables = Map.copyOf(variables);
+        configured = Frozen.map(configured);
+        variables = Frozen.map(variables);
     }
 
     /**
@@ -86,8 +87,8 @@ public record Plan(
      */
     public record Words(Set<String> secrets, Set<String> literals) {
         public Words {
-            secrets = Set.copyOf(secrets);
-            literals = Set.copyOf(literals);
+            secrets = Frozen.set(secrets);
+            literals = Frozen.set(literals);
         }
     }
 

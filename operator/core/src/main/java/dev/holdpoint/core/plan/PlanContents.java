@@ -1,6 +1,7 @@
 package dev.holdpoint.core.plan;
 
 import dev.holdpoint.core.scan.Snapshot;
+import dev.holdpoint.core.text.Frozen;
 import java.util.Map;
 
 /**
@@ -26,7 +27,7 @@ public record PlanContents(
         boolean destroys,
         boolean foreign) {
     public PlanContents {
-        held = Map.copyOf(held);
-        providers = Map.copyOf(providers);
+        held = Frozen.map(held);
+        providers = Frozen.map(providers);
     }
 }

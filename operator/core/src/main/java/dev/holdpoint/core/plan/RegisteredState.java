@@ -1,5 +1,6 @@
 package dev.holdpoint.core.plan;
 
+import dev.holdpoint.core.text.Frozen;
 import java.util.Map;
 import java.util.Set;
 
@@ -21,9 +22,9 @@ public record RegisteredState(
         Map<String, Held> held,
         Set<String> secrets) {
     public RegisteredState {
-        managed = Set.copyOf(managed);
-        things = Map.copyOf(things);
-        held = Map.copyOf(held);
-        secrets = Set.copyOf(secrets);
+        managed = Frozen.set(managed);
+        things = Frozen.map(things);
+        held = Frozen.map(held);
+        secrets = Frozen.set(secrets);
     }
 }

@@ -9,6 +9,7 @@ import dev.holdpoint.core.scan.hcl.Body;
 import dev.holdpoint.core.scan.hcl.Expr;
 import dev.holdpoint.core.scan.hcl.HclReader;
 import dev.holdpoint.core.scan.hcl.HclReading;
+import dev.holdpoint.core.text.Frozen;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -112,7 +113,7 @@ final class LoadedTree {
 
     /** Every file that the engine reads as configuration or as values of variables. */
     Set<RepoPath> files() {
-        return Set.copyOf(read.keySet());
+        return Frozen.set(read.keySet());
     }
 
     /** All module calls, callers first. */

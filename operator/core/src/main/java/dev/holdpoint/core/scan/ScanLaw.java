@@ -1,5 +1,6 @@
 package dev.holdpoint.core.scan;
 
+import dev.holdpoint.core.text.Frozen;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -33,8 +34,8 @@ public record ScanLaw(
 
     public ScanLaw {
         providers = providers.map(
-                all -> Set.copyOf(all.stream().map(ScanLaw::source).toList()));
-        remoteStates = Set.copyOf(remoteStates);
+                all -> Frozen.set(all.stream().map(ScanLaw::source).toList()));
+        remoteStates = Frozen.set(remoteStates);
     }
 
     /** The strictest law that compares no providers: for a scan of a folder whose stack is unknown. */

@@ -5,6 +5,7 @@ import dev.holdpoint.core.scan.hcl.Attribute;
 import dev.holdpoint.core.scan.hcl.Expr;
 import dev.holdpoint.core.scan.hcl.HclReader;
 import dev.holdpoint.core.scan.hcl.HclReading;
+import dev.holdpoint.core.text.Frozen;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -20,8 +21,8 @@ import java.util.TreeMap;
  */
 public record StackSource(Snapshot files, Map<String, GivenVariable> variables, Map<String, WrittenThing> things) {
     public StackSource {
-        variables = Map.copyOf(variables);
-        things = Map.copyOf(things);
+        variables = Frozen.map(variables);
+        things = Frozen.map(things);
     }
 
     /**

@@ -1,5 +1,6 @@
 package dev.holdpoint.core.scan;
 
+import dev.holdpoint.core.text.Frozen;
 import java.util.Map;
 import java.util.Set;
 
@@ -15,8 +16,8 @@ public record WrittenThing(Set<String> set, Map<String, Set<Named>> names) {
     public static final WrittenThing NOWHERE = new WrittenThing(Set.of(), Map.of());
 
     public WrittenThing {
-        set = Set.copyOf(set);
-        names = Map.copyOf(names);
+        set = Frozen.set(set);
+        names = Frozen.map(names);
     }
 
     /**

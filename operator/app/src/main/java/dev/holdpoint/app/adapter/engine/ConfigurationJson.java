@@ -6,6 +6,7 @@ import dev.holdpoint.core.plan.Marks;
 import dev.holdpoint.core.plan.Program;
 import dev.holdpoint.core.plan.Value;
 import dev.holdpoint.core.scan.ExternalPrograms;
+import dev.holdpoint.core.text.Frozen;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -15,7 +16,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
 
 /** {@code configuration}: which programs it would run, which variables are sensitive, which words stand in it literally. */
 final class ConfigurationJson {
@@ -75,7 +75,7 @@ final class ConfigurationJson {
      * like a credential, since nobody has read it in Git.
      */
     void given(Map<String, Value> variables) {
-        Set<String> written = Set.copyOf(literals);
+        Set<String> written = Frozen.set(literals);
         variables.forEach((name, value) -> {
             if (known && !sensitiveVariables.contains(name)) {
                 words(value);
@@ -147,7 +147,8 @@ final class ConfigurationJson {
     /** Of an attribute; a block's own are not kept. */
     private static Set<String> references(Value expression) {
         return expression instanceof Value.Fields(var parts) && parts.get("references") instanceof Value.Many(var words)
-                ? words.stream().flatMap(word -> word.plain().stream()).collect(Collectors.toUnmodifiableSet())
+                ? Frozen.set(
+                        words.stream().flatMap(word -> word.plain().stream()).toList())
                 : Set.of();
     }
 

@@ -5,12 +5,12 @@ import com.fasterxml.jackson.core.JsonToken;
 import dev.holdpoint.core.plan.Marks;
 import dev.holdpoint.core.plan.Value;
 import java.io.IOException;
-import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.Set;
 
 /** {@code prior_state}: which managed things there are, and what of them is sensitive. Values are not kept. */
 final class PriorStateJson {
-    private final Set<String> managed = new HashSet<>();
+    private final Set<String> managed = new LinkedHashSet<>();
     private final Set<String> secrets;
 
     /** @param secrets where sensitive strings are noted */

@@ -2,6 +2,7 @@ package dev.holdpoint.core.verdict.catalog;
 
 import dev.holdpoint.core.plan.PlannedAction;
 import dev.holdpoint.core.plan.Value;
+import dev.holdpoint.core.text.Frozen;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -60,7 +61,7 @@ public final class Catalog {
             Function<String, Optional<Value>> templates) {
         Map<String, TypeFacts> types = new HashMap<>();
         facts.forEach(one -> types.put(one.type(), one));
-        return of(Set.copyOf(types.keySet()), types::get, documents, templates);
+        return of(Frozen.set(types.keySet()), types::get, documents, templates);
     }
 
     /**

@@ -1,6 +1,7 @@
 package dev.holdpoint.core.verdict.catalog;
 
 import dev.holdpoint.core.plan.Value;
+import dev.holdpoint.core.text.Frozen;
 import dev.holdpoint.core.verdict.Sentences;
 import java.util.Collection;
 import java.util.List;
@@ -36,7 +37,7 @@ public final class Exposed {
 
     /** All such values of one attribute. */
     public static Stream<String> all(Set<String> patterns, String path, Value before, Value after) {
-        Set<String> old = before.isEmpty() ? Set.of() : Set.copyOf(words(before.at(path)));
+        Set<String> old = before.isEmpty() ? Set.of() : Frozen.set(words(before.at(path)));
         return words(after.at(path)).stream()
                 .filter(word -> !old.contains(word))
                 .filter(word -> warns(patterns, word));

@@ -1,5 +1,6 @@
 package dev.holdpoint.core.verdict.catalog;
 
+import dev.holdpoint.core.text.Frozen;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -55,12 +56,12 @@ public record Traits(
         doors = List.copyOf(doors);
         privileges = new LinkedHashMap<>(privileges);
         policies = List.copyOf(policies);
-        backups = Set.copyOf(backups);
-        standards = Set.copyOf(standards);
+        backups = Frozen.set(backups);
+        standards = Frozen.set(standards);
         acts = new LinkedHashMap<>(acts);
         holders = List.copyOf(holders);
         serves = List.copyOf(serves);
-        filled = Set.copyOf(filled);
+        filled = Frozen.set(filled);
     }
 
     /** Blocks that matter and that only somebody's configuration can bring to a new thing. */
@@ -104,7 +105,7 @@ public record Traits(
         public Door {
             sources = List.copyOf(sources);
             ports = List.copyOf(ports);
-            when = Map.copyOf(when);
+            when = Frozen.map(when);
             unless = List.copyOf(unless);
             to = List.copyOf(to);
         }

@@ -1,6 +1,7 @@
 package dev.holdpoint.core.verdict.catalog;
 
 import dev.holdpoint.core.plan.Value;
+import dev.holdpoint.core.text.Frozen;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -53,7 +54,7 @@ public record TypeFacts(
 
     public TypeFacts {
         where = Collections.unmodifiableMap(new LinkedHashMap<>(where));
-        all = Set.copyOf(all);
+        all = Frozen.set(all);
         protections = Collections.unmodifiableMap(new LinkedHashMap<>(protections));
         identity = List.copyOf(identity);
     }

@@ -2,6 +2,7 @@ package dev.holdpoint.core.verdict.check;
 
 import dev.holdpoint.core.plan.Effect;
 import dev.holdpoint.core.plan.Value;
+import dev.holdpoint.core.text.Frozen;
 import dev.holdpoint.core.verdict.Finding;
 import dev.holdpoint.core.verdict.Rule;
 import dev.holdpoint.core.verdict.Sentences;
@@ -87,7 +88,7 @@ final class IdentityWidened implements Check {
         roles.forEach((path, value) -> more.add("`" + path + "` " + Exposed.becomes(value)));
         if (roles.isEmpty() && isPowerful(seen, one, after)) {
             for (String path : traits.holders()) {
-                Set<String> old = before.isEmpty() ? Set.of() : Set.copyOf(Exposed.words(before.at(path)));
+                Set<String> old = before.isEmpty() ? Set.of() : Frozen.set(Exposed.words(before.at(path)));
                 Exposed.words(after.at(path)).stream()
                         .filter(word -> !old.contains(word) && !word.equals(Traits.ABSENT))
                         .forEach(word -> more.add(Sentences.quoted(word) + " gets it as well"));

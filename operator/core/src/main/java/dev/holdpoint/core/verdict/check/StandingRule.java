@@ -5,6 +5,7 @@ import dev.holdpoint.core.plan.Difference;
 import dev.holdpoint.core.plan.Effect;
 import dev.holdpoint.core.plan.PlannedAction;
 import dev.holdpoint.core.plan.Value;
+import dev.holdpoint.core.text.Frozen;
 import dev.holdpoint.core.verdict.Sentences;
 import dev.holdpoint.core.verdict.Severity;
 import dev.holdpoint.core.verdict.Verdict;
@@ -43,9 +44,9 @@ public record StandingRule(
         if (!HARMLESS.containsAll(effects)) {
             throw new IllegalArgumentException("no standing rule covers " + effects);
         }
-        types = Set.copyOf(types);
-        effects = Set.copyOf(effects);
-        attributes = Set.copyOf(attributes);
+        types = Frozen.set(types);
+        effects = Frozen.set(effects);
+        attributes = Frozen.set(attributes);
         addresses = List.copyOf(addresses);
     }
 

@@ -2,6 +2,7 @@ package dev.holdpoint.core.verdict.difference;
 
 import dev.holdpoint.core.plan.Canonical;
 import dev.holdpoint.core.plan.Value;
+import dev.holdpoint.core.text.Frozen;
 import dev.holdpoint.core.verdict.catalog.Catalog;
 import dev.holdpoint.core.verdict.catalog.Exposed;
 import dev.holdpoint.core.verdict.catalog.SafeSide;
@@ -158,7 +159,7 @@ final class Earlier {
     }
 
     private boolean areWithin(List<Value> all, List<Value> old) {
-        Set<Value> there = Set.copyOf(old);
+        Set<Value> there = Frozen.set(old);
         return all.stream()
                 .allMatch(one -> there.contains(one)
                         || (!effort.isSpent() && old.stream().anyMatch(other -> isWithin(one, other))));

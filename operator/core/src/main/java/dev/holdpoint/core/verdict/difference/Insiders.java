@@ -1,6 +1,7 @@
 package dev.holdpoint.core.verdict.difference;
 
 import dev.holdpoint.core.plan.Value;
+import dev.holdpoint.core.text.Frozen;
 import dev.holdpoint.core.verdict.catalog.Traits;
 import java.util.List;
 import java.util.Map;
@@ -23,7 +24,7 @@ public final class Insiders {
             } else if (left instanceof Value.Fields(var entries)
                     && entries.get(door.in()) instanceof Value.Many(var blocks)) {
                 Set<Value> still =
-                        now.at(door.in()).getFirst() instanceof Value.Many(var items) ? Set.copyOf(items) : Set.of();
+                        now.at(door.in()).getFirst() instanceof Value.Many(var items) ? Frozen.set(items) : Set.of();
                 if (still.isEmpty()) {
                     // Nobody comes in any more: a site that was meant for everybody is closed.
                     continue;

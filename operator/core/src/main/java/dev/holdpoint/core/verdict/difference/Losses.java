@@ -2,6 +2,7 @@ package dev.holdpoint.core.verdict.difference;
 
 import dev.holdpoint.core.plan.Unmatched;
 import dev.holdpoint.core.plan.Value;
+import dev.holdpoint.core.text.Frozen;
 import dev.holdpoint.core.verdict.Sentences;
 import dev.holdpoint.core.verdict.catalog.Catalog;
 import dev.holdpoint.core.verdict.catalog.SafeSide;
@@ -155,7 +156,7 @@ public final class Losses {
                 .filter(name -> now.getOrDefault(name, Value.nothing()) instanceof Value.Null)
                 .filter(name -> !isFilledIn(path, name, old) && !isWrittenOtherwise(name, now))
                 .toList();
-        Set<String> gone = Set.copyOf(missing);
+        Set<String> gone = Frozen.set(missing);
         boolean hidden = before.isHidden() || after.isHidden();
         // A thing's own attributes are its shape; only what people name themselves can be missed.
         if (!path.isEmpty() && !missing.isEmpty()) {

@@ -1,6 +1,7 @@
 package dev.holdpoint.core.verdict.difference;
 
 import dev.holdpoint.core.plan.Value;
+import dev.holdpoint.core.text.Frozen;
 import dev.holdpoint.core.verdict.catalog.Traits;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -139,7 +140,7 @@ public final class Openings {
     private static boolean reachesMore(List<String> to, Value before, Value after) {
         List<String> old = things(to, before);
         List<String> now = things(to, after);
-        return !old.isEmpty() && (now.isEmpty() || !(Set.copyOf(old).containsAll(now) || Cidrs.within(now, old)));
+        return !old.isEmpty() && (now.isEmpty() || !(Frozen.set(old).containsAll(now) || Cidrs.within(now, old)));
     }
 
     /** None where a door is for all. */

@@ -1,6 +1,7 @@
 package dev.holdpoint.core.verdict.difference;
 
 import dev.holdpoint.core.plan.Value;
+import dev.holdpoint.core.text.Frozen;
 import dev.holdpoint.core.verdict.catalog.SafeSide;
 import java.util.List;
 import java.util.Locale;
@@ -127,7 +128,7 @@ public enum Telling {
             case STAYS -> others(OFF, after) < others(OFF, before);
             case MODERN -> TlsVersion.falls(before, after);
             case LEADS -> {
-                Set<Value> old = Set.copyOf(before);
+                Set<Value> old = Frozen.set(before);
                 yield after.stream().anyMatch(one -> one.plain().isPresent() && !old.contains(one));
             }
             case NOTHING -> false;

@@ -1,6 +1,7 @@
 package dev.holdpoint.core.verdict.evidence;
 
 import dev.holdpoint.core.plan.Address;
+import dev.holdpoint.core.text.Frozen;
 import dev.holdpoint.core.verdict.catalog.Holds;
 import dev.holdpoint.core.verdict.catalog.TypeFacts;
 import java.util.List;
@@ -22,8 +23,8 @@ public record Guard(
     public Guard {
         addresses = List.copyOf(addresses);
         types = List.copyOf(types);
-        holds = Set.copyOf(holds);
-        lifted = Map.copyOf(lifted);
+        holds = Frozen.set(holds);
+        lifted = Frozen.map(lifted);
     }
 
     /** With nothing lifted. */
