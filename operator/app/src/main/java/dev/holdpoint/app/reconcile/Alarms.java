@@ -24,8 +24,12 @@ public final class Alarms {
         String uid = about.getMetadata().getUid();
         if (!told.get(uid).equals(Optional.of(what))) {
             told.put(uid, what);
-            events.write(about, new Notice(true, REASON, what));
+            events.write(about, notice(what));
         }
+    }
+
+    static Notice notice(String what) {
+        return new Notice(true, REASON, what);
     }
 
     /** All is well, so that the same is news when it comes again. */

@@ -5,13 +5,19 @@ import dev.holdpoint.api.FindingStatus;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.app.port.Notice;
+import dev.holdpoint.core.verdict.Severity;
 import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Clock;
+import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Executor;
+import java.util.stream.Stream;
 
 /** Says in an Event what became of a change. No pass waits until it is written. */
 public final class Announcer {
+    private static final String FORGED = "plan-forged";
+
     private final Events events;
     private final Executor beside;
 
@@ -21,7 +27,7 @@ public final class Announcer {
         this.beside = beside;
     }
 
-    /** Announces a new phase. */
+    /** Announces a new phase, and raises an alarm on a forged plan file. */
     public void announce(InfrastructureChange before, ChangeStatus after) {
         Phase was = before.getStatus() == null ? null : before.getStatus().phase;
         if (after.phase == null || after.phase == was) {
@@ -29,6 +35,22 @@ public final class Announcer {
         }
         Event event = events.event(before, new Notice(warns(after.phase), after.phase.name(), note(after)));
         beside.execute(() -> events.write(event));
+        forgery(after).ifPresent(what -> {
+            Event alarm = events.event(before, Alarms.notice(what));
+            beside.execute(() -> events.write(alarm));
+        });
+    }
+
+    /** Any other refusal is the requester's business. No honest run makes this one. */
+    private static Optional<String> forgery(ChangeStatus status) {
+        return Stream.ofNullable(status.phase == Phase.Refused ? status.findings : null)
+                .flatMap(List::stream)
+                .filter(finding ->
+                        FORGED.equals(finding.rule) && Severity.REFUSE.word().equals(finding.severity))
+                .findFirst()
+                .map(finding ->
+                        "the plan file is forged; find out what ran in the plan pod of this change, and what that"
+                                + " pod could read. " + finding.saw);
     }
 
     private static boolean warns(Phase phase) {

@@ -3,6 +3,7 @@ package dev.holdpoint.app.reconcile;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdpoint.api.ChangeStatus;
+import dev.holdpoint.api.FindingStatus;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.app.shop.KubeServer;
@@ -11,6 +12,8 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Events are for people, and a change does not wait for them. */
 class AnnouncerTest {
@@ -23,12 +26,13 @@ class AnnouncerTest {
         kube.close();
     }
 
-    private void becomes(Phase phase) {
+    private void becomes(Phase phase, FindingStatus... findings) {
         InfrastructureChange change = new InfrastructureChange();
         change.getMetadata().setNamespace("agents");
         change.getMetadata().setName("more-memory");
         ChangeStatus status = new ChangeStatus();
         status.phase = phase;
+        status.findings = List.of(findings);
         announcer.announce(change, status);
         // The next pass goes on with it.
         status.phase = null;
@@ -44,5 +48,21 @@ class AnnouncerTest {
         assertThat(kube.client().v1().events().inNamespace("agents").list().getItems())
                 .extracting(Event::getReason)
                 .containsExactly("Open", "Planning");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"plan-forged, refuse, Refused Alarm", "plan-forged, ask, Refused", "stateful-destroy, refuse, Refused"})
+    void a_forged_plan_file_wakes_somebody_and_no_other_refusal_does(String rule, String severity, String reasons) {
+        FindingStatus finding = new FindingStatus();
+        finding.rule = rule;
+        finding.severity = severity;
+        finding.saw = "It holds another `main.tf` than Git.";
+        becomes(Phase.Refused, finding);
+
+        beside.forEach(Runnable::run);
+        assertThat(kube.client().v1().events().inNamespace("agents").list().getItems())
+                .allMatch(event -> event.getType().equals("Warning"))
+                .extracting(Event::getReason)
+                .containsExactlyInAnyOrder(reasons.split(" ", -1));
     }
 }
