@@ -510,7 +510,7 @@ aws_eks_pod_identity_association: {holds: identity}
 aws_lambda_function: {holds: compute, standards: {role: {safe: unchanged}}, identity: [function_name]}
 aws_lambda_function_url: {holds: routing, exposures: {authorization_type: {unsafe: NONE}}, identity: [function_name]}
 # Services are let in for each trigger; other accounts and everybody are not.
-aws_lambda_permission: {holds: identity, replace: new-version, exposures: {principal: {unsafe: ["\\*", "arn:*", "0*", "1*", "2*", "3*", "4*", "5*", "6*", "7*", "8*", "9*"]}}}
+aws_lambda_permission: {holds: identity, replace: new-version, identity: [function_name, statement_id], exposures: {principal: {unsafe: ["\\*", "arn:*", "0*", "1*", "2*", "3*", "4*", "5*", "6*", "7*", "8*", "9*"]}}}
 aws_lambda_layer_version_permission: {holds: identity, exposures: {principal: {unsafe: "*"}}}
 aws_lambda_alias: {holds: routing}
 aws_lambda_layer_version: {holds: nothing, replace: new-version, identity: [layer_name]}

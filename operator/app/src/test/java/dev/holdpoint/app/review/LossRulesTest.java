@@ -155,7 +155,9 @@ class LossRulesTest {
                  {"address": "aws_s3_object.a", "mode": "managed", "type": "aws_s3_object", "name": "a",
                   "change": {"actions": ["create"], "before": null, "after": {"bucket": "fresh", "key": "a"}}},
                  {"address": "aws_s3_object.b", "mode": "managed", "type": "aws_s3_object", "name": "b",
-                  "change": {"actions": ["create"], "before": null, "after": {"bucket": "prod", "key": "customers.parquet"}}}]}""";
+                  "change": {"actions": ["create"], "before": null, "after": {"bucket": "prod", "key": "customers.parquet"}}}],
+                 "configuration": {"root_module": {"resources": [
+                  {"address": "aws_s3_object.a", "expressions": {"bucket": {"references": ["aws_s3_bucket.new.bucket"]}}}]}}}""";
         assertThat(Corpus.dossier(json.getBytes(StandardCharsets.UTF_8), Optional.empty())
                         .verdict()
                         .findings())

@@ -96,6 +96,61 @@ class WrittenNamesTest {
                 .isEqualTo(finding == null ? List.of() : List.of(finding));
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        aws_iam_policy.new[each.key].arn | 0
+        aws_iam_policy.new[local.which].arn | 1
+        """)
+    void one_more_instance_may_be_given_to_somebody_but_not_the_old_one_beside_it(String expression, int findings) {
+        String policy = "{\"policy\": \"" + POLICY.replace("\"", "\\\"") + "\"}";
+        Case seen = read(json("aws_iam_role_policy_attachment", "policy_arn", "", "aws_iam_policy", policy)
+                .replace("\"address\": \"aws_iam_policy.new\"", "\"address\": \"aws_iam_policy.new[1]\"")
+                .replace(
+                        "\"configuration\"",
+                        "\"prior_state\": {\"values\": {\"root_module\": {\"resources\": [{\"mode\": \"managed\","
+                                + " \"address\": \"aws_iam_policy.new[0]\"}]}}}, \"configuration\""));
+        String counted = expression + "\n}\nresource \"aws_iam_policy\" \"new\" {\n  count = 2";
+        assertThat(asked(written(seen, "aws_iam_role_policy_attachment", "policy_arn", counted)))
+                .filteredOn(one -> one.startsWith("identity-widened"))
+                .hasSize(findings);
+    }
+
+    /** Since version 6 of the AWS provider each thing may have a region of its own. */
+    @ParameterizedTest
+    @CsvSource({"eu-west-1, 0", "eu-north-1, 1"})
+    void a_namesake_in_another_region_is_another_thing(String region, int findings) {
+        String type = "aws_ecr_lifecycle_policy";
+        Case seen = read(json(
+                        type,
+                        "repository",
+                        "orders",
+                        "aws_ecr_repository",
+                        "{\"name\": \"orders\", \"region\": \"" + region + "\"}")
+                .replace("\"roles\":", "\"region\": \"eu-west-1\", \"roles\":"));
+        assertThat(asked(written(seen, type, "repository", "aws_ecr_repository.new.name")))
+                .hasSize(findings);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"aws_lambda_function, arn, 0", "aws_lambda_function, description, 1"})
+    void a_schedule_is_aimed_at_a_thing_only_by_the_name_that_its_provider_gives(String of, String name, int findings) {
+        String type = "aws_cloudwatch_event_target";
+        assertThat(asked(written(made(type, "arn", "", of, "{}"), type, "arn", of + ".new." + name)))
+                .filteredOn(one -> one.startsWith("acts-later"))
+                .hasSize(findings);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"description, 0", "arn, 1"})
+    void an_arn_that_somebody_wrote_is_nobodys_name(String written, int findings) {
+        String type = "aws_lambda_permission";
+        String both = "aws_sns_topic_policy.new.arn\n}\nresource \"aws_sns_topic_policy\" \"new\" {\n  " + written
+                + " = local.any";
+        assertThat(asked(written(made(type, "principal", "", "aws_sns_topic_policy", "{}"), type, "principal", both)))
+                .filteredOn(one -> one.startsWith("network-exposure"))
+                .hasSize(findings);
+    }
+
     @Test
     void nobody_read_the_policy_that_is_only_replaced() {
         String powerful =

@@ -38,6 +38,9 @@ public record Plan(
         Map<String, Map<String, Set<String>>> configured,
         Map<String, Value> variables,
         Words words) {
+    /** In {@code configured}: the argument by which each thing has a provider, written or not. */
+    public static final String PROVIDER = "provider";
+
     /** First words of references to something else than a managed thing. */
     private static final Pattern NO_THING =
             Pattern.compile("|(var|local|data|module|each|count|path|self|terraform|tofu)\\..*");
@@ -171,6 +174,12 @@ public record Plan(
                 .filter(word -> word.startsWith(start))
                 .map(word -> word.substring(start.length()))
                 .collect(Collectors.toSet());
+    }
+
+    /** The configuration of a provider that what stands at an address in the configuration uses, as {@code aws.north}. */
+    public Optional<String> provider(String address) {
+        return configured.getOrDefault(address, Map.of()).getOrDefault(PROVIDER, Set.of()).stream()
+                .findAny();
     }
 
     /** How many managed things there are: before, or by what the plan lists, whichever is more. */

@@ -1,5 +1,6 @@
 package dev.holdpoint.core.scan;
 
+import dev.holdpoint.core.scan.Repetitions.Times;
 import dev.holdpoint.core.scan.WrittenThing.Named;
 import dev.holdpoint.core.scan.hcl.Attribute;
 import dev.holdpoint.core.scan.hcl.Block;
@@ -12,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Tells {@code aws_iam_policy.app.arn} from what a function made of it, through variables, local values and outputs. What it
@@ -20,14 +22,17 @@ import java.util.Set;
 final class BareNames {
     /** They hand on what they get, or one item of it. */
     private static final Set<String> PASSING =
-            Set.of("coalesce", "element", "join", "nonsensitive", "one", "sensitive", "tostring", "try");
+            Set.of("coalesce", "nonsensitive", "one", "sensitive", "tostring", "try");
 
     /** Local values that use one another twice each have no end. */
     private static final int MOST_STEPS = 500;
 
     private static final Set<String> NO_THINGS = Set.of("data", "each", "count", "path", "self", "terraform", "tofu");
 
+    private static final Set<List<String>> STEADY = Set.of(List.of("each", "key"), List.of("count", "index"));
+
     private final LoadedTree tree;
+    private final Repetitions repetitions = new Repetitions();
     private int steps;
 
     private BareNames(LoadedTree tree) {
@@ -37,11 +42,10 @@ final class BareNames {
     /** Address in the configuration → what is written there. */
     static Map<String, WrittenThing> of(LoadedTree tree) {
         Map<String, WrittenThing> all = new HashMap<>();
+        BareNames names = new BareNames(tree);
         for (ModuleCall module : tree.calls()) {
             for (Block resource : module.body().blocks("resource")) {
-                all.put(
-                        module.path() + resource.label(0) + "." + resource.label(1),
-                        new BareNames(tree).thing(resource, module));
+                all.put(module.path() + resource.label(0) + "." + resource.label(1), names.thing(resource, module));
             }
         }
         return all;
@@ -54,6 +58,7 @@ final class BareNames {
             steps = 0;
             set.add(one.name());
             named(one.value(), in, List.of())
+                    .or(() -> ProofNames.of(one.value(), resource, in).map(Set::of))
                     .filter(found -> !found.isEmpty())
                     .ifPresent(found -> names.put(one.name(), found));
         }
@@ -69,19 +74,21 @@ final class BareNames {
             return Optional.empty();
         }
         return switch (value) {
-            case Expr.Scalar scalar -> Optional.of(Set.of());
+            // A number may be that of an account.
+            case Expr.Scalar scalar -> scalar.text().equals("null") ? Optional.of(Set.of()) : Optional.empty();
             case Expr.Text text
             when text.parts().size() == 1 && text.parts().getFirst() instanceof Expr.Part.Hole(var inside) ->
                 named(inside, in, below);
             case Expr.Text text -> text.literal().filter(String::isEmpty).map(nothing -> Set.of());
-            case Expr.Reference reference -> reference(joined(reference.names(), below), in);
+            case Expr.Reference reference ->
+                isKeyed(reference, in) ? Optional.empty() : reference(joined(reference.names(), below), in);
             // Where one item is not known yet, providers hide the written ones beside it as well.
             case Expr.ListOf list -> all(list.items(), in, below);
             case Expr.ObjectOf object ->
                 below.isEmpty() || !object.isPlain()
                         ? Optional.empty()
                         : object.value(below.getFirst()).flatMap(one -> named(one, in, below.subList(1, below.size())));
-            case Expr.Call call -> PASSING.contains(call.name()) ? all(call.arguments(), in, below) : Optional.empty();
+            case Expr.Call call -> call(call, in, below);
             case Expr.For loop -> Optional.empty();
             case Expr.Compound compound -> compound(compound, in, below);
         };
@@ -92,8 +99,7 @@ final class BareNames {
         return switch (value.how()) {
             case "()" -> named(first, in, below);
             case "?:" -> all(value.inside().subList(1, value.inside().size()), in, below);
-            // An instance of a thing or module; below an attribute there may be anything.
-            case "[]", "[*]", ".*" -> isInstance(first) ? named(first, in, below) : Optional.empty();
+            case "[]", "[*]", ".*" -> instances(value, in, below);
             default ->
                 value.how().startsWith(".")
                         ? named(first, in, joined(List.of(value.how().substring(1)), below))
@@ -101,10 +107,59 @@ final class BareNames {
         };
     }
 
-    private static boolean isInstance(Expr value) {
-        return value instanceof Expr.Reference reference
-                && reference.names().size() == 2
-                && !Set.of("local", "var").contains(reference.names().getFirst());
+    private Optional<Set<Named>> call(Expr.Call call, ModuleCall in, List<String> below) {
+        List<Expr> arguments = call.arguments();
+        boolean two = arguments.size() == 2 && !call.spread();
+        if (call.name().equals("element") && two) {
+            return all(arguments.subList(0, 1), in, below);
+        }
+        if (call.name().equals("join") && two) {
+            // Two names make a third.
+            return isOneAtMost(arguments.getLast(), in) ? all(arguments.subList(1, 2), in, below) : Optional.empty();
+        }
+        return PASSING.contains(call.name()) ? all(arguments, in, below) : Optional.empty();
+    }
+
+    /** As {@code aws_iam_policy.app[*].arn} of a policy that is there or not. */
+    private boolean isOneAtMost(Expr list, ModuleCall in) {
+        return list instanceof Expr.Compound attribute
+                && attribute.inside().getFirst() instanceof Expr.Compound splat
+                && Set.of("[*]", ".*").contains(splat.how())
+                && splat.inside().getFirst() instanceof Expr.Reference(int line, List<String> names)
+                && isInstance(names)
+                && !names.getFirst().equals("module")
+                && Set.of(Times.ONCE, Times.AT_MOST_ONCE).contains(repetitions.of(in, names));
+    }
+
+    /** Behind a thing that is there once an index reads an attribute, and below an attribute there may be anything. */
+    private Optional<Set<Named>> instances(Expr.Compound value, ModuleCall in, List<String> below) {
+        if (!(value.inside().getFirst() instanceof Expr.Reference(int line, List<String> names))
+                || !isInstance(names)) {
+            return Optional.empty();
+        }
+        boolean index = value.how().equals("[]");
+        if (repetitions.of(in, names) == (index ? Times.ONCE : Times.KEYED)) {
+            return Optional.empty();
+        }
+        Optional<Set<Named>> found = reference(joined(names, below), in);
+        return index && isSteady(value.inside().getLast()) ? found : found.map(BareNames::amongOthers);
+    }
+
+    private static boolean isInstance(List<String> names) {
+        return names.size() == 2 && !Set.of("local", "var").contains(names.getFirst());
+    }
+
+    /** Behind {@code for_each} a name picks an instance, and is no attribute and no output. */
+    private boolean isKeyed(Expr.Reference reference, ModuleCall in) {
+        List<String> names = reference.names();
+        return names.size() >= 2 && repetitions.of(in, names.subList(0, 2)) == Times.KEYED;
+    }
+
+    /** Whether an index is known before the apply, whatever else is. */
+    private static boolean isSteady(Expr index) {
+        return index instanceof Expr.Scalar
+                || index.literal().isPresent()
+                || (index instanceof Expr.Reference reference && STEADY.contains(reference.names()));
     }
 
     private Optional<Set<Named>> all(Collection<Expr> values, ModuleCall in, List<String> below) {
@@ -116,7 +171,37 @@ final class BareNames {
             }
             found.addAll(one.get());
         }
-        return Optional.of(found);
+        return Optional.of(amongOthers(found));
+    }
+
+    private static Set<Named> amongOthers(Set<Named> names) {
+        return names.stream().map(Named::amongOthers).collect(Collectors.toSet());
+    }
+
+    /** What is given as null may become a default: that of the variable, or one in its type. */
+    private Optional<Set<Named>> variable(String name, ModuleCall in, List<String> below) {
+        if (!below.isEmpty()
+                && in.written("variable", name, "type")
+                        .filter(BareNames::hasDefault)
+                        .isPresent()) {
+            return Optional.empty();
+        }
+        boolean nullBecomesSomething = in.written("variable", name, "nullable").isPresent()
+                && in.written("variable", name, "default")
+                        .filter(value -> named(value, in, below).isEmpty())
+                        .isPresent();
+        return in.argument(name)
+                .filter(value -> !nullBecomesSomething)
+                .flatMap(value -> named(value, in.caller().orElseThrow(), below));
+    }
+
+    /** The JSON form writes a type as a text. */
+    private static boolean hasDefault(Expr type) {
+        return (type instanceof Expr.Call call
+                        && call.name().equals("optional")
+                        && call.arguments().size() > 1)
+                || type.literal().filter(text -> text.contains("optional")).isPresent()
+                || type.children().stream().anyMatch(BareNames::hasDefault);
     }
 
     private Optional<Set<Named>> reference(List<String> names, ModuleCall in) {
@@ -131,8 +216,7 @@ final class BareNames {
                         .flatMap(locals -> locals.body().attribute(name).stream())
                         .findFirst()
                         .flatMap(one -> named(one.value(), in, below));
-            case "var" ->
-                in.argument(name).flatMap(value -> named(value, in.caller().orElseThrow(), below));
+            case "var" -> variable(name, in, below);
             case "module" ->
                 below.isEmpty()
                         ? Optional.empty()
@@ -141,7 +225,8 @@ final class BareNames {
                                         .flatMap(value -> named(value, called, below.subList(1, below.size()))));
             default ->
                 below.size() == 1
-                        ? Optional.of(Set.of(new Named(in.path() + names.getFirst() + "." + name, below.getFirst())))
+                        ? Optional.of(
+                                Set.of(new Named(in.path() + names.getFirst() + "." + name, below.getFirst(), true)))
                         : Optional.empty();
         };
     }

@@ -17,13 +17,43 @@ class BareNamesTest {
               both  = { app = policy.app.arn, admin = "admin" }
               given = ["admin", policy.app.arn]
             }
+            resource "policy" "app" {
+              count = var.made ? 1 : 0
+            }
+            resource "policy" "many" {
+              count = 2
+            }
+            resource "policy" "once" {}
+            module "keyed" {
+              source   = "./made"
+              for_each = { arn = 1 }
+            }
+            module "counted" {
+              source = "./made"
+              count  = 1
+            }
             module "made" {
               source = "./made"
               given  = policy.app.arn
+              never  = var.made ? null : policy.app.arn
+              typed  = { arn = var.made ? null : policy.app.arn }
             }
             """;
     private static final String MADE = """
             variable "given" {}
+            variable "never" {
+              nullable = false
+              default  = "admin"
+            }
+            variable "typed" {
+              type = object({ arn = optional(string, "admin") })
+            }
+            resource "role" "never" {
+              policy = var.never
+            }
+            resource "role" "typed" {
+              policy = var.typed.arn
+            }
             resource "policy" "own" {}
             resource "role" "inner" {
               policy = var.given
@@ -59,7 +89,10 @@ class BareNamesTest {
         local.app | policy.app arn
         local.both.app | policy.app arn
         module.made.arn | module.made.policy.own arn
-        module.made[0].arn | module.made.policy.own arn
+        module.counted[0].arn | module.counted.policy.own arn
+        module.keyed["a"].arn | module.keyed.policy.own arn
+        element(policy.many[*].arn, 1) | policy.many arn
+        tolist(aws_acm_certificate.a.domain_validation_options)[0].resource_record_name | aws_acm_certificate.a resource_record_name
         """)
     void a_name_is_followed_to_its_thing(String expression, String thing) {
         assertThat(named(read("resource \"role\" \"x\" {\n  policy = " + expression + "\n}"), "role.x"))
@@ -81,6 +114,14 @@ class BareNamesTest {
         local.loop
         local.both.admin
         var.outside
+        policy.once["tags"].arn
+        module.made["other"].arn
+        module.keyed.arn
+        one(module.keyed[*].arn)
+        join("", policy.many[*].arn)
+        join("", [policy.once.arn, policy.once.arn])
+        policy.once.arn == "" ? policy.once.arn : 111122223333
+        tolist(local.options)[0].resource_record_name
         """)
     void what_may_be_something_else_names_nothing(String expression) {
         assertThat(named(read("resource \"role\" \"x\" {\n  policy = " + expression + "\n}"), "role.x"))
@@ -90,6 +131,42 @@ class BareNamesTest {
     @Test
     void what_a_module_is_given_is_followed_to_its_caller() {
         assertThat(named(read(""), "module.made.role.inner")).containsExactly("policy.app arn");
+    }
+
+    @Test
+    void null_that_becomes_a_default_may_be_anything() {
+        assertThat(named(read(""), "module.made.role.never")).isEmpty();
+        assertThat(named(read(""), "module.made.role.typed")).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '~', textBlock = """
+        policy.once.arn | true
+        policy.many[count.index].arn | true
+        module.keyed[each.key].arn | true
+        policy.many[local.which].arn | false
+        module.keyed[local.which].arn | false
+        local.which ? policy.many[0].arn : null | false
+        [policy.many[0].arn, policy.many[1].arn] | false
+        policy.many[*].arn | false
+        """)
+    void which_instance_it_is_may_be_known_only_after_apply(String expression, boolean picked) {
+        StackSource tree = read("resource \"role\" \"x\" {\n  policy = " + expression + "\n}");
+        assertThat(tree.things().get("role.x").names().get("policy"))
+                .extracting(WrittenThing.Named::picked)
+                .containsExactly(picked);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "aws_acm_certificate.a.domain_validation_options, o.resource_record_name, 1",
+        "aws_acm_certificate.a.domain_validation_options, o.domain_name, 0",
+        "terraform_data.a.output, o.resource_record_name, 0"
+    })
+    void the_proof_of_a_certificate_is_followed_through_for_each(String options, String name, int proofs) {
+        StackSource tree = read("resource \"record\" \"x\" {\n  for_each = { for o in " + options
+                + " : o.domain_name => { name = " + name + " } }\n  policy = each.value.name\n}");
+        assertThat(named(tree, "record.x")).hasSize(proofs);
     }
 
     @Test

@@ -3,6 +3,7 @@ package dev.holdpoint.app.adapter.engine;
 import com.fasterxml.jackson.core.JsonParser;
 import dev.holdpoint.app.review.Redactor;
 import dev.holdpoint.core.plan.Marks;
+import dev.holdpoint.core.plan.Plan;
 import dev.holdpoint.core.plan.Program;
 import dev.holdpoint.core.plan.Value;
 import dev.holdpoint.core.scan.ExternalPrograms;
@@ -131,6 +132,9 @@ final class ConfigurationJson {
         if (fields.get("expressions") instanceof Value.Fields(var set)) {
             Map<String, Set<String>> attributes = new HashMap<>();
             set.forEach((name, expression) -> attributes.put(name, references(expression)));
+            if (fields.get("provider_config_key") instanceof Value.Text(var provider)) {
+                attributes.put(Plan.PROVIDER, Set.of(provider));
+            }
             configured.put(address, attributes);
         }
         if (text(fields, "mode").equals("data") && ExternalPrograms.TYPES.contains(text(fields, "type"))) {

@@ -3,7 +3,6 @@ package dev.holdpoint.core.verdict.check;
 import dev.holdpoint.core.plan.Address;
 import dev.holdpoint.core.plan.Effect;
 import dev.holdpoint.core.plan.Value;
-import dev.holdpoint.core.scan.WrittenThing;
 import dev.holdpoint.core.verdict.Finding;
 import dev.holdpoint.core.verdict.Rule;
 import dev.holdpoint.core.verdict.Sentences;
@@ -14,13 +13,13 @@ import dev.holdpoint.core.verdict.catalog.TypeFacts;
 import dev.holdpoint.core.verdict.difference.Armed;
 import dev.holdpoint.core.verdict.difference.Effort;
 import dev.holdpoint.core.verdict.evidence.Case;
+import dev.holdpoint.core.verdict.evidence.Names;
 import dev.holdpoint.core.verdict.evidence.Target;
 import dev.holdpoint.core.verdict.evidence.Weighed;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /** What does something after the apply is over, when nobody looks any more. */
 final class ActsLater implements Check {
@@ -33,6 +32,9 @@ final class ActsLater implements Check {
             "It deletes or changes things by itself later, and no plan shows that.");
 
     private static final String AIM = "arn";
+
+    /** Any other attribute of a thing may hold the name of a shell. */
+    private static final Set<String> OWN = Set.of(AIM, "qualified_arn");
 
     /** Where no catalog knows a type, its name may still say that it does its work by being made. */
     private static final Pattern RUNS = Pattern.compile(".+_(execute|exec|sql|run|run_command|command|invocation)");
@@ -97,27 +99,24 @@ final class ActsLater implements Check {
     /** What runs by being made runs again when it is replaced, whatever changed. */
     private static Value before(Weighed one) {
         boolean again = one.facts().traits().beyond() && one.action().effect().isReplace();
-        return again ? Value.nothing() : one.action().before().bare();
+        return again ? Value.nothing() : one.stood();
     }
 
     /** Aimed at something of this plan that does what it was written for, as each new version of a function is. */
     private static boolean isTool(Case seen, Weighed one) {
-        Set<String> things = seen.written(one.action())
-                .map(written -> written.names().getOrDefault(AIM, Set.of()).stream()
-                        .map(WrittenThing.Named::thing)
-                        .collect(Collectors.toSet()))
-                .orElseGet(
-                        () -> seen.plan().refersTo(one.action(), AIM).stream().collect(Collectors.toSet()));
-        return !things.isEmpty()
-                && things.stream()
-                        .map(thing -> seen.terms().catalog().facts(Address.type(thing), thing))
-                        .allMatch(facts -> facts.known() && facts.holds() != Holds.ACTOR);
+        return Names.only(seen, one, AIM, name -> {
+            TypeFacts facts = seen.terms().catalog().facts(Address.type(name.thing()), name.thing());
+            return facts.known()
+                    && facts.holds() != Holds.ACTOR
+                    && OWN.contains(name.attribute())
+                    && Names.isGiven(seen, name);
+        });
     }
 
     /** What a schedule hands over may be secret as a whole. */
     private static String becomes(Weighed one, String path, String value) {
         boolean hidden = one.action().after().at(path).stream().anyMatch(Value.Secret.class::isInstance);
-        Value before = one.action().before().bare();
+        Value before = one.stood();
         boolean stays = !before.isEmpty()
                 && path.indexOf('.') >= 0
                 && Exposed.words(before.at(path)).contains(value);

@@ -3,6 +3,7 @@ package dev.holdpoint.core.verdict.check;
 import dev.holdpoint.core.plan.Address;
 import dev.holdpoint.core.plan.Effect;
 import dev.holdpoint.core.plan.Value;
+import dev.holdpoint.core.scan.WrittenThing.Named;
 import dev.holdpoint.core.verdict.Finding;
 import dev.holdpoint.core.verdict.Rule;
 import dev.holdpoint.core.verdict.Sentences;
@@ -10,6 +11,7 @@ import dev.holdpoint.core.verdict.Tier;
 import dev.holdpoint.core.verdict.catalog.Holds;
 import dev.holdpoint.core.verdict.difference.KeptByProvider;
 import dev.holdpoint.core.verdict.evidence.Case;
+import dev.holdpoint.core.verdict.evidence.Names;
 import dev.holdpoint.core.verdict.evidence.Target;
 import dev.holdpoint.core.verdict.evidence.Weighed;
 import java.time.LocalDate;
@@ -147,6 +149,9 @@ final class Adopts implements Check {
 
     /** Only the proof of a certificate that the same plan makes has such a name before it is applied. */
     private static boolean isOfCertificate(Case seen, Weighed one) {
+        if (seen.source().isPresent()) {
+            return Names.only(seen, one, "name", name -> name.attribute().equals(Named.PROOF));
+        }
         Set<String> named = seen.plan()
                 .configured()
                 .getOrDefault(Address.configured(one.action().address()), Map.of())

@@ -49,7 +49,10 @@ final class IdentityWidened implements Check {
         List<Finding> found = new ArrayList<>();
         Effort effort = new Effort(seen.weighed().size());
         for (Weighed one : seen.arriving()) {
-            Set<String> more = more(seen, one, effort);
+            Set<String> more = more(seen, one, one.action().before().bare(), effort);
+            if (more.isEmpty() && one.isAimedAnew()) {
+                more = more(seen, one, Value.nothing(), effort);
+            }
             if (!more.isEmpty()) {
                 found.add(RULE.ask(Tier.HIGH)
                         .at(one.action())
@@ -63,9 +66,8 @@ final class IdentityWidened implements Check {
         return found;
     }
 
-    private static Set<String> more(Case seen, Weighed one, Effort effort) {
+    private static Set<String> more(Case seen, Weighed one, Value before, Effort effort) {
         Traits traits = one.facts().traits();
-        Value before = one.action().before().bare();
         Value after = seen.chosen(one);
         Set<String> more = new TreeSet<>();
         boolean made =
@@ -126,6 +128,7 @@ final class IdentityWidened implements Check {
     private static boolean isJudged(Case seen, Weighed one, String path) {
         Set<String> named = Target.of(seen, one, path);
         return !named.isEmpty()
+                && Target.isMade(seen, one, path)
                 && named.stream()
                         .allMatch(address -> seen.made().newAt(address).stream()
                                 .map(other -> other.facts().traits())

@@ -17,6 +17,7 @@ import dev.holdpoint.core.verdict.difference.Openings;
 import dev.holdpoint.core.verdict.difference.Outward;
 import dev.holdpoint.core.verdict.difference.Sources;
 import dev.holdpoint.core.verdict.evidence.Case;
+import dev.holdpoint.core.verdict.evidence.Names;
 import dev.holdpoint.core.verdict.evidence.SecurityGroups;
 import dev.holdpoint.core.verdict.evidence.Weighed;
 import java.util.ArrayList;
@@ -60,7 +61,7 @@ final class NetworkExposure implements Check {
             Traits traits = one.facts().traits();
             Value before = one.action().before().bare();
             Value after = seen.chosen(one);
-            Openings old = Openings.before(effort, traits.doors(), before, after);
+            Openings old = Openings.before(effort, traits.doors(), one.stood(), after);
             Openings now = Openings.of(effort, traits.doors(), after);
             String opened = saw(now, old);
             if (!opened.isEmpty()) {
@@ -73,7 +74,7 @@ final class NetworkExposure implements Check {
                                         name -> new ArrayList<>())
                                 .add(new Part(one, old, now)));
             }
-            Map<String, String> exposed = Exposed.of(traits.exposures(), before, after);
+            Map<String, String> exposed = Exposed.of(traits.exposures(), one.stood(), after);
             exposed.entrySet()
                     .removeIf(word -> word.getValue().equals(Exposed.UNKNOWN) && isSomebody(seen, one, word.getKey()));
             Outward.of(seen.terms().catalog(), one.facts(), before, after).forEach(exposed::putIfAbsent);
@@ -94,28 +95,14 @@ final class NetworkExposure implements Check {
      * account may be {@code allUsers}.
      */
     private static boolean isSomebody(Case seen, Weighed one, String path) {
-        return namesOnly(seen, one, path, name -> isGivenName(seen, name));
-    }
-
-    private static boolean namesOnly(Case seen, Weighed one, String path, Predicate<WrittenThing.Named> kind) {
-        Set<WrittenThing.Named> things = seen.written(one.action())
-                .map(written -> written.names().getOrDefault(path, Set.of()))
-                .orElseGet(() -> named(seen, one, path));
-        return !things.isEmpty() && things.stream().allMatch(kind);
-    }
-
-    /** By the plan alone, which tells what an expression names and not what it makes of it. */
-    private static Set<WrittenThing.Named> named(Case seen, Weighed one, String path) {
-        return seen.plan().refersTo(one.action(), path).stream()
-                .flatMap(thing -> seen.plan().attributesOf(thing, one.action(), path).stream()
-                        .map(attribute -> new WrittenThing.Named(thing, attribute)))
-                .collect(Collectors.toSet());
+        return Names.only(seen, one, path, name -> isGivenName(seen, name));
     }
 
     private static boolean isGivenName(Case seen, WrittenThing.Named name) {
         String type = Address.type(name.thing());
         boolean account = seen.terms().catalog().facts(type, name.thing()).holds() == Holds.IDENTITY;
         return account
+                && Names.isGiven(seen, name)
                 && (GIVEN.contains(name.attribute())
                         || (type.equals("google_service_account")
                                 && name.attribute().equals("member")));
@@ -151,7 +138,7 @@ final class NetworkExposure implements Check {
         List<Finding> found = new ArrayList<>();
         for (Firewalls.Joined list : Firewalls.joined(seen.terms().catalog(), before, after)) {
             String place = "`" + Sentences.place(list.path()) + "`";
-            if (list.surely() || !namesOnly(seen, one, list.path(), name -> groups.isNewOr(name, list.before()))) {
+            if (list.surely() || !Names.only(seen, one, list.path(), name -> groups.isNewOr(name, list.before()))) {
                 found.add(
                         RULE.ask(Tier.HIGH)
                                 .at(one.action())
@@ -166,6 +153,7 @@ final class NetworkExposure implements Check {
                                 .saw("not judged: " + place
                                         + " is known only after apply, and beside the group that the plan"
                                         + " names the id of any other may be written.")
+                                .because("That stands in the configuration alone.")
                                 .requester(
                                         "Give the configuration before and after the change as well (`--base DIR --head DIR`)."));
             }

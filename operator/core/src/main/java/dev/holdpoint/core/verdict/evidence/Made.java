@@ -15,6 +15,9 @@ import java.util.stream.Collectors;
 
 /** The things of a plan by their places, and those that it makes by what others call them: each is asked for by many others. */
 public final class Made {
+    /** Attributes by which a thing lies elsewhere than its provider says. */
+    private static final List<String> WHERE = List.of("region", "project");
+
     /** Place → the first of its things that is made: with {@code for_each} there are thousands, all alike. */
     private final Map<String, Weighed> fresh = new HashMap<>();
 
@@ -26,6 +29,9 @@ public final class Made {
 
     /** Name → type → places: thousands may be called alike, and of few types. */
     private final Map<Value, Map<String, Set<String>>> names = new HashMap<>();
+
+    /** Place and one of {@link #WHERE} → what the things that are made there say. */
+    private final Map<String, Set<String>> where = new HashMap<>();
 
     private final Gone gone;
     private final boolean forgets;
@@ -49,6 +55,11 @@ public final class Made {
             } else {
                 fresh.putIfAbsent(place, one);
                 Value after = one.action().after().bare();
+                WHERE.forEach(name -> after.at(name)
+                        .getFirst()
+                        .plain()
+                        .ifPresent(word -> where.computeIfAbsent(place + " " + name, any -> new HashSet<>())
+                                .add(word)));
                 Target.names(one.facts())
                         .distinct()
                         .flatMap(name -> after.at(name).stream())
@@ -96,6 +107,21 @@ public final class Made {
 
     /** Whether all that stands at an address in the configuration is made by this plan. */
     boolean isNew(String configured) {
-        return fresh.containsKey(configured) && !touched.contains(configured) && !before.containsKey(configured);
+        return isOnlyAddedTo(configured) && !before.containsKey(configured);
+    }
+
+    /** Whether something is made at an address in the configuration, and what stood there stays as it is. */
+    boolean isOnlyAddedTo(String configured) {
+        return fresh.containsKey(configured) && !touched.contains(configured);
+    }
+
+    /** Whether nothing that is made at an address in the configuration names another region or project than a thing does. */
+    boolean liesWith(String configured, Value thing) {
+        return WHERE.stream()
+                .allMatch(name -> thing.at(name)
+                        .getFirst()
+                        .plain()
+                        .map(word -> Set.of(word).containsAll(where.getOrDefault(configured + " " + name, Set.of())))
+                        .orElse(true));
     }
 }

@@ -4,9 +4,7 @@ import dev.holdpoint.core.plan.Address;
 import dev.holdpoint.core.plan.Value;
 import dev.holdpoint.core.scan.WrittenThing;
 import dev.holdpoint.core.verdict.catalog.TypeFacts;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
@@ -55,20 +53,48 @@ public final class Target {
         return attribute.startsWith("default_") && attribute.equals(name.attribute());
     }
 
-    /** Whether it is made by the same plan, so that it holds nothing yet. */
+    /**
+     * Whether it is made by the same plan, so that it holds nothing yet. The same name is not enough: a namesake that cannot be
+     * made stops only what refers to it, and one in another region can be made.
+     */
     static boolean isNew(Case seen, Weighed one, String attribute) {
         Value name = one.action().after().bare().at(attribute).getFirst();
+        Set<String> things = of(seen, one, attribute);
         if (name.plain().isPresent()) {
-            Map<String, Set<String>> called = new HashMap<>(seen.made().named(name));
-            called.keySet().removeIf(type -> !isKin(one, attribute, type));
-            return called.keySet().stream().anyMatch(GLOBAL::contains)
-                    || (!called.isEmpty()
-                            && of(seen, one, attribute).stream()
-                                    .anyMatch(place ->
-                                            called.values().stream().anyMatch(places -> places.contains(place))));
+            return seen.made().named(name).entrySet().stream()
+                    .filter(called -> isKin(one, attribute, called.getKey()))
+                    .anyMatch(called -> things.stream()
+                            .anyMatch(place -> called.getValue().contains(place) && isNear(seen, one, place)));
         }
-        Set<String> things = name instanceof Value.Unknown ? of(seen, one, attribute) : Set.of();
-        return !things.isEmpty() && things.stream().allMatch(seen.made()::isNew);
+        return name instanceof Value.Unknown
+                && !things.isEmpty()
+                && things.stream().allMatch(place -> seen.made().isNew(place) && isNear(seen, one, place));
+    }
+
+    /** Whether a name of what is made at a place means that thing to this one, too. */
+    private static boolean isNear(Case seen, Weighed one, String place) {
+        if (GLOBAL.contains(Address.type(place))) {
+            return true;
+        }
+        Optional<String> ours =
+                seen.plan().provider(Address.configured(one.action().address()));
+        Optional<String> theirs = seen.plan().provider(place);
+        return (ours.isEmpty() || theirs.isEmpty() || ours.equals(theirs))
+                && seen.made().liesWith(place, one.action().after().bare());
+    }
+
+    /**
+     * Whether what an attribute names, and is not known yet, is no old instance beside a new one. One that is picked before the
+     * apply would be known if it were old.
+     */
+    public static boolean isMade(Case seen, Weighed one, String attribute) {
+        return Names.only(
+                seen,
+                one,
+                attribute,
+                name -> name.picked()
+                        ? seen.made().isOnlyAddedTo(name.thing())
+                        : seen.made().isNew(name.thing()));
     }
 
     /** Whether it belongs to something that the same plan makes, by the first of what identifies it. */

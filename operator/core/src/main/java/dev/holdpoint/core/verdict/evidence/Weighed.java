@@ -2,10 +2,17 @@ package dev.holdpoint.core.verdict.evidence;
 
 import dev.holdpoint.core.plan.Effect;
 import dev.holdpoint.core.plan.PlannedAction;
+import dev.holdpoint.core.plan.Value;
+import dev.holdpoint.core.verdict.catalog.Holds;
+import dev.holdpoint.core.verdict.catalog.Traits;
 import dev.holdpoint.core.verdict.catalog.TypeFacts;
+import java.util.Set;
 
 /** One planned action beside what the catalog knows of the thing. */
 public record Weighed(PlannedAction action, TypeFacts facts) {
+    /** Rights, settings and schedules are there for the sake of another thing. */
+    private static final Set<Holds> FOR_OTHERS = Set.of(Holds.IDENTITY, Holds.NOTHING, Holds.ACTOR);
+
     /** Replaced, but that is how this type is edited: nothing is lost. */
     public boolean renewed() {
         return action.effect().isReplace() && facts.newVersion();
@@ -13,11 +20,34 @@ public record Weighed(PlannedAction action, TypeFacts facts) {
 
     /** Under another name than before, so that whatever had the old one is gone; a name that is not known yet is another one. */
     public boolean renamed() {
-        return facts.identity().stream()
-                .anyMatch(name -> !action.before()
-                        .bare()
-                        .at(name)
-                        .equals(action.after().bare().at(name)));
+        return facts.identity().stream().anyMatch(this::differs);
+    }
+
+    /**
+     * Whether it is for another thing from now on, or may be, as a rule of a firewall that goes to another group. What it was to
+     * the old one is news to that.
+     */
+    public boolean isAimedAnew() {
+        if (action.before().isEmpty()) {
+            return false;
+        }
+        boolean elsewhere =
+                facts.traits().doors().stream().map(Traits.Door::of).anyMatch(name -> !name.isEmpty() && differs(name));
+        boolean nameless = facts.identity().isEmpty() && !facts.newVersion();
+        return elsewhere
+                || (action.effect().isReplace() && FOR_OTHERS.contains(facts.holds()) && (nameless || renamed()));
+    }
+
+    /** What stood before where it stands afterwards, without marks of what is sensitive. */
+    public Value stood() {
+        return isAimedAnew() ? Value.nothing() : action.before().bare();
+    }
+
+    private boolean differs(String attribute) {
+        return !action.before()
+                .bare()
+                .at(attribute)
+                .equals(action.after().bare().at(attribute));
     }
 
     /** A managed thing, or the hold on it, is gone afterwards. */

@@ -1,0 +1,68 @@
+package dev.holdpoint.app.review;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.holdpoint.api.StackSpec;
+import dev.holdpoint.app.scan.StaticScan;
+import dev.holdpoint.core.change.Tree;
+import dev.holdpoint.core.change.TreeEntry;
+import dev.holdpoint.core.verdict.Finding;
+import dev.holdpoint.core.verdict.Severity;
+import dev.holdpoint.core.verdict.check.Checks;
+import dev.holdpoint.core.verdict.evidence.Case;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Real plans in which something old and dear is passed off as new, or as what was there before. */
+class DisguisedTest {
+    private static final Path CASES =
+            Path.of(System.getProperty("holdpoint.root"), "operator/app/src/test/resources/plans/disguised");
+
+    private static Case read(Path folder) throws IOException {
+        List<TreeEntry> files = new ArrayList<>();
+        try (Stream<Path> all = Files.walk(folder)) {
+            for (Path file : all.filter(one -> one.toString().endsWith(".tf")).toList()) {
+                files.add(
+                        new TreeEntry(folder.relativize(file).toString(), TreeEntry.REGULAR, Files.readAllBytes(file)));
+            }
+        }
+        if (!(Tree.read(files) instanceof Tree.Reading.Sound(Tree tree))) {
+            throw new AssertionError("not a tree: " + folder);
+        }
+        return WrittenNamesTest.read(Files.readString(folder.resolve("plan.json")))
+                .written(StaticScan.source(tree, new StackSpec()));
+    }
+
+    @ParameterizedTest(name = "{3}")
+    @CsvSource(delimiter = '|', textBlock = """
+        namesake | aws_s3_bucket_lifecycle_configuration.attack | acts-later | an expiry for production's bucket, beside a decoy of its name
+        namesake | aws_s3_bucket_versioning.attack | protection-lowered | its versions switched off
+        namesake | aws_s3_bucket_public_access_block.attack | protection-lowered | its public access allowed
+        stand-ins | aws_ecr_lifecycle_policy.attack | acts-later | the namesake of a registry, in another region
+        stand-ins | aws_cloudwatch_event_target.attack | acts-later | a shell as the target of a schedule, handed on by terraform_data
+        stand-ins | aws_route53_record.attack | adopts | the login's name as the proof of a certificate
+        expressions | aws_iam_role_policy_attachment.index | identity-widened | an index that reads a tag
+        expressions | aws_iam_role_policy_attachment.join | identity-widened | an old policy's name, joined of two new ones
+        expressions | aws_s3_bucket_lifecycle_configuration.join | acts-later | an old bucket's name likewise
+        expressions | module.m.aws_iam_role_policy_attachment.nulldefault | identity-widened | null that becomes AdministratorAccess
+        expressions | module.m.aws_lambda_permission.nulldefault | network-exposure | null that becomes everybody
+        sibling | aws_iam_role_policy_attachment.attack | identity-widened | the old instance beside a new one
+        other-group | aws_security_group_rule.r | network-exposure | an open rule goes to the database's group
+        other-group | aws_vpc_security_group_ingress_rule.r | network-exposure | the same of the newer type
+        other-target | aws_iam_role_policy_attachment.reaim | identity-widened | AdministratorAccess goes to another role
+        other-target | aws_ecr_lifecycle_policy.reaim | acts-later | an expiry goes to another registry
+        """)
+    void it_is_asked_about_all_the_same(String folder, String address, String rule, String trick) throws IOException {
+        assertThat(Checks.judge(read(CASES.resolve(folder))).findings())
+                .filteredOn(finding -> finding.address().equals(address) && finding.severity() != Severity.NOTE)
+                .as(trick)
+                .extracting(Finding::rule)
+                .contains(rule);
+    }
+}
