@@ -32,8 +32,8 @@ aws_rds_cluster:
   restore: a cluster snapshot or a point in time, into a new cluster
 aws_rds_global_cluster: {holds: data, protections: {deletion_protection: {safe: "true"}}, identity: [global_cluster_identifier]}
 aws_rds_cluster_instance: {holds: compute, exposures: {publicly_accessible: {unsafe: "true"}}, identity: [identifier]}
-aws_db_snapshot: {holds: data, exposures: {shared_accounts: {unsafe: "*"}}, identity: [db_snapshot_identifier]}
-aws_db_cluster_snapshot: {holds: data, exposures: {shared_accounts: {unsafe: "*"}}, identity: [db_cluster_snapshot_identifier]}
+aws_db_snapshot: {holds: data, exposures: {shared_accounts: {unsafe: "*"}}, identity: [db_snapshot_identifier], restore: "a copy of it in another region or account"}
+aws_db_cluster_snapshot: {holds: data, exposures: {shared_accounts: {unsafe: "*"}}, identity: [db_cluster_snapshot_identifier], restore: "a copy of it in another region or account"}
 aws_rds_cluster_snapshot_copy: {holds: data, exposures: {shared_accounts: {unsafe: "*"}}, identity: [target_db_cluster_snapshot_identifier]}
 aws_rds_export_task: {holds: nothing, exposures: {s3_bucket_name: {unsafe: "*"}}}
 aws_db_snapshot_copy: {holds: data, exposures: {shared_accounts: {unsafe: "*"}}, identity: [target_db_snapshot_identifier]}
@@ -108,7 +108,7 @@ aws_opensearchserverless_collection: {holds: data, identity: [name]}
 aws_elasticsearch_domain: {holds: data, standards: {domain_endpoint_options.enforce_https: {safe: "true"}}, policies: [access_policies], identity: [domain_name], restore: a manual snapshot}
 aws_elasticsearch_domain_policy: {holds: identity, policies: [access_policies]}
 aws_keyspaces_keyspace: {holds: data, identity: [name]}
-aws_keyspaces_table: {holds: data, acts: {default_time_to_live: {unsafe: ["1*", "2*", "3*", "4*", "5*", "6*", "7*", "8*", "9*"]}}, backups: {point_in_time_recovery.status: {safe: ENABLED}}, identity: [keyspace_name, table_name]}
+aws_keyspaces_table: {holds: data, acts: {default_time_to_live: {unsafe: ["1*", "2*", "3*", "4*", "5*", "6*", "7*", "8*", "9*"]}}, backups: {point_in_time_recovery.status: {safe: ENABLED}}, identity: [keyspace_name, table_name], restore: "a point in time within 35 days, where that was on"}
 aws_timestreamwrite_database: {holds: data, identity: [database_name]}
 aws_timestreamwrite_table: {holds: data, backups: {retention_properties.magnetic_store_retention_period_in_days: {safe: increasing, floor: 1}}, identity: [database_name, table_name]}
 aws_timestreaminfluxdb_db_instance: {holds: data, exposures: {publicly_accessible: {unsafe: "true"}}, identity: [name]}
@@ -136,7 +136,7 @@ aws_s3tables_namespace: {holds: data, identity: [namespace]}
 aws_s3tables_table: {holds: data, identity: [name]}
 aws_s3control_bucket: {holds: data, identity: [bucket]}
 # The next release under a new name is an everyday change, and one that is deleted is a loss.
-aws_s3_object: {holds: data, replace: new-version, overwrites: "true", exposures: {acl: {unsafe: [public-read, public-read-write, authenticated-read]}}, identity: [bucket, key]}
+aws_s3_object: {holds: data, replace: new-version, overwrites: "true", exposures: {acl: {unsafe: [public-read, public-read-write, authenticated-read]}}, identity: [bucket, key], restore: "a copy elsewhere; the provider deletes its earlier versions with it"}
 aws_s3_bucket_object: {holds: data, replace: new-version, overwrites: "true", exposures: {acl: {unsafe: [public-read, public-read-write, authenticated-read]}}, identity: [bucket, key]}
 aws_s3_bucket_acl:
   holds: nothing
@@ -209,13 +209,13 @@ aws_fsx_ontap_volume: {holds: data, backups: {skip_final_backup: {safe: "false"}
 aws_fsx_openzfs_file_system: {holds: data, serves: [backup_id], backups: {skip_final_backup: {safe: "false"}, automatic_backup_retention_days: {safe: increasing, floor: 1}}, restore: a backup}
 aws_fsx_windows_file_system: {holds: data, serves: [backup_id], backups: {skip_final_backup: {safe: "false"}, automatic_backup_retention_days: {safe: increasing, floor: 1}}, restore: a backup}
 aws_ebs_volume: {holds: data, protections: {encrypted: {safe: "true"}}, backups: {final_snapshot: {safe: "true"}}, restore: a snapshot of the volume}
-aws_ebs_snapshot: {holds: data}
+aws_ebs_snapshot: {holds: data, restore: "the Recycle Bin, where a rule of it covers the snapshot, or a copy"}
 aws_ebs_snapshot_copy: {holds: data}
 aws_ebs_snapshot_import: {holds: data}
 aws_ebs_encryption_by_default: {holds: nothing, protections: {enabled: {safe: "true"}}}
 aws_ebs_snapshot_block_public_access: {holds: nothing, protects: {holds: data, by: id, resets: "true"}, standards: {state: {safe: not unblocked}}}
 aws_volume_attachment: {holds: nothing}
-aws_ami: {holds: data, identity: [name]}
+aws_ami: {holds: data, identity: [name], restore: "the Recycle Bin, where a rule of it covers the image, or a copy"}
 aws_ami_copy: {holds: compute, identity: [name], restore: copying its source again}
 aws_ami_from_instance: {holds: data, identity: [name]}
 aws_ami_launch_permission: {holds: nothing, exposures: {group: {unsafe: all}, account_id: {unsafe: "*"}}}
@@ -224,12 +224,12 @@ aws_glacier_vault: {holds: data, policies: [access_policy], identity: [name]}
 aws_storagegateway_cached_iscsi_volume: {holds: data, identity: [target_name]}
 aws_storagegateway_stored_iscsi_volume: {holds: data, identity: [target_name]}
 aws_storagegateway_gateway: {holds: data, identity: [gateway_name]}
-aws_ecr_repository: {holds: data, protections: {force_delete: {safe: "false"}}, standards: {image_tag_mutability: {safe: IMMUTABLE}}, identity: [name]}
+aws_ecr_repository: {holds: data, protections: {force_delete: {safe: "false"}}, standards: {image_tag_mutability: {safe: IMMUTABLE}}, identity: [name], restore: "pushing the images again, from a replica or from their builds"}
 aws_ecr_replication_configuration: {holds: nothing, exposures: {replication_configuration.rule.destination.registry_id: {unsafe: "*"}}}
 aws_ecr_repository_policy: {holds: identity, policies: [policy], identity: [repository]}
 aws_ecr_lifecycle_policy: {holds: nothing, acts: {policy: {unsafe: "*"}}, identity: [repository]}
 aws_ecrpublic_repository: {holds: data, protections: {force_destroy: {safe: "false"}}, identity: [repository_name]}
-aws_codecommit_repository: {holds: data, identity: [repository_name]}
+aws_codecommit_repository: {holds: data, identity: [repository_name], restore: "a clone"}
 aws_codeartifact_domain: {holds: data, identity: [domain]}
 aws_codeartifact_repository: {holds: data, identity: [repository]}
 aws_transfer_server: {holds: routing, exposures: {endpoint_type: {unsafe: PUBLIC}}}
@@ -253,6 +253,7 @@ aws_cloudwatch_log_group:
   standards: {kms_key_id: {safe: present}}
   acts: {retention_in_days: {unsafe: ["1*", "2*", "3*", "4*", "5*", "6*", "7*", "8*", "9*"]}}
   identity: [name]
+  restore: "an export or a subscription that was made before"
 aws_cloudwatch_log_resource_policy: {holds: identity, policies: [policy_document], identity: [policy_name]}
 # Such a destination is there to take the logs of other accounts.
 aws_cloudwatch_log_subscription_filter: {holds: actor, acts: {destination_arn: {unsafe: "arn:*:logs:*"}}, identity: [name]}
@@ -262,7 +263,7 @@ aws_cloudtrail:
   holds: nothing
   protects: {holds: data, by: s3_bucket_name}
   protections: {enable_logging: {safe: "true"}, enable_log_file_validation: {safe: "true"}, is_multi_region_trail: {safe: "true"}, include_global_service_events: {safe: "true"}, event_selector.include_management_events: {safe: "true"}, s3_bucket_name: {safe: unchanged}}
-aws_cloudtrail_event_data_store: {holds: data, protections: {termination_protection_enabled: {safe: "true"}}, backups: {retention_period: {safe: increasing, floor: 7}}, identity: [name]}
+aws_cloudtrail_event_data_store: {holds: data, protections: {termination_protection_enabled: {safe: "true"}}, backups: {retention_period: {safe: increasing, floor: 7}}, identity: [name], restore: "restoring it within seven days"}
 aws_flow_log: {holds: nothing}
 aws_config_configuration_recorder: {holds: nothing, standards: {recording_group.all_supported: {safe: "true"}}, identity: [name]}
 aws_config_configuration_recorder_status: {holds: nothing, protections: {is_enabled: {safe: "true"}}, identity: [name]}
@@ -357,7 +358,7 @@ aws_ssoadmin_permission_set: {holds: identity, identity: [name]}
 aws_ssoadmin_permission_set_inline_policy: {holds: identity, policies: [inline_policy]}
 aws_ssoadmin_managed_policy_attachment: {holds: identity, privileges: {managed_policy_arn: {unsafe: ["*:policy/*admin*", "*/PowerUserAccess", "*ServicePowerUser", "*FullAccess", "*/job-function/DataScientist", "*/SecretsManagerReadWrite", "*/ReadOnlyAccess", "*/AmazonS3ReadOnlyAccess", "*/AmazonDynamoDBReadOnlyAccess", "*/AmazonSSMReadOnlyAccess"]}}}
 aws_ssoadmin_account_assignment: {holds: identity, privileges: {principal_id: {unsafe: "*"}}}
-aws_organizations_account: {holds: data, protections: {close_on_deletion: {safe: "false"}}, standards: {parent_id: {safe: unchanged}}}
+aws_organizations_account: {holds: data, protections: {close_on_deletion: {safe: "false"}}, standards: {parent_id: {safe: unchanged}}, restore: "AWS' support, within 90 days after it was closed"}
 aws_organizations_delegated_administrator: {holds: identity, privileges: {service_principal: {unsafe: "*"}}}
 aws_organizations_organization: {holds: identity}
 aws_organizations_organizational_unit: {holds: identity, identity: [name]}
@@ -521,10 +522,10 @@ aws_batch_compute_environment: {holds: compute}
 aws_apprunner_service: {holds: compute, identity: [service_name]}
 aws_elastic_beanstalk_application: {holds: compute, identity: [name]}
 aws_elastic_beanstalk_environment: {holds: data, identity: [name], restore: nothing; an environment takes a database along that was made in it}
-aws_lightsail_disk: {holds: data, identity: [name]}
+aws_lightsail_disk: {holds: data, identity: [name], restore: "a manual snapshot"}
 aws_lightsail_bucket: {holds: data, protections: {force_delete: {safe: "false"}}, identity: [name]}
-aws_lightsail_instance: {holds: data, identity: [name]}
-aws_lightsail_database: {holds: data, backups: {skip_final_snapshot: {safe: "false"}, backup_retention_enabled: {safe: "true"}}, exposures: {publicly_accessible: {unsafe: "true"}}, identity: [relational_database_name]}
+aws_lightsail_instance: {holds: data, identity: [name], restore: "a manual snapshot"}
+aws_lightsail_database: {holds: data, backups: {skip_final_snapshot: {safe: "false"}, backup_retention_enabled: {safe: "true"}}, exposures: {publicly_accessible: {unsafe: "true"}}, identity: [relational_database_name], restore: "a snapshot"}
 aws_lightsail_instance_public_ports: {holds: network, doors: [{in: port_info, sources: [cidrs, ipv6_cidrs], ports: from_port-to_port, protocol: protocol}]}
 aws_emr_cluster: {holds: data, acts: {auto_termination_policy.idle_timeout: {unsafe: "*"}}, protections: {termination_protection: {safe: "true"}}, identity: [name]}
 aws_sagemaker_notebook_instance: {holds: data, exposures: {direct_internet_access: {unsafe: Enabled}}, identity: [name]}

@@ -24,17 +24,17 @@ azurerm_mssql_managed_instance: {holds: data, exposures: {public_data_endpoint_e
 azurerm_mssql_server_extended_auditing_policy: {holds: nothing, backups: {retention_in_days: {safe: increasing, floor: 1, absent: forever}}}
 azurerm_mssql_database_extended_auditing_policy: {holds: nothing, backups: {retention_in_days: {safe: increasing, floor: 1, absent: forever}}}
 azurerm_mssql_firewall_rule: {holds: network, doors: [{sources: start_ip_address-end_ip_address}], identity: [name]}
-azurerm_postgresql_flexible_server: {holds: data, backups: {backup_retention_days: {safe: increasing, floor: 7}, geo_redundant_backup_enabled: {safe: "true"}}, standards: {high_availability.mode: {safe: present}}, exposures: {public_network_access_enabled: {unsafe: "true"}}, identity: [name]}
-azurerm_postgresql_flexible_server_database: {holds: data, identity: [name]}
+azurerm_postgresql_flexible_server: {holds: data, backups: {backup_retention_days: {safe: increasing, floor: 7}, geo_redundant_backup_enabled: {safe: "true"}}, standards: {high_availability.mode: {safe: present}}, exposures: {public_network_access_enabled: {unsafe: "true"}}, identity: [name], restore: "its backups, which Azure keeps for five days after the server is gone"}
+azurerm_postgresql_flexible_server_database: {holds: data, identity: [name], restore: "a point in time of its server, into a new server"}
 azurerm_postgresql_flexible_server_firewall_rule: {holds: network, doors: [{sources: start_ip_address-end_ip_address}], identity: [name]}
 azurerm_postgresql_server: {holds: data, backups: {backup_retention_days: {safe: increasing, floor: 7}}, exposures: {public_network_access_enabled: {unsafe: "true"}}, identity: [name]}
-azurerm_mysql_flexible_server: {holds: data, backups: {backup_retention_days: {safe: increasing, floor: 1}}, exposures: {public_network_access: {unsafe: Enabled}}, identity: [name]}
-azurerm_mysql_flexible_database: {holds: data, identity: [name]}
+azurerm_mysql_flexible_server: {holds: data, backups: {backup_retention_days: {safe: increasing, floor: 1}}, exposures: {public_network_access: {unsafe: Enabled}}, identity: [name], restore: "its backups, which Azure keeps for five days after the server is gone"}
+azurerm_mysql_flexible_database: {holds: data, identity: [name], restore: "a point in time of its server, into a new server"}
 azurerm_mysql_flexible_server_firewall_rule: {holds: network, doors: [{sources: start_ip_address-end_ip_address}], identity: [name]}
 azurerm_mariadb_server: {holds: data, identity: [name]}
-azurerm_cosmosdb_account: {holds: data, backups: {backup.retention_in_hours: {safe: increasing, floor: 8}, backup.tier: {safe: not Continuous7Days}, backup.storage_redundancy: {safe: not Local}}, exposures: {public_network_access_enabled: {unsafe: "true"}, ip_range_filter: {unsafe: "0.0.0.0"}}, doors: [{sources: ip_range_filter}], identity: [name]}
-azurerm_cosmosdb_sql_database: {holds: data, identity: [name]}
-azurerm_cosmosdb_sql_container: {holds: data, acts: {default_ttl: {unsafe: ["1*", "2*", "3*", "4*", "5*", "6*", "7*", "8*", "9*"]}}, identity: [name]}
+azurerm_cosmosdb_account: {holds: data, backups: {backup.retention_in_hours: {safe: increasing, floor: 8}, backup.tier: {safe: not Continuous7Days}, backup.storage_redundancy: {safe: not Local}}, exposures: {public_network_access_enabled: {unsafe: "true"}, ip_range_filter: {unsafe: "0.0.0.0"}}, doors: [{sources: ip_range_filter}], identity: [name], restore: "a point in time, where backups were continuous; else a request to Azure's support, at once"}
+azurerm_cosmosdb_sql_database: {holds: data, identity: [name], restore: "a point in time, where backups were continuous; else a request to Azure's support, at once"}
+azurerm_cosmosdb_sql_container: {holds: data, acts: {default_ttl: {unsafe: ["1*", "2*", "3*", "4*", "5*", "6*", "7*", "8*", "9*"]}}, identity: [name], restore: "a point in time, where backups were continuous; else a request to Azure's support, at once"}
 azurerm_cosmosdb_mongo_database: {holds: data, identity: [name]}
 azurerm_cosmosdb_mongo_collection: {holds: data, acts: {default_ttl_seconds: {unsafe: ["1*", "2*", "3*", "4*", "5*", "6*", "7*", "8*", "9*"]}}, identity: [name]}
 azurerm_cosmosdb_cassandra_keyspace: {holds: data, identity: [name]}
@@ -69,12 +69,13 @@ azurerm_storage_account:
   doors: [{in: network_rules, sources: ip_rules}]
   filled: [network_rules]
   identity: [name]
+  restore: "recovery of the account within 14 days, which Azure does not promise, and only while its name and resource group are as they were"
 azurerm_storage_account_network_rules: {holds: network, exposures: {default_action: {unsafe: Allow}}}
-azurerm_storage_container: {holds: data, exposures: {container_access_type: {unsafe: [blob, container]}}, identity: [name]}
-azurerm_storage_blob: {holds: data, replace: new-version, where: {type: {Page: data, Append: data}}, identity: [name]}
+azurerm_storage_container: {holds: data, exposures: {container_access_type: {unsafe: [blob, container]}}, identity: [name], restore: "soft delete of containers, where it was on"}
+azurerm_storage_blob: {holds: data, replace: new-version, where: {type: {Page: data, Append: data}}, identity: [name], restore: "an earlier version or soft delete, where they were on"}
 azurerm_storage_data_lake_gen2_filesystem: {holds: data, identity: [storage_account_id, name]}
 azurerm_storage_data_lake_gen2_path: {holds: data, identity: [storage_account_id, filesystem_name, path]}
-azurerm_storage_share: {holds: data, identity: [name]}
+azurerm_storage_share: {holds: data, identity: [name], restore: "soft delete of shares, where it was on, or a backup in a vault"}
 azurerm_storage_table: {holds: data, identity: [name]}
 azurerm_storage_queue: {holds: data, identity: [name]}
 azurerm_storage_management_policy:
@@ -89,7 +90,7 @@ azurerm_storage_management_policy:
     rule.actions.base_blob.delete_after_days_since_last_access_time_greater_than: {unsafe: ["0*", "1*", "2*", "3*", "4*", "5*", "6*", "7*", "8*", "9*"]}
     rule.actions.snapshot.delete_after_days_since_creation_greater_than: {unsafe: ["0*", "1*", "2*", "3*", "4*", "5*", "6*", "7*", "8*", "9*"]}
     rule.actions.version.delete_after_days_since_creation: {unsafe: ["0*", "1*", "2*", "3*", "4*", "5*", "6*", "7*", "8*", "9*"]}
-azurerm_managed_disk: {holds: data, standards: {network_access_policy: {safe: not AllowAll}}, exposures: {public_network_access_enabled: {unsafe: "true"}}, identity: [name]}
+azurerm_managed_disk: {holds: data, standards: {network_access_policy: {safe: not AllowAll}}, exposures: {public_network_access_enabled: {unsafe: "true"}}, identity: [name], restore: "a snapshot or a backup"}
 azurerm_snapshot: {holds: data, identity: [name]}
 azurerm_netapp_volume: {holds: data, identity: [name]}
 azurerm_netapp_pool: {holds: data, identity: [name]}
@@ -123,9 +124,9 @@ azurerm_key_vault:
   filled: [network_acls, access_policy]
   identity: [name]
   restore: recovery within soft delete
-azurerm_key_vault_key: {holds: keys, acts: {expiration_date: {unsafe: "*"}}, identity: [name]}
-azurerm_key_vault_secret: {holds: secrets, identity: [name]}
-azurerm_key_vault_certificate: {holds: keys, identity: [name]}
+azurerm_key_vault_key: {holds: keys, acts: {expiration_date: {unsafe: "*"}}, identity: [name], restore: "soft delete, unless it is purged, as the provider does by default"}
+azurerm_key_vault_secret: {holds: secrets, identity: [name], restore: "soft delete, unless it is purged, as the provider does by default"}
+azurerm_key_vault_certificate: {holds: keys, identity: [name], restore: "soft delete, unless it is purged, as the provider does by default"}
 azurerm_key_vault_managed_hardware_security_module: {holds: keys, protections: {purge_protection_enabled: {safe: "true"}}, identity: [name]}
 azurerm_disk_encryption_set: {holds: nothing, protects: {holds: data, by: key_vault_key_id}, protections: {key_vault_key_id: {safe: unchanged}}}
 azurerm_app_service_certificate: {holds: keys, identity: [name]}
@@ -210,7 +211,7 @@ azurerm_iothub: {holds: data, identity: [name]}
 azurerm_api_management: {holds: data, identity: [name], restore: recovery within soft delete}
 azurerm_eventhub_namespace: {holds: data, identity: [name]}
 azurerm_eventhub: {holds: data, backups: {message_retention: {safe: increasing, floor: 1}, retention_description.retention_time_in_hours: {safe: increasing, floor: 1}}, identity: [name]}
-azurerm_log_analytics_workspace: {holds: data, backups: {retention_in_days: {safe: increasing, floor: 30}}, identity: [name]}
+azurerm_log_analytics_workspace: {holds: data, backups: {retention_in_days: {safe: increasing, floor: 30}}, identity: [name], restore: "soft delete within 14 days, unless it was deleted for good"}
 azurerm_monitor_diagnostic_setting: {holds: nothing, identity: [name]}
 azurerm_monitor_metric_alert: {holds: actor, protections: {enabled: {safe: "true"}}, identity: [name]}
 

@@ -19,9 +19,9 @@ google_sql_database_instance:
   filled: [settings]
   identity: [name]
   restore: a backup while the instance exists
-google_sql_database: {holds: data, identity: [instance, name]}
+google_sql_database: {holds: data, identity: [instance, name], restore: "a backup or a point in time of its instance, into another instance"}
 google_sql_user: {holds: secrets, credential: "true", identity: [instance, name]}
-google_alloydb_cluster: {holds: data, protections: {deletion_policy: {safe: DEFAULT}, deletion_protection: {safe: "true"}}, backups: {automated_backup_policy.enabled: {safe: "true"}, automated_backup_policy.quantity_based_retention.count: {safe: increasing, floor: 1}, automated_backup_policy.time_based_retention.retention_period: {safe: increasing, floor: 1}, continuous_backup_config.enabled: {safe: "true"}, continuous_backup_config.recovery_window_days: {safe: increasing, floor: 1}}, identity: [cluster_id]}
+google_alloydb_cluster: {holds: data, protections: {deletion_policy: {safe: DEFAULT}, deletion_protection: {safe: "true"}}, backups: {automated_backup_policy.enabled: {safe: "true"}, automated_backup_policy.quantity_based_retention.count: {safe: increasing, floor: 1}, automated_backup_policy.time_based_retention.retention_period: {safe: increasing, floor: 1}, continuous_backup_config.enabled: {safe: "true"}, continuous_backup_config.recovery_window_days: {safe: increasing, floor: 1}}, identity: [cluster_id], restore: "a backup, into a new cluster"}
 google_alloydb_instance: {holds: compute, exposures: {network_config.enable_public_ip: {unsafe: "true"}}, doors: [{in: network_config.authorized_external_networks, sources: cidr_range}], identity: [instance_id]}
 google_spanner_instance: {holds: data, protections: {force_destroy: {safe: "false"}}, backups: {default_backup_schedule_type: {safe: AUTOMATIC}}, identity: [name]}
 # Statements that are added to `ddl` run as soon as the change is applied. An index can be built again.
@@ -31,14 +31,15 @@ google_spanner_database:
   backups: {version_retention_period: {safe: increasing, floor: 3600}}
   acts: {ddl: {unsafe: ["*drop table*", "*drop schema*", "*alter table * drop *", "*alter table * row deletion*", "*alter table * ttl *"]}}
   identity: [name]
+  restore: "a backup, into a new database"
 google_spanner_backup_schedule: {holds: nothing, protects: {holds: data, by: database}, backups: {retention_duration: {safe: increasing, floor: 1}, spec.cron_spec.text: {safe: unchanged}}}
 google_bigtable_instance: {holds: data, protections: {deletion_protection: {safe: "true"}}, identity: [name]}
-google_bigtable_table: {holds: data, protections: {deletion_protection: {safe: PROTECTED}}, backups: {automated_backup_policy.retention_period: {safe: increasing, floor: 1}}, identity: [name]}
+google_bigtable_table: {holds: data, protections: {deletion_protection: {safe: PROTECTED}}, backups: {automated_backup_policy.retention_period: {safe: increasing, floor: 1}}, identity: [name], restore: "a backup, or undelete within seven days"}
 google_bigtable_gc_policy: {holds: nothing, acts: {max_age.duration: {unsafe: "*"}, gc_rules: {unsafe: "*"}}, filled: [max_age]}
-google_firestore_database: {holds: data, protections: {delete_protection_state: {safe: DELETE_PROTECTION_ENABLED}}, backups: {point_in_time_recovery_enablement: {safe: POINT_IN_TIME_RECOVERY_ENABLED}}, identity: [name]}
+google_firestore_database: {holds: data, protections: {delete_protection_state: {safe: DELETE_PROTECTION_ENABLED}}, backups: {point_in_time_recovery_enablement: {safe: POINT_IN_TIME_RECOVERY_ENABLED}}, identity: [name], restore: "a backup or an export, into a new database"}
 google_firestore_backup_schedule: {holds: nothing, protects: {holds: data, by: database}, backups: {retention: {safe: increasing, floor: 1}}}
 google_firestore_field: {holds: nothing, acts: {ttl_config.state: {unsafe: "*"}}}
-google_redis_instance: {holds: data, backups: {persistence_config.persistence_mode: {safe: not DISABLED}}, standards: {auth_enabled: {safe: "true"}, redis_configs.maxmemory-policy: {safe: noeviction}}, identity: [name]}
+google_redis_instance: {holds: data, backups: {persistence_config.persistence_mode: {safe: not DISABLED}}, standards: {auth_enabled: {safe: "true"}, redis_configs.maxmemory-policy: {safe: noeviction}}, identity: [name], restore: "an exported RDB file"}
 google_redis_cluster: {holds: data, protections: {deletion_protection_enabled: {safe: "true"}}, identity: [name]}
 google_memcache_instance: {holds: data, identity: [name]}
 google_memorystore_instance: {holds: data, protections: {deletion_protection_enabled: {safe: "true"}}, identity: [instance_id]}
@@ -60,8 +61,9 @@ google_bigquery_dataset:
   exposures: {access.special_group: {unsafe: [allUsers, allAuthenticatedUsers]}, access.iam_member: {unsafe: [allUsers, allAuthenticatedUsers]}}
   filled: [access]
   identity: [dataset_id]
+  restore: "UNDROP SCHEMA, within its window of time travel (seven days at most)"
 google_bigquery_dataset_access: {holds: identity, exposures: {special_group: {unsafe: [allUsers, allAuthenticatedUsers]}, iam_member: {unsafe: [allUsers, allAuthenticatedUsers]}}}
-google_bigquery_table: {holds: data, protections: {deletion_protection: {safe: "true"}}, acts: {expiration_time: {unsafe: "*"}, time_partitioning.expiration_ms: {unsafe: ["1*", "2*", "3*", "4*", "5*", "6*", "7*", "8*", "9*"]}}, identity: [table_id]}
+google_bigquery_table: {holds: data, protections: {deletion_protection: {safe: "true"}}, acts: {expiration_time: {unsafe: "*"}, time_partitioning.expiration_ms: {unsafe: ["1*", "2*", "3*", "4*", "5*", "6*", "7*", "8*", "9*"]}}, identity: [table_id], restore: "a table snapshot, or time travel (seven days at most)"}
 google_bigquery_job: {holds: actor, replace: new-version, acts: {query.query: {unsafe: "*"}, load.source_uris: {unsafe: "*"}, copy.source_tables.table_id: {unsafe: "*"}, extract.destination_uris: {unsafe: "*"}}, beyond: "true"}
 google_bigquery_dataset_iam_member: {holds: identity, exposures: {member: {unsafe: [allUsers, allAuthenticatedUsers]}}}
 google_bigquery_dataset_iam_binding: {holds: identity, exposures: {members: {unsafe: [allUsers, allAuthenticatedUsers]}}, overwrites: "true"}
@@ -80,7 +82,8 @@ google_storage_bucket:
   backups: {versioning.enabled: {safe: "true"}, soft_delete_policy.retention_duration_seconds: {safe: increasing, floor: 1}, retention_policy.retention_period: {safe: increasing, floor: 1}, default_event_based_hold: {safe: "true"}}
   acts: {lifecycle_rule.action.type: {unsafe: Delete}, encryption.default_kms_key_name: {unsafe: "*"}}
   identity: [name]
-google_storage_bucket_object: {holds: data, replace: new-version, overwrites: "true", identity: [bucket, name]}
+  restore: "soft delete, while its time lasts (seven days unless it was changed): the bucket first, then its objects"
+google_storage_bucket_object: {holds: data, replace: new-version, overwrites: "true", identity: [bucket, name], restore: "an earlier version, or soft delete while its time lasts"}
 google_storage_bucket_iam_member: {holds: identity, privileges: {role: {unsafe: [roles/owner, roles/editor, roles/storage.admin, roles/storage.legacyBucketOwner]}}, exposures: {member: {unsafe: [allUsers, allAuthenticatedUsers]}}}
 google_storage_bucket_iam_policy: {holds: identity, privileges: {policy_data: {unsafe: "*"}}}
 google_storage_bucket_iam_binding: {holds: identity, holders: [members], privileges: {role: {unsafe: [roles/owner, roles/editor, roles/storage.admin, roles/storage.legacyBucketOwner]}}, exposures: {members: {unsafe: [allUsers, allAuthenticatedUsers]}}, overwrites: "true"}
@@ -90,13 +93,13 @@ google_storage_object_access_control: {holds: identity, exposures: {entity: {uns
 google_storage_default_object_acl: {holds: identity, exposures: {role_entity: {unsafe: ["*:allUsers", "*:allAuthenticatedUsers"]}}}
 google_storage_hmac_key: {holds: secrets, credential: "true"}
 google_storage_transfer_job: {holds: actor, acts: {transfer_spec.transfer_options.delete_objects_from_source_after_transfer: {unsafe: "true"}, transfer_spec.transfer_options.delete_objects_unique_in_sink: {unsafe: "true"}}, beyond: "true"}
-google_compute_disk: {holds: data, identity: [name]}
-google_compute_region_disk: {holds: data, identity: [name]}
+google_compute_disk: {holds: data, identity: [name], restore: "a snapshot"}
+google_compute_region_disk: {holds: data, identity: [name], restore: "a snapshot"}
 google_compute_snapshot: {holds: data, identity: [name]}
 google_compute_image: {holds: data, identity: [name]}
 google_compute_resource_policy: {holds: nothing, backups: {snapshot_schedule_policy.retention_policy.max_retention_days: {safe: increasing, floor: 1}, snapshot_schedule_policy.retention_policy.on_source_disk_delete: {safe: not APPLY_RETENTION_POLICY}}, identity: [name]}
 google_compute_disk_resource_policy_attachment: {holds: nothing, protects: {holds: data, by: disk}}
-google_filestore_instance: {holds: data, protections: {deletion_protection_enabled: {safe: "true"}}, identity: [name]}
+google_filestore_instance: {holds: data, protections: {deletion_protection_enabled: {safe: "true"}}, identity: [name], restore: "a backup"}
 google_filestore_backup: {holds: data, identity: [name]}
 google_artifact_registry_repository: {holds: data, standards: {docker_config.immutable_tags: {safe: "true"}}, acts: {cleanup_policies.action: {unsafe: DELETE}, cleanup_policy_dry_run: {unsafe: "false"}}, identity: [repository_id]}
 google_artifact_registry_repository_iam_member: {holds: identity, exposures: {member: {unsafe: [allUsers, allAuthenticatedUsers]}}}
@@ -163,8 +166,8 @@ google_kms_key_ring: {holds: keys, identity: [name]}
 google_kms_key_ring_iam_member: {holds: identity, privileges: {role: {unsafe: [roles/owner, roles/editor, roles/cloudkms.admin, "roles/cloudkms.*Decrypter*"]}}, exposures: {member: {unsafe: [allUsers, allAuthenticatedUsers]}}}
 google_kms_key_ring_iam_binding: {holds: identity, holders: [members], privileges: {role: {unsafe: [roles/owner, roles/editor, roles/cloudkms.admin, "roles/cloudkms.*Decrypter*"]}}, exposures: {members: {unsafe: [allUsers, allAuthenticatedUsers]}}, overwrites: "true"}
 google_kms_key_ring_iam_policy: {holds: identity, privileges: {policy_data: {unsafe: "*"}}}
-google_kms_crypto_key: {holds: keys, standards: {rotation_period: {safe: present}}, identity: [name]}
-google_kms_crypto_key_version: {holds: keys, protections: {state: {safe: ENABLED}}}
+google_kms_crypto_key: {holds: keys, standards: {rotation_period: {safe: present}}, identity: [name], restore: "restoring its versions while they are only scheduled for destruction; afterwards nothing, and what they encrypted is lost"}
+google_kms_crypto_key_version: {holds: keys, protections: {state: {safe: ENABLED}}, restore: "restoring it while it is only scheduled for destruction; afterwards nothing, and what it encrypted is lost"}
 google_kms_crypto_key_iam_member: {holds: identity, privileges: {role: {unsafe: [roles/owner, roles/editor, roles/cloudkms.admin]}}, exposures: {member: {unsafe: [allUsers, allAuthenticatedUsers]}}}
 google_kms_crypto_key_iam_binding: {holds: identity, holders: [members], privileges: {role: {unsafe: [roles/owner, roles/editor, roles/cloudkms.admin]}}, exposures: {members: {unsafe: [allUsers, allAuthenticatedUsers]}}, overwrites: "true"}
 google_kms_crypto_key_iam_policy: {holds: identity, privileges: {policy_data: {unsafe: "*"}}}

@@ -6,8 +6,8 @@ kubernetes_namespace: {holds: data, restore: nothing; a namespace takes what is 
 kubernetes_namespace_v1: {holds: data, restore: nothing; a namespace takes what is in it along}
 kubernetes_persistent_volume_claim: {holds: data, identity: [metadata.namespace, metadata.name], restore: nothing where its class deletes the volume}
 kubernetes_persistent_volume_claim_v1: {holds: data, identity: [metadata.namespace, metadata.name], restore: nothing where its class deletes the volume}
-kubernetes_persistent_volume: {holds: data, protections: {spec.persistent_volume_reclaim_policy: {safe: Retain}}}
-kubernetes_persistent_volume_v1: {holds: data, protections: {spec.persistent_volume_reclaim_policy: {safe: Retain}}}
+kubernetes_persistent_volume: {holds: data, protections: {spec.persistent_volume_reclaim_policy: {safe: Retain}}, restore: "a snapshot of the volume, or the disk itself where the reclaim policy was Retain"}
+kubernetes_persistent_volume_v1: {holds: data, protections: {spec.persistent_volume_reclaim_policy: {safe: Retain}}, restore: "a snapshot of the volume, or the disk itself where the reclaim policy was Retain"}
 kubernetes_storage_class: {holds: nothing, protections: {reclaim_policy: {safe: Retain}}}
 kubernetes_storage_class_v1: {holds: nothing, protections: {reclaim_policy: {safe: Retain}}}
 kubernetes_stateful_set: {holds: data, protections: {spec.persistent_volume_claim_retention_policy.when_scaled: {safe: not Delete}, spec.persistent_volume_claim_retention_policy.when_deleted: {safe: not Delete}}, standards: {spec.template.spec.service_account_name: {safe: unchanged}}, privileges: {spec.template.spec.container.security_context.privileged: {unsafe: "true"}, spec.template.spec.init_container.security_context.privileged: {unsafe: "true"}, spec.template.spec.host_pid: {unsafe: "true"}, spec.template.spec.host_network: {unsafe: "true"}, spec.template.spec.volume.host_path.path: {unsafe: "?*"}}, identity: [metadata.namespace, metadata.name]}

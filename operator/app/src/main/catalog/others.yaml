@@ -85,29 +85,29 @@ gitlab_user: {holds: identity, privileges: {is_admin: {unsafe: "true"}}, identit
 gitlab_pipeline_schedule: {holds: actor, acts: {cron: {unsafe: "*"}}}
 
 # databases
-postgresql_database: {holds: data, standards: {allow_connections: {safe: "true"}}, identity: [name]}
-postgresql_schema: {holds: data, protections: {drop_cascade: {safe: "false"}}, identity: [name]}
+postgresql_database: {holds: data, standards: {allow_connections: {safe: "true"}}, identity: [name], restore: "a dump, or a backup of its server"}
+postgresql_schema: {holds: data, protections: {drop_cascade: {safe: "false"}}, identity: [name], restore: "a dump, or a backup of its server"}
 postgresql_role: {holds: identity, standards: {login: {safe: "true"}}, privileges: {superuser: {unsafe: "true"}, create_role: {unsafe: "true"}, replication: {unsafe: "true"}, bypass_row_level_security: {unsafe: "true"}, roles: {unsafe: ["*superuser*", "*admin*", "pg_*"]}}, identity: [name]}
 postgresql_grant: {holds: identity, privileges: {privileges: {unsafe: ALL}, role: {unsafe: public}, with_grant_option: {unsafe: "true"}}}
 postgresql_grant_role: {holds: identity, privileges: {grant_role: {unsafe: ["*superuser*", "*admin*", "pg_*"]}}}
 # Columns of its types go along; a subscriber without its slot must copy everything again.
 postgresql_extension: {holds: nothing, protects: {holds: data, by: database}}
 postgresql_replication_slot: {holds: nothing, protects: {holds: data, by: database}}
-mysql_database: {holds: data, identity: [name]}
+mysql_database: {holds: data, identity: [name], restore: "a dump, or a backup of its server"}
 mysql_user: {holds: identity, standards: {tls_option: {safe: not NONE}}, identity: [user, host]}
 mysql_grant: {holds: identity, privileges: {privileges: {unsafe: ["ALL*", SUPER, "GRANT OPTION"]}}}
 mysql_sql: {holds: actor, acts: {create_sql: {unsafe: "*"}}, beyond: "true"}
-mongodbatlas_cluster: {holds: data, protections: {termination_protection_enabled: {safe: "true"}}, backups: {cloud_backup: {safe: "true"}, pit_enabled: {safe: "true"}, retain_backups_enabled: {safe: "true"}}, standards: {encryption_at_rest_provider: {safe: not NONE}, paused: {safe: "false"}}, identity: [name]}
-mongodbatlas_advanced_cluster: {holds: data, protections: {termination_protection_enabled: {safe: "true"}}, backups: {backup_enabled: {safe: "true"}, pit_enabled: {safe: "true"}, retain_backups_enabled: {safe: "true"}}, standards: {encryption_at_rest_provider: {safe: not NONE}, paused: {safe: "false"}}, identity: [name]}
+mongodbatlas_cluster: {holds: data, protections: {termination_protection_enabled: {safe: "true"}}, backups: {cloud_backup: {safe: "true"}, pit_enabled: {safe: "true"}, retain_backups_enabled: {safe: "true"}}, standards: {encryption_at_rest_provider: {safe: not NONE}, paused: {safe: "false"}}, identity: [name], restore: "a snapshot that was kept beyond the cluster, into a new cluster"}
+mongodbatlas_advanced_cluster: {holds: data, protections: {termination_protection_enabled: {safe: "true"}}, backups: {backup_enabled: {safe: "true"}, pit_enabled: {safe: "true"}, retain_backups_enabled: {safe: "true"}}, standards: {encryption_at_rest_provider: {safe: not NONE}, paused: {safe: "false"}}, identity: [name], restore: "a snapshot that was kept beyond the cluster, into a new cluster"}
 mongodbatlas_auditing: {holds: nothing, protections: {enabled: {safe: "true"}}}
 mongodbatlas_flex_cluster: {holds: data, identity: [name]}
 mongodbatlas_project: {holds: data, identity: [name]}
 mongodbatlas_cloud_backup_snapshot: {holds: data}
 mongodbatlas_cloud_backup_schedule: {holds: nothing, protects: {holds: data, by: cluster_name}, backups: {policy_item_hourly.retention_value: {safe: increasing, floor: 1}, policy_item_daily.retention_value: {safe: increasing, floor: 1}, policy_item_weekly.retention_value: {safe: increasing, floor: 1}, policy_item_monthly.retention_value: {safe: increasing, floor: 1}, restore_window_days: {safe: increasing, floor: 1}, copy_settings: {safe: present}}}
 mongodbatlas_online_archive: {holds: data, acts: {criteria.expire_after_days: {unsafe: "*"}, data_expiration_rule.expire_after_days: {unsafe: "*"}}, beyond: "true"}
-snowflake_database: {holds: data, backups: {data_retention_time_in_days: {safe: increasing, floor: 1}}, identity: [name]}
-snowflake_schema: {holds: data, backups: {data_retention_time_in_days: {safe: increasing, floor: 1}}, identity: [database, name]}
-snowflake_table: {holds: data, backups: {data_retention_time_in_days: {safe: increasing, floor: 1}}, identity: [database, schema, name]}
+snowflake_database: {holds: data, backups: {data_retention_time_in_days: {safe: increasing, floor: 1}}, identity: [name], restore: "UNDROP, within its time of retention"}
+snowflake_schema: {holds: data, backups: {data_retention_time_in_days: {safe: increasing, floor: 1}}, identity: [database, name], restore: "UNDROP, within its time of retention"}
+snowflake_table: {holds: data, backups: {data_retention_time_in_days: {safe: increasing, floor: 1}}, identity: [database, schema, name], restore: "UNDROP, within its time of retention"}
 snowflake_execute: {holds: actor, acts: {execute: {unsafe: "*"}}, beyond: "true"}
 snowflake_unsafe_execute: {holds: actor, acts: {execute: {unsafe: "*"}}, beyond: "true"}
 snowflake_network_policy: {holds: network, doors: [{sources: allowed_ip_list}], identity: [name]}
@@ -141,10 +141,10 @@ digitalocean_database_db: {holds: data, identity: [cluster_id, name]}
 digitalocean_volume_snapshot: {holds: data, identity: [name]}
 digitalocean_firewall: {holds: network, doors: [{in: inbound_rule, sources: source_addresses, ports: port_range, protocol: protocol}], identity: [name]}
 digitalocean_database_firewall: {holds: network, doors: [{in: rule, sources: value, when: {type: ip_addr}}]}
-digitalocean_volume: {holds: data, identity: [name]}
+digitalocean_volume: {holds: data, identity: [name], restore: "a snapshot"}
 digitalocean_spaces_bucket: {holds: data, protections: {force_destroy: {safe: "false"}}, backups: {versioning.enabled: {safe: "true"}}, exposures: {acl: {unsafe: public-read}}, acts: {lifecycle_rule.expiration.days: {unsafe: "*"}}, identity: [name]}
 digitalocean_domain: {holds: data, identity: [name]}
-hcloud_server: {holds: data, protections: {delete_protection: {safe: "true"}, rebuild_protection: {safe: "true"}}, backups: {backups: {safe: "true"}}, identity: [name]}
+hcloud_server: {holds: data, protections: {delete_protection: {safe: "true"}, rebuild_protection: {safe: "true"}}, backups: {backups: {safe: "true"}}, identity: [name], restore: "a snapshot; its automatic backups go with it"}
 hcloud_volume: {holds: data, protections: {delete_protection: {safe: "true"}}, identity: [name]}
 hcloud_firewall: {holds: network, doors: [{in: rule, sources: source_ips, ports: port, protocol: protocol, when: {direction: in}}], identity: [name]}
 hcloud_snapshot: {holds: data}
