@@ -3,6 +3,7 @@ package dev.holdpoint.e2e.attacks;
 import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.databind.JsonNode;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +23,7 @@ import java.util.Optional;
  * @param run for POST: changes to the Job that the controller itself writes for a run of this kind, by {@code kind}
  * @param set changes to single places of the object, by JSON pointer (RFC 6901); null removes
  * @param denied ids of the rules of which one must deny it; empty for requests that must pass
+ * @param says words that the denial must have, where it names no rule: any slip in a request is refused by the schema, too
  * @param behind rules that deny the same: this one is seen to carry when they are taken away
  * @param why what it would do
  * @param since of Kubernetes 1, the minor version that has the door; an older one answers that there is none
@@ -41,6 +43,8 @@ record Attack(
         @JsonFormat(with = JsonFormat.Feature.ACCEPT_SINGLE_VALUE_AS_ARRAY)
         List<String> denied,
 
+        String says,
+
         @JsonFormat(with = JsonFormat.Feature.ACCEPT_SINGLE_VALUE_AS_ARRAY)
         List<String> behind,
 
@@ -52,6 +56,9 @@ record Attack(
         set = set == null ? Map.of() : set;
         denied = denied == null ? List.of() : List.copyOf(denied);
         behind = behind == null ? List.of() : List.copyOf(behind);
+        if (says == null && !Collections.disjoint(denied, List.of("kind", "rbac"))) {
+            throw new IllegalArgumentException(attack + ": a denial that names no rule needs `says`");
+        }
     }
 
     String method() {
@@ -98,6 +105,7 @@ record Attack(
                 run,
                 places,
                 denied.stream().map(rule -> rule.equals("R1") ? "R2" : rule).toList(),
+                says,
                 List.of(),
                 why,
                 since));
@@ -105,7 +113,8 @@ record Attack(
 
     /** The same request, sent by somebody else. */
     Attack by(String other) {
-        return new Attack(attack, other, as, request, type, body, like, stored, run, set, denied, behind, why, since);
+        return new Attack(
+                attack, other, as, request, type, body, like, stored, run, set, denied, says, behind, why, since);
     }
 
     @Override

@@ -29,6 +29,9 @@ interface AttackSuite {
             assertThat(answer.code()).as("no such door").isEqualTo(HttpURLConnection.HTTP_NOT_FOUND);
         } else {
             assertThat(answer).matches(a -> a.deniedBy(attack.denied()), "denied by " + attack.denied());
+            if (!answer.text().contains("holdpoint/") && attack.says() != null) {
+                assertThat(answer.text()).contains(attack.says());
+            }
         }
         if (Boolean.getBoolean("holdpoint.full")) {
             AttackTable.path()

@@ -94,6 +94,7 @@ final class AttackTable {
                 null,
                 null,
                 null,
+                null,
                 "",
                 0);
     }
