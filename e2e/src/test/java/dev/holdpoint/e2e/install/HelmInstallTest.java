@@ -109,7 +109,6 @@ class HelmInstallTest {
         assertThat(policies()).contains("holdpoint-a1", "holdpoint-t1");
         guards();
         peopleCanSignForIt();
-        nobodyElseReadsSecrets();
 
         assertThat(guardsOfAddresses()).isNotEmpty();
         chart("upgrade", "2", withAnotherKind()).run();
@@ -144,6 +143,7 @@ class HelmInstallTest {
         assertThat(image()).endsWith("1".repeat(64));
         guards();
         peopleCanSignForIt();
+        nobodyElseReadsSecrets();
     }
 
     /** docs/releases.md: what `helm template` prints, signed for beforehand, is what the canary finds. */
@@ -188,32 +188,39 @@ class HelmInstallTest {
         try (KubernetesClient client = admin()) {
             List<Subject> named = subjects(client);
             assertThat(named).extracting(Subject::getName).contains("attestor", "canary", Release.INSTALLER.user());
-            for (String namespace : List.of("holdpoint-state", "holdpoint-system", "holdpoint-runs-apply")) {
-                Set<String> readers = named.stream()
-                        .filter(who -> reads(client, who, namespace))
-                        .map(Subject::getName)
-                        .collect(Collectors.toSet());
-                assertThat(readers)
-                        .as(namespace)
-                        .isSubsetOf(
-                                "controller",
-                                "attestor",
-                                "retention",
-                                "system:kube-controller-manager",
-                                "system:masters")
-                        .contains("system:masters");
-            }
+            assertThat(readers(client, named, "holdpoint-state"))
+                    .containsExactlyInAnyOrderElementsOf(besideKubernetes("controller", "attestor"));
+            assertThat(readers(client, named, "holdpoint-system"))
+                    .containsExactlyInAnyOrderElementsOf(besideKubernetes());
+            assertThat(readers(client, named, "holdpoint-runs-apply"))
+                    .containsExactlyInAnyOrderElementsOf(besideKubernetes());
         }
     }
 
-    /** But Kubernetes' own controllers. */
+    private static List<String> besideKubernetes(String... ours) {
+        return Stream.concat(
+                        Stream.of(ours),
+                        Stream.of(
+                                "system:masters",
+                                "system:kube-controller-manager",
+                                "generic-garbage-collector",
+                                "namespace-controller"))
+                .toList();
+    }
+
+    private static Set<String> readers(KubernetesClient client, List<Subject> named, String namespace) {
+        return named.stream()
+                .filter(who -> reads(client, who, namespace))
+                .map(Subject::getName)
+                .collect(Collectors.toSet());
+    }
+
     private static List<Subject> subjects(KubernetesClient client) {
         return Stream.concat(
                         client.rbac().clusterRoleBindings().list().getItems().stream()
                                 .flatMap(binding -> binding.getSubjects().stream()),
                         client.rbac().roleBindings().inAnyNamespace().list().getItems().stream()
                                 .flatMap(binding -> binding.getSubjects().stream()))
-                .filter(who -> !"kube-system".equals(who.getNamespace()))
                 .distinct()
                 .toList();
     }
