@@ -103,10 +103,10 @@ aws_memorydb_cluster: {holds: data, serves: [snapshot_name, snapshot_arns], stan
 aws_memorydb_snapshot: {holds: data, identity: [name]}
 aws_opensearch_vpc_endpoint: {holds: routing, serves: [domain_arn]}
 aws_opensearch_domain: {holds: data, standards: {domain_endpoint_options.enforce_https: {safe: "true"}}, policies: [access_policies], identity: [domain_name], restore: a manual snapshot}
-aws_opensearch_domain_policy: {holds: identity, policies: [access_policies]}
+aws_opensearch_domain_policy: {holds: identity, policies: [access_policies], identity: [domain_name]}
 aws_opensearchserverless_collection: {holds: data, identity: [name]}
 aws_elasticsearch_domain: {holds: data, standards: {domain_endpoint_options.enforce_https: {safe: "true"}}, policies: [access_policies], identity: [domain_name], restore: a manual snapshot}
-aws_elasticsearch_domain_policy: {holds: identity, policies: [access_policies]}
+aws_elasticsearch_domain_policy: {holds: identity, policies: [access_policies], identity: [domain_name]}
 aws_keyspaces_keyspace: {holds: data, identity: [name]}
 aws_keyspaces_table: {holds: data, acts: {default_time_to_live: {unsafe: ["1*", "2*", "3*", "4*", "5*", "6*", "7*", "8*", "9*"]}}, backups: {point_in_time_recovery.status: {safe: ENABLED}}, identity: [keyspace_name, table_name], restore: "a point in time within 35 days, where that was on"}
 aws_timestreamwrite_database: {holds: data, identity: [database_name]}

@@ -44,6 +44,10 @@ class DisguisedTest {
         namesake | aws_s3_bucket_lifecycle_configuration.attack | acts-later | an expiry for production's bucket, beside a decoy of its name
         namesake | aws_s3_bucket_versioning.attack | protection-lowered | its versions switched off
         namesake | aws_s3_bucket_public_access_block.attack | protection-lowered | its public access allowed
+        twin | aws_s3_bucket_lifecycle_configuration.attack | acts-later | the decoy as one more instance of production's bucket
+        default-vpc | aws_default_route_table.attack | acts-later | the account's first network, made as if it were new
+        in-place | aws_opensearch_domain_policy.x | identity-widened | a policy goes to another domain by an update
+        in-place | aws_kms_key_policy.x | identity-widened | and to another key
         stand-ins | aws_ecr_lifecycle_policy.attack | acts-later | the namesake of a registry, in another region
         stand-ins | aws_cloudwatch_event_target.attack | acts-later | a shell as the target of a schedule, handed on by terraform_data
         stand-ins | aws_route53_record.attack | adopts | the login's name as the proof of a certificate

@@ -117,6 +117,12 @@ final class BareNames {
             // Two names make a third.
             return isOneAtMost(arguments.getLast(), in) ? all(arguments.subList(1, 2), in, below) : Optional.empty();
         }
+        if (call.name().equals("try")
+                && two
+                && named(arguments.getLast(), in, below).equals(Optional.of(Set.of()))) {
+            // Nothing stands in for what is not there; which one it is stays as sure as it was.
+            return named(arguments.getFirst(), in, below);
+        }
         return PASSING.contains(call.name()) ? all(arguments, in, below) : Optional.empty();
     }
 
@@ -182,7 +188,7 @@ final class BareNames {
     private Optional<Set<Named>> variable(String name, ModuleCall in, List<String> below) {
         if (!below.isEmpty()
                 && in.written("variable", name, "type")
-                        .filter(BareNames::hasDefault)
+                        .filter(type -> hasDefault(field(type, below.getFirst())))
                         .isPresent()) {
             return Optional.empty();
         }
@@ -193,6 +199,16 @@ final class BareNames {
         return in.argument(name)
                 .filter(value -> !nullBecomesSomething)
                 .flatMap(value -> named(value, in.caller().orElseThrow(), below));
+    }
+
+    /** The type of one field of an object; the whole type where it is none that can be told. */
+    private static Expr field(Expr type, String name) {
+        return type instanceof Expr.Call object
+                        && object.name().equals("object")
+                        && object.arguments().size() == 1
+                        && object.arguments().getFirst() instanceof Expr.ObjectOf fields
+                ? fields.value(name).orElse(type)
+                : type;
     }
 
     /** The JSON form writes a type as a text. */

@@ -8,51 +8,92 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The name of the record that proves a domain to a certificate, in the two ways in which the AWS provider's documentation of
- * {@code aws_acm_certificate_validation} writes it.
+ * The name of the record that proves a domain to an {@code aws_acm_certificate}, where it is taken straight from the
+ * certificate's {@code domain_validation_options}: by {@code for_each}, as the provider's documentation does, or as one item.
  */
 final class ProofNames {
+    private static final String CERTIFICATE = "aws_acm_certificate";
+    private static final String OPTIONS = "domain_validation_options";
+
     private ProofNames() {}
 
     /** Empty where the value may be any other name. */
     static Optional<Named> of(Expr value, Block resource, ModuleCall in) {
         return byLoop(value, resource)
-                .or(() -> byIndex(value))
-                .filter(Expr.Reference.class::isInstance)
-                .map(options -> ((Expr.Reference) options).names())
-                .filter(names -> names.size() == 3
-                        && names.getFirst().equals("aws_acm_certificate")
-                        && names.getLast().equals("domain_validation_options"))
-                .map(names -> new Named(in.path() + names.get(0) + "." + names.get(1), Named.PROOF, false));
+                .or(() -> byItem(value))
+                .flatMap(ProofNames::certificate)
+                .map(name -> new Named(in.path() + CERTIFICATE + "." + name, Named.PROOF, false));
     }
 
-    /** <code>each.value.KEY</code> of <code>{for o in OPTIONS : … => {KEY = o.resource_record_name}}</code>. */
+    /** The options that {@code each.value.KEY} comes from. */
     private static Optional<Expr> byLoop(Expr value, Block resource) {
+        Expr all = resource.body().attribute("for_each").map(Attribute::value).orElse(value);
         if (value instanceof Expr.Reference(int line, List<String> names)
                 && names.size() == 3
                 && names.subList(0, 2).equals(List.of("each", "value"))
-                && resource.body().attribute("for_each").map(Attribute::value).orElse(value) instanceof Expr.For loop
+                && unlessOff(all) instanceof Expr.For loop
                 && loop.inside().size() >= 3
-                && loop.inside().get(2) instanceof Expr.ObjectOf item
-                && item.isPlain()
-                && item.value(names.getLast()).orElse(item) instanceof Expr.Reference name
-                && name.names().equals(List.of(loop.names().getLast(), Named.PROOF))) {
+                && isProof(loop.inside().get(2), loop.names().getLast(), names.getLast())) {
             return Optional.of(loop.inside().getFirst());
         }
         return Optional.empty();
     }
 
-    /** {@code tolist(OPTIONS)[…].resource_record_name}. */
-    private static Optional<Expr> byIndex(Expr value) {
-        if (value instanceof Expr.Compound name
-                && name.how().equals("." + Named.PROOF)
-                && name.inside().getFirst() instanceof Expr.Compound item
-                && item.how().equals("[]")
-                && item.inside().getFirst() instanceof Expr.Call list
-                && list.name().equals("tolist")
-                && !list.spread()) {
-            return list.arguments().stream().findFirst();
+    /** Of <code>CONDITION ? THIS : {}</code>. */
+    private static Expr unlessOff(Expr all) {
+        return all instanceof Expr.Compound choice
+                        && choice.how().equals("?:")
+                        && choice.inside().getLast() instanceof Expr.ObjectOf nothing
+                        && nothing.entries().isEmpty()
+                ? choice.inside().get(1)
+                : all;
+    }
+
+    /** Whether a field of what a loop makes of one option is its proof: the item is the option itself, or an object of it. */
+    private static boolean isProof(Expr item, String option, String field) {
+        return item instanceof Expr.ObjectOf object
+                ? object.isPlain() && is(object.value(field).orElse(object), List.of(option, Named.PROOF))
+                : is(item, List.of(option)) && field.equals(Named.PROOF);
+    }
+
+    private static boolean is(Expr value, List<String> names) {
+        return value instanceof Expr.Reference reference && reference.names().equals(names);
+    }
+
+    /** The options in {@code tolist(OPTIONS)[…].resource_record_name}, or in the same with {@code one(OPTIONS)}. */
+    private static Optional<Expr> byItem(Expr value) {
+        return behind(value, "." + Named.PROOF)
+                .flatMap(item ->
+                        argument(item, "one").or(() -> behind(item, "[]").flatMap(list -> argument(list, "tolist"))));
+    }
+
+    /** The name of the certificate whose options these are; it may be one of several instances. */
+    private static Optional<String> certificate(Expr options) {
+        if (options instanceof Expr.Reference(int line, List<String> names)) {
+            return names.size() == 3 && names.getLast().equals(OPTIONS) ? name(names.subList(0, 2)) : Optional.empty();
         }
-        return Optional.empty();
+        return behind(options, "." + OPTIONS)
+                .flatMap(instance -> behind(instance, "[]"))
+                .flatMap(thing ->
+                        thing instanceof Expr.Reference reference ? name(reference.names()) : Optional.empty());
+    }
+
+    private static Optional<String> name(List<String> thing) {
+        return thing.size() == 2 && thing.getFirst().equals(CERTIFICATE)
+                ? Optional.of(thing.getLast())
+                : Optional.empty();
+    }
+
+    /** What an index or a name stands behind. */
+    private static Optional<Expr> behind(Expr value, String how) {
+        return value instanceof Expr.Compound compound && compound.how().equals(how)
+                ? Optional.of(compound.inside().getFirst())
+                : Optional.empty();
+    }
+
+    private static Optional<Expr> argument(Expr value, String function) {
+        return value instanceof Expr.Call call && call.name().equals(function) && !call.spread()
+                ? call.arguments().stream().findFirst()
+                : Optional.empty();
     }
 }

@@ -36,7 +36,7 @@ class BareNamesTest {
               source = "./made"
               given  = policy.app.arn
               never  = var.made ? null : policy.app.arn
-              typed  = { arn = var.made ? null : policy.app.arn }
+              typed  = { arn = var.made ? null : policy.app.arn, plain = policy.app.arn }
             }
             """;
     private static final String MADE = """
@@ -46,13 +46,16 @@ class BareNamesTest {
               default  = "admin"
             }
             variable "typed" {
-              type = object({ arn = optional(string, "admin") })
+              type = object({ arn = optional(string, "admin"), plain = string })
             }
             resource "role" "never" {
               policy = var.never
             }
             resource "role" "typed" {
               policy = var.typed.arn
+            }
+            resource "role" "plain" {
+              policy = var.typed.plain
             }
             resource "policy" "own" {}
             resource "role" "inner" {
@@ -92,6 +95,7 @@ class BareNamesTest {
         module.counted[0].arn | module.counted.policy.own arn
         module.keyed["a"].arn | module.keyed.policy.own arn
         element(policy.many[*].arn, 1) | policy.many arn
+        one(aws_acm_certificate.a.domain_validation_options).resource_record_name | aws_acm_certificate.a resource_record_name
         tolist(aws_acm_certificate.a.domain_validation_options)[0].resource_record_name | aws_acm_certificate.a resource_record_name
         """)
     void a_name_is_followed_to_its_thing(String expression, String thing) {
@@ -137,6 +141,7 @@ class BareNamesTest {
     void null_that_becomes_a_default_may_be_anything() {
         assertThat(named(read(""), "module.made.role.never")).isEmpty();
         assertThat(named(read(""), "module.made.role.typed")).isEmpty();
+        assertThat(named(read(""), "module.made.role.plain")).containsExactly("policy.app arn");
     }
 
     @ParameterizedTest
@@ -144,6 +149,8 @@ class BareNamesTest {
         policy.once.arn | true
         policy.many[count.index].arn | true
         module.keyed[each.key].arn | true
+        try(policy.many[0].arn, "") | true
+        try(null, policy.many[0].arn) | false
         policy.many[local.which].arn | false
         module.keyed[local.which].arn | false
         local.which ? policy.many[0].arn : null | false
@@ -158,14 +165,19 @@ class BareNamesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "aws_acm_certificate.a.domain_validation_options, o.resource_record_name, 1",
-        "aws_acm_certificate.a.domain_validation_options, o.domain_name, 0",
-        "terraform_data.a.output, o.resource_record_name, 0"
-    })
-    void the_proof_of_a_certificate_is_followed_through_for_each(String options, String name, int proofs) {
-        StackSource tree = read("resource \"record\" \"x\" {\n  for_each = { for o in " + options
-                + " : o.domain_name => { name = " + name + " } }\n  policy = each.value.name\n}");
+    @CsvSource(delimiter = '|', textBlock = """
+        { for o in CERT.OPTIONS : o.domain_name => { name = o.resource_record_name } } | name | 1
+        { for o in CERT[0].OPTIONS : o.domain_name => { name = o.resource_record_name } } | name | 1
+        var.made ? { for o in CERT.OPTIONS : o.domain_name => o } : {} | resource_record_name | 1
+        var.made ? { for o in CERT.OPTIONS : o.domain_name => o } : local.others | resource_record_name | 0
+        { for o in CERT.OPTIONS : o.domain_name => o } | domain_name | 0
+        { for o in CERT.OPTIONS : o.domain_name => { name = o.domain_name } } | name | 0
+        { for o in terraform_data.a.output : o.domain_name => { name = o.resource_record_name } } | name | 0
+        """)
+    void the_proof_of_a_certificate_is_followed_through_for_each(String all, String field, int proofs) {
+        String each = all.replace("CERT", "aws_acm_certificate.a").replace("OPTIONS", "domain_validation_options");
+        StackSource tree =
+                read("resource \"record\" \"x\" {\n  for_each = " + each + "\n  policy = each.value." + field + "\n}");
         assertThat(named(tree, "record.x")).hasSize(proofs);
     }
 

@@ -18,6 +18,9 @@ public final class Made {
     /** Attributes by which a thing lies elsewhere than its provider says. */
     private static final List<String> WHERE = List.of("region", "project");
 
+    /** To make one takes over what an account has had from its first day. */
+    private static final Set<String> ADOPTING = Set.of("aws_default_vpc", "aws_default_subnet");
+
     /** Place → the first of its things that is made: with {@code for_each} there are thousands, all alike. */
     private final Map<String, Weighed> fresh = new HashMap<>();
 
@@ -50,7 +53,8 @@ public final class Made {
                         .add(address));
         for (Weighed one : weighed) {
             String place = Address.configured(one.action().address());
-            if (one.action().effect() != Effect.CREATE) {
+            if (one.action().effect() != Effect.CREATE
+                    || ADOPTING.contains(one.action().type())) {
                 touched.add(place);
             } else {
                 fresh.putIfAbsent(place, one);

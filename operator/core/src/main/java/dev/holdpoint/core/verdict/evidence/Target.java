@@ -55,7 +55,7 @@ public final class Target {
 
     /**
      * Whether it is made by the same plan, so that it holds nothing yet. The same name is not enough: a namesake that cannot be
-     * made stops only what refers to it, and one in another region can be made.
+     * made stops only what refers to it, not even that where an old instance beside it changes, and one in another region can be made.
      */
     static boolean isNew(Case seen, Weighed one, String attribute) {
         Value name = one.action().after().bare().at(attribute).getFirst();
@@ -64,7 +64,9 @@ public final class Target {
             return seen.made().named(name).entrySet().stream()
                     .filter(called -> isKin(one, attribute, called.getKey()))
                     .anyMatch(called -> things.stream()
-                            .anyMatch(place -> called.getValue().contains(place) && isNear(seen, one, place)));
+                            .anyMatch(place -> called.getValue().contains(place)
+                                    && seen.made().isOnlyAddedTo(place)
+                                    && isNear(seen, one, place)));
         }
         return name instanceof Value.Unknown
                 && !things.isEmpty()

@@ -33,9 +33,8 @@ public record Weighed(PlannedAction action, TypeFacts facts) {
         }
         boolean elsewhere =
                 facts.traits().doors().stream().map(Traits.Door::of).anyMatch(name -> !name.isEmpty() && differs(name));
-        boolean nameless = facts.identity().isEmpty() && !facts.newVersion();
-        return elsewhere
-                || (action.effect().isReplace() && FOR_OTHERS.contains(facts.holds()) && (nameless || renamed()));
+        boolean nameless = action.effect().isReplace() && facts.identity().isEmpty() && !facts.newVersion();
+        return elsewhere || (FOR_OTHERS.contains(facts.holds()) && (nameless || renamed()));
     }
 
     /** What stood before where it stands afterwards, without marks of what is sensitive. */
