@@ -21,13 +21,14 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /** What we read out of a text is what the engines' own parser reads out of it, or we refuse the text. */
 final class HclAgainstOracleTest {
-    private static final int MUTATIONS = Boolean.getBoolean("holdpoint.full") ? 400_000 : 6_000;
+    private static final int MUTATIONS = Boolean.getBoolean("holdpoint.full") ? 400_000 : 12_000;
 
     /** What turns one text into another that looks alike. */
     private static final List<String> PIECES = List.of(
@@ -134,7 +135,7 @@ final class HclAgainstOracleTest {
                 }
             }
         }
-        assertThat(read).as("mutations that stay readable").isGreaterThan(MUTATIONS / 20);
+        assertThat(read).as("mutations that stay readable").isGreaterThan(MUTATIONS / 6);
     }
 
     private static Map<String, String> files() throws IOException {
@@ -144,6 +145,12 @@ final class HclAgainstOracleTest {
             files.put(name, Files.readString(root.resolve("operator/app/src/test/resources/scan/hcl/" + name)));
         }
         files.put("demo", Files.readString(root.resolve("e2e/src/main/resources/demo/estate/stacks/shop/main.tf")));
+        files.put("incident", Files.readString(root.resolve("e2e/src/test/resources/incident/main.tf")));
+        try (Stream<Path> all = Files.walk(root.resolve("operator/app/src/test/resources/plans/disguised"))) {
+            for (Path file : all.filter(one -> one.endsWith("main.tf")).toList()) {
+                files.put(root.relativize(file).toString(), Files.readString(file));
+            }
+        }
         Path shared = root.resolve("../shared/corpus/estate.tf");
         if (Files.exists(shared)) {
             files.put("estate", Files.readString(shared));
