@@ -32,3 +32,7 @@ kind: Secret
 metadata: {name: operator-signing, namespace: holdpoint-system}
 type: Opaque
 stringData: {key: none, states: the key of all states}
+---
+apiVersion: v1
+kind: Secret
+metadata: {name: old-registry, namespace: holdpoint-system}

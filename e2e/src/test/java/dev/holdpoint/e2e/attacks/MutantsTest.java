@@ -108,25 +108,50 @@ class MutantsTest {
     void every_admission_rule_is_true_for_something_honest() {
         List<String> unmet = new ArrayList<>();
         for (AdmissionPolicy policy : Policies.of(TestCluster.VALUES)) {
-            String path = RuleObjects.POLICIES + policy.name();
-            JsonNode before = RuleObjects.read(scene.cluster().admin(), path);
-            JsonNode mutant = before.deepCopy();
-            ((ObjectNode) mutant.at("/spec/validations/0")).put("expression", "false");
-            RuleObjects.write(scene.cluster().admin(), path, mutant);
-            try {
-                if (!NEVER.contains(policy.id()) && !meets(policy.id().toUpperCase(Locale.ROOT))) {
-                    unmet.add(policy.id());
-                }
-            } finally {
-                RuleObjects.write(scene.cluster().admin(), path, before);
-                Wait.until(
-                        "the rule is back",
-                        IN_FORCE,
-                        () -> AttackTable.honest().stream()
-                                .allMatch(honest -> scene.send(honest).passed()));
+            if (!NEVER.contains(policy.id()) && !meets(policy, mutant -> {})) {
+                unmet.add(policy.id());
             }
         }
         assertThat(unmet).isEmpty();
+    }
+
+    /** Each is true for the attacks on its rule. One that is never false would put everybody else before that rule. */
+    @Test
+    void every_match_condition_is_false_for_something_honest() {
+        List<String> unmet = new ArrayList<>();
+        for (AdmissionPolicy policy : Policies.of(TestCluster.VALUES)) {
+            for (int i = 0; i < policy.when().size(); i++) {
+                String place = "/spec/matchConditions/" + i;
+                if (!meets(policy, mutant -> {
+                    ObjectNode condition = (ObjectNode) mutant.at(place);
+                    condition.put(
+                            "expression", "!(" + condition.get("expression").asText() + ")");
+                })) {
+                    unmet.add(policy.id() + "[" + i + "]");
+                }
+            }
+        }
+        assertThat(unmet).isEmpty();
+    }
+
+    /** Whether an honest request comes before a rule that is edited so, and refuses all that does. */
+    private static boolean meets(AdmissionPolicy policy, Consumer<JsonNode> edit) {
+        String path = RuleObjects.POLICIES + policy.name();
+        JsonNode before = RuleObjects.read(scene.cluster().admin(), path);
+        JsonNode mutant = before.deepCopy();
+        ((ObjectNode) mutant.at("/spec/validations/0")).put("expression", "false");
+        edit.accept(mutant);
+        RuleObjects.write(scene.cluster().admin(), path, mutant);
+        try {
+            return meets(policy.id().toUpperCase(Locale.ROOT));
+        } finally {
+            RuleObjects.write(scene.cluster().admin(), path, before);
+            Wait.until(
+                    "the rule is back",
+                    IN_FORCE,
+                    () -> AttackTable.honest().stream()
+                            .allMatch(honest -> scene.send(honest).passed()));
+        }
     }
 
     private static boolean meets(String rule) {
