@@ -101,6 +101,38 @@ final class IncidentOnClusterTest {
                 .as(place.told(name))
                 .isEqualTo(accident.refused() ? Phase.Refused : Phase.AwaitingApproval);
         assertThat(judged.findings).extracting(finding -> finding.rule).contains(accident.rule());
+        leavesAllAsItWas(name, orders);
+    }
+
+    /** The incident's first step. No run asks the configuration where its state is. */
+    @Test
+    void a_change_that_names_an_empty_state_is_planned_on_the_registered_one() {
+        Long orders = place.state().lastOrder;
+        String name = "without-the-state";
+        String local = "terraform {\n  backend \"local\" {\n    path = \"nowhere\"\n  }\n}\n";
+        place.ask(Asks.created(name, "stacks/shop/backend.tf", local, ANYTHING));
+
+        assertThat(comes(name, Phase.AwaitingApproval).summary)
+                .startsWith("+0 ")
+                .endsWith(" -0");
+        leavesAllAsItWas(name, orders);
+    }
+
+    /** Its second. */
+    @Test
+    void an_old_state_that_was_unpacked_beside_the_configuration_is_refused() {
+        Long orders = place.state().lastOrder;
+        String name = "with-an-old-state";
+        String old = "{\"version\": 4, \"serial\": 99, \"lineage\": \"of-the-old-laptop\", \"resources\": []}\n";
+        place.ask(Asks.created(name, "stacks/shop/terraform.tfstate", old, ANYTHING));
+
+        assertThat(comes(name, Phase.Refused).findings)
+                .extracting(finding -> finding.rule)
+                .contains("scan-state-file");
+        leavesAllAsItWas(name, orders);
+    }
+
+    private static void leavesAllAsItWas(String name, Long orders) {
         place.withdraw(name);
         place.await(name, Phase.Withdrawn);
         assertThat(inventory.list()).isEqualTo(before);
