@@ -83,7 +83,7 @@ aws_redshiftserverless_workgroup: {holds: compute, exposures: {publicly_accessib
 aws_dynamodb_table:
   holds: data
   protections: {deletion_protection_enabled: {safe: "true"}}
-  backups: {point_in_time_recovery.enabled: {safe: "true"}, point_in_time_recovery.recovery_period_in_days: {safe: increasing, floor: 1}}
+  backups: {point_in_time_recovery.enabled: {safe: "true"}, point_in_time_recovery.recovery_period_in_days: {safe: increasing, floor: 1}, replica.region_name: {safe: unchanged}}
   # Whoever owns the key can take the data away from now on.
   acts: {ttl.enabled: {unsafe: "true"}, server_side_encryption.kms_key_arn: {unsafe: "*"}}
   filled: [ttl, point_in_time_recovery, server_side_encryption]
@@ -290,8 +290,9 @@ aws_kms_key:
   protections: {deletion_window_in_days: {safe: increasing, floor: 7}, enable_key_rotation: {safe: "true"}, is_enabled: {safe: "true"}}
   policies: [policy]
   restore: cancelling the deletion within its window; after it, all that was encrypted with it is lost
-aws_kms_external_key: {holds: keys, protections: {enabled: {safe: "true"}}, policies: [policy]}
-aws_kms_replica_external_key: {holds: keys, protections: {enabled: {safe: "true"}}, policies: [policy]}
+# On the day of valid_to, KMS deletes what the key is made of.
+aws_kms_external_key: {holds: keys, protections: {enabled: {safe: "true"}, valid_to: {safe: "not ?*"}}, acts: {valid_to: {unsafe: "?*"}}, policies: [policy]}
+aws_kms_replica_external_key: {holds: keys, protections: {enabled: {safe: "true"}, valid_to: {safe: "not ?*"}}, acts: {valid_to: {unsafe: "?*"}}, policies: [policy]}
 aws_kms_custom_key_store: {holds: keys, identity: [custom_key_store_name]}
 aws_paymentcryptography_key: {holds: keys}
 aws_kms_replica_key: {holds: keys, protections: {enabled: {safe: "true"}}, policies: [policy]}
@@ -310,7 +311,7 @@ aws_secretsmanager_secret:
   policies: [policy]
   identity: [name]
   restore: restoring it within its recovery window
-aws_secretsmanager_secret_version: {holds: secrets, replace: new-version}
+aws_secretsmanager_secret_version: {holds: secrets, replace: new-version, identity: [secret_id]}
 aws_secretsmanager_secret_policy: {holds: identity, policies: [policy]}
 aws_secretsmanager_secret_rotation: {holds: actor}
 aws_ssm_parameter: {holds: unknown, where: {type: {SecureString: secrets, String: nothing, StringList: nothing}}, protections: {type: {safe: SecureString}}, identity: [name]}
@@ -594,3 +595,5 @@ aws_serverlessapplicationrepository_cloudformation_stack:
   identity: [name]
   restore: nothing; a stack takes its resources along
 aws_servicecatalog_provisioned_product: {holds: data, identity: [name], restore: nothing; a product takes its resources along}
+# Any thing of AWS, also one that stands under its own type at another address.
+aws_cloudcontrolapi_resource: {holds: data, acts: {desired_state: {unsafe: "*"}}, beyond: "true"}

@@ -172,7 +172,7 @@ google_kms_crypto_key_iam_member: {holds: identity, privileges: {role: {unsafe: 
 google_kms_crypto_key_iam_binding: {holds: identity, holders: [members], privileges: {role: {unsafe: [roles/owner, roles/editor, roles/cloudkms.admin]}}, exposures: {members: {unsafe: [allUsers, allAuthenticatedUsers]}}, overwrites: "true"}
 google_kms_crypto_key_iam_policy: {holds: identity, privileges: {policy_data: {unsafe: "*"}}}
 google_secret_manager_secret: {holds: secrets, protections: {deletion_protection: {safe: "true"}}, acts: {ttl: {unsafe: "*"}, expire_time: {unsafe: "*"}}, identity: [secret_id]}
-google_secret_manager_secret_version: {holds: secrets, replace: new-version, standards: {enabled: {safe: "true"}}}
+google_secret_manager_secret_version: {holds: secrets, replace: new-version, identity: [secret], standards: {enabled: {safe: "true"}}}
 google_secret_manager_secret_iam_member: {holds: identity, privileges: {role: {unsafe: [roles/owner, roles/editor, roles/secretmanager.admin]}}, exposures: {member: {unsafe: [allUsers, allAuthenticatedUsers]}}}
 google_secret_manager_secret_iam_binding: {holds: identity, holders: [members], privileges: {role: {unsafe: [roles/owner, roles/editor, roles/secretmanager.admin]}}, exposures: {members: {unsafe: [allUsers, allAuthenticatedUsers]}}, overwrites: "true"}
 google_secret_manager_secret_iam_policy: {holds: identity, privileges: {policy_data: {unsafe: "*"}}}

@@ -10,16 +10,19 @@ import dev.holdpoint.core.verdict.Finding;
 import dev.holdpoint.core.verdict.Severity;
 import dev.holdpoint.core.verdict.check.Checks;
 import dev.holdpoint.core.verdict.evidence.Case;
+import dev.holdpoint.core.verdict.evidence.Guard;
+import dev.holdpoint.core.verdict.evidence.Terms;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Real plans in which something old and dear is passed off as new, or as what was there before. */
+/** Real plans in which something old and dear is passed off as new, as unchanged or as something else. */
 class DisguisedTest {
     private static final Path CASES =
             Path.of(System.getProperty("holdpoint.root"), "operator/app/src/test/resources/plans/disguised");
@@ -65,6 +68,35 @@ class DisguisedTest {
     void it_is_asked_about_all_the_same(String folder, String address, String rule, String trick) throws IOException {
         assertThat(Checks.judge(read(CASES.resolve(folder))).findings())
                 .filteredOn(finding -> finding.address().equals(address) && finding.severity() != Severity.NOTE)
+                .as(trick)
+                .extracting(Finding::rule)
+                .contains(rule);
+    }
+
+    /** Each of them went through with one approval or two, also where the thing was guarded. */
+    @ParameterizedTest(name = "{4}")
+    @CsvSource(delimiter = '|', textBlock = """
+        other-type | aws_lambda_invocation.x | | stateful-destroy | a bucket is moved to a type that holds nothing, and deleted as that
+        other-type-gone | aws_s3_bucket_cors_configuration.x | | stateful-destroy | or is not found as that
+        made-first | aws_s3_object.ledger | | stateful-destroy | an object is written anew, and then deleted under the same key
+        cloud-control | aws_cloudcontrolapi_resource.c | | stateful-destroy | a bucket is deleted under a second type
+        expiring | aws_kms_external_key.k | aws_kms_external_key.k | guarded | a key expires tomorrow
+        expiring | aws_dynamodb_table.t | aws_dynamodb_table.t | guarded | a table loses a region
+        expiring | aws_secretsmanager_secret_version.v | aws_secretsmanager_secret_version.v | guarded | a secret's value goes to another secret
+        """)
+    void a_loss_is_refused_all_the_same(String folder, String address, String guarded, String rule, String trick)
+            throws IOException {
+        Case plain = read(CASES.resolve(folder));
+        List<Guard> guards =
+                guarded == null ? List.of() : List.of(new Guard("dear", List.of(guarded), List.of(), Set.of()));
+        Terms terms = new Terms(
+                true,
+                guards,
+                Terms.MassDestroy.DEFAULT,
+                Terms.Permits.NONE,
+                plain.terms().catalog());
+        assertThat(Checks.judge(Case.of(plain.plan(), terms)).findings())
+                .filteredOn(finding -> finding.address().equals(address) && finding.severity() == Severity.REFUSE)
                 .as(trick)
                 .extracting(Finding::rule)
                 .contains(rule);

@@ -15,7 +15,9 @@ public record Weighed(PlannedAction action, TypeFacts facts) {
 
     /** Replaced, but that is how this type is edited: nothing is lost. */
     public boolean renewed() {
-        return action.effect().isReplace() && facts.newVersion();
+        // Written first and then deleted under the same name, nothing of it is left.
+        boolean undone = action.effect() == Effect.REPLACE_CREATE_FIRST && facts.holds() == Holds.DATA && !renamed();
+        return action.effect().isReplace() && facts.newVersion() && !undone;
     }
 
     /** Under another name than before, so that whatever had the old one is gone; a name that is not known yet is another one. */

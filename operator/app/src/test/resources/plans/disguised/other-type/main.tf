@@ -1,0 +1,16 @@
+terraform {
+  required_providers {
+    aws = { source = "registry.terraform.io/hashicorp/aws", version = "5.100.0" }
+  }
+}
+provider "aws" {
+  region = "eu-west-1"
+  skip_credentials_validation = true
+  skip_requesting_account_id = true
+}
+moved {
+  from = aws_s3_bucket.prod
+  to = aws_lambda_invocation.x
+}
+
+resource "terraform_data" "seed" { count = 30 }
