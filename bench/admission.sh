@@ -2,8 +2,8 @@
 # What the admission rules cost per write, eight writers at a time: a setting, the status of changes and of states, which the
 # roles write most, and a ConfigMap that is none of our business. Starts two API servers of its own, one with the rules and
 # one without, and stops them.
-# usage: bench/admission.sh [WRITES per kind and side] [RULES, a pattern: a1 for that one alone, none to see the noise]
-#   [KINDS, a pattern: ConfigMap for that row alone]
+# usage: bench/admission.sh [WRITES per kind and side] [RULES, a pattern: a1 for that one alone, none to see the noise,
+#   floor for one that sees every write and asks nothing] [KINDS, a pattern: ConfigMap for that row alone]
 set -euo pipefail
 here="$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)"
 "$here/holdpoint" dev status >/dev/null || true # builds

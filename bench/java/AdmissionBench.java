@@ -55,6 +55,23 @@ public final class AdmissionBench {
     private static final List<String> WHAT = List.of(
             "DeletionGuard", "status of an InfrastructureChange", "status of a StackState", "ConfigMap elsewhere");
 
+    /** The least that a rule which sees every write can cost: it asks nothing. */
+    private static final String FLOOR = """
+            apiVersion: admissionregistration.k8s.io/v1
+            kind: ValidatingAdmissionPolicy
+            metadata: {name: holdpoint-floor}
+            spec:
+              matchConstraints:
+                resourceRules: [{apiGroups: ["*"], apiVersions: ["*"], operations: ["*"], resources: ["*/*"]}]
+              matchConditions: [{name: never, expression: "false"}]
+              validations: [{expression: "true"}]
+            ---
+            apiVersion: admissionregistration.k8s.io/v1
+            kind: ValidatingAdmissionPolicyBinding
+            metadata: {name: holdpoint-floor}
+            spec: {policyName: holdpoint-floor, validationActions: [Deny]}
+            """;
+
     private final AtomicInteger names = new AtomicInteger();
     private final ExecutorService writers = Executors.newFixedThreadPool(WRITERS, Thread.ofPlatform().daemon().factory());
     private final Predicate<String> rules;
@@ -102,7 +119,9 @@ public final class AdmissionBench {
         }
 
         void withRules(Predicate<String> wanted) {
-            new Kubectl(cluster.kubectl(), cluster.adminKubeconfig()).applyText(PolicyText.yaml(VALUES, Profile.API));
+            boolean floor = wanted.test("holdpoint-floor") && !wanted.test("holdpoint-a1");
+            new Kubectl(cluster.kubectl(), cluster.adminKubeconfig())
+                    .applyText(floor ? FLOOR : PolicyText.yaml(VALUES, Profile.API));
             withoutRules(wanted.negate());
         }
 
