@@ -1,6 +1,6 @@
 terraform {
   required_providers {
-    aws = { source = "registry.terraform.io/hashicorp/aws", version = "5.100.0" }
+    aws = { source = "hashicorp/aws", version = "5.100.0" }
   }
 }
 provider "aws" {

@@ -6,6 +6,7 @@ import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.app.scan.StaticScan;
 import dev.holdpoint.core.change.Tree;
 import dev.holdpoint.core.change.TreeEntry;
+import dev.holdpoint.core.scan.QuietChange;
 import dev.holdpoint.core.verdict.Finding;
 import dev.holdpoint.core.verdict.Severity;
 import dev.holdpoint.core.verdict.check.Checks;
@@ -19,6 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -78,6 +80,8 @@ class DisguisedTest {
     @CsvSource(delimiter = '|', textBlock = """
         other-type | aws_lambda_invocation.x | | stateful-destroy | a bucket is moved to a type that holds nothing, and deleted as that
         other-type-gone | aws_s3_bucket_cors_configuration.x | | stateful-destroy | or is not found as that
+        two-moves | aws_s3_bucket_request_payment_configuration.x | | stateful-destroy | or by two moves becomes a setting of itself
+        two-moves-replaced | aws_lambda_invocation.x | | stateful-destroy | or something that is replaced
         made-first | aws_s3_object.ledger | | stateful-destroy | an object is written anew, and then deleted under the same key
         cloud-control | aws_cloudcontrolapi_resource.c | | stateful-destroy | a bucket is deleted under a second type
         expiring | aws_kms_external_key.k | aws_kms_external_key.k | guarded | a key expires tomorrow
@@ -89,16 +93,37 @@ class DisguisedTest {
         Case plain = read(CASES.resolve(folder));
         List<Guard> guards =
                 guarded == null ? List.of() : List.of(new Guard("dear", List.of(guarded), List.of(), Set.of()));
-        Terms terms = new Terms(
-                true,
-                guards,
-                Terms.MassDestroy.DEFAULT,
-                Terms.Permits.NONE,
-                plain.terms().catalog());
-        assertThat(Checks.judge(Case.of(plain.plan(), terms)).findings())
+        assertThat(Checks.judge(guarded(plain, guards)).findings())
                 .filteredOn(finding -> finding.address().equals(address) && finding.severity() == Severity.REFUSE)
                 .as(trick)
                 .extracting(Finding::rule)
                 .contains(rule);
+    }
+
+    @Test
+    void a_guard_on_a_type_holds_what_is_moved_out_of_it() throws IOException {
+        Case plain = read(CASES.resolve("two-moves"));
+        Guard buckets = new Guard("buckets", List.of(), List.of("aws_s3_bucket"), Set.of());
+        assertThat(Checks.judge(guarded(plain, List.of(buckets))).findings())
+                .anyMatch(finding -> finding.rule().equals("guarded") && finding.severity() == Severity.REFUSE);
+    }
+
+    /** From {@code null_resource} to {@code terraform_data}, which has another provider. */
+    @Test
+    void a_move_to_the_successor_of_a_type_is_no_disguise() throws IOException {
+        Case moved = read(CASES.resolve("honest-move"))
+                .after(List.of(new QuietChange.Rebound("terraform_data.n", "null", "terraform", false)));
+        assertThat(Checks.judge(moved).findings()).noneMatch(finding -> finding.severity() == Severity.REFUSE);
+    }
+
+    private static Case guarded(Case plain, List<Guard> guards) {
+        return Case.of(
+                plain.plan(),
+                new Terms(
+                        true,
+                        guards,
+                        Terms.MassDestroy.DEFAULT,
+                        Terms.Permits.NONE,
+                        plain.terms().catalog()));
     }
 }

@@ -1,5 +1,6 @@
 package dev.holdpoint.core.verdict.catalog;
 
+import dev.holdpoint.core.plan.Address;
 import dev.holdpoint.core.plan.PlannedAction;
 import dev.holdpoint.core.plan.Value;
 import dev.holdpoint.core.text.Frozen;
@@ -109,9 +110,11 @@ public final class Catalog {
                         .orElseGet(() -> TypeFacts.unknown(type));
     }
 
-    /** The same, where some of a type hold more than others and its attributes tell. */
+    /** The same, where some of a type hold more than others and its attributes tell. Where it stood before a move, it has that type. */
     public TypeFacts facts(PlannedAction action, String address) {
-        return tightened(action.type(), address, plain(action.type()).of(action.before(), action.after()));
+        boolean before = action.previousAddress().filter(address::equals).isPresent();
+        String type = before ? Address.type(address) : action.type();
+        return tightened(type, address, plain(type).of(action.before(), action.after()));
     }
 
     private TypeFacts tightened(String type, String address, TypeFacts plain) {

@@ -12,8 +12,10 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /** The same addresses, somewhere else: the engine then looks for every thing in the wrong place. */
 final class ProviderRetargeted implements Check {
@@ -65,8 +67,14 @@ final class ProviderRetargeted implements Check {
                 }
             });
         }
+        // What the engine itself takes over from the provider `null` lies in no account.
+        Set<String> builtIn = seen.plan().actions().stream()
+                .filter(action -> action.type().equals("terraform_data") && Retyped.isSucceeded(action))
+                .map(action -> Address.configured(action.address()))
+                .collect(Collectors.toSet());
         rebound.forEach((address, how) -> {
-            if (!renamed.containsKey(Address.configured(address))) {
+            String place = Address.configured(address);
+            if (!renamed.containsKey(place) && !builtIn.contains(place)) {
                 found.add(refuse(address, how));
             }
         });

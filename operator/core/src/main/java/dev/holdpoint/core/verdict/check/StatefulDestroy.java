@@ -1,8 +1,6 @@
 package dev.holdpoint.core.verdict.check;
 
-import dev.holdpoint.core.plan.Address;
 import dev.holdpoint.core.plan.Effect;
-import dev.holdpoint.core.plan.PlannedAction;
 import dev.holdpoint.core.verdict.Finding;
 import dev.holdpoint.core.verdict.Rule;
 import dev.holdpoint.core.verdict.Sentences;
@@ -16,17 +14,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /** What cannot be made again by applying again. */
 final class StatefulDestroy implements Check {
     static final Rule RULE = new Rule(
             "stateful-destroy",
             "something that holds data, keys or secrets is deleted, replaced or forgotten, or a deposed copy of it is"
-                    + " deleted; or anything is moved to an address of another type and ends there",
+                    + " deleted; or it is moved to an address of another type",
             "refuse; ask, critical, when people lifted the guard for exactly this address before the change was opened, and signed"
                     + " for a copy of the last three days that was brought back and that the plan leaves alone; ask,"
-                    + " high, for a credential that somebody"
+                    + " high, for any other move to another type than its successor, for a credential that somebody"
                     + " was given, since taking one back must never wait, for a"
                     + " password or a key of the state that is drawn anew, and where more things than `mass-destroy` allows are"
                     + " replaced that are usually"
@@ -53,31 +50,8 @@ final class StatefulDestroy implements Check {
             }
         }
         found.addAll(writtenOver(seen));
-        Stream.concat(seen.plan().actions().stream(), seen.plan().drift().stream())
-                .filter(StatefulDestroy::endsAsAnother)
-                .forEach(action -> found.add(mistaken(action)));
+        found.addAll(Retyped.in(seen));
         return found;
-    }
-
-    /**
-     * Where no block stands at the new address, Terraform 1.11 gives a thing the new type without asking its provider. Catalog,
-     * guards and provider then take a bucket for whatever the address says.
-     */
-    private static boolean endsAsAnother(PlannedAction action) {
-        return action.effect().isLoss()
-                && !action.effect().isReplace()
-                && action.previousAddress()
-                        .filter(old -> !Address.type(old).equals(action.type()))
-                        .isPresent();
-    }
-
-    private static Finding mistaken(PlannedAction action) {
-        return RULE.refuse(Tier.CRITICAL)
-                .at(action)
-                .saw("it is " + action.previousAddress().orElseThrow()
-                        + ", moved to an address of another type at which it"
-                        + " ends: no rule and no guard would see what is lost.")
-                .requester("Take the `moved` block out. What is to go, goes under its own address.");
     }
 
     private static Finding judged(Case seen, Weighed one) {
