@@ -78,6 +78,6 @@ attacks:
 - {attack: an approver that the installation names approves it, who: authenticator, request: PUT /apis/certificates.k8s.io/v1/certificatesigningrequests/asked/approval, like: /apis/certificates.k8s.io/v1/certificatesigningrequests/asked, stored: {status: {conditions: [{type: Approved, status: "True", reason: ItsNode, message: because}]}}}
 - {attack: a run keeps what its engine could not post, who: run of held, request: "POST ${secrets}", body: {apiVersion: v1, kind: Secret, metadata: {name: candidate-held-b-0, labels: {holdpoint.dev/stack: held}}, type: holdpoint.dev/candidate, immutable: true, data: {bytes: eA==}}}
 - {attack: a role takes a Lease of its own beside the canary's, who: controller, request: "POST ${leases}", body: {apiVersion: coordination.k8s.io/v1, kind: Lease, metadata: {name: another}}}
-- {attack: a Secret beside the keys is deleted, who: mallory, request: "DELETE ${system}/secrets/old-registry"}
+- {attack: a Secret beside the keys is deleted, who: masters, request: "DELETE ${system}/secrets/old-registry"}
 - {attack: somebody takes a token of an account that no rule believes, who: mallory, request: POST /api/v1/namespaces/kube-system/serviceaccounts/harmless/token, body: {apiVersion: authentication.k8s.io/v1, kind: TokenRequest, spec: {}}}
 - {attack: somebody sets up the cluster's DNS, who: mallory, request: POST /api/v1/namespaces/kube-system/configmaps, body: {apiVersion: v1, kind: ConfigMap, metadata: {name: coredns-custom}, data: {a: b}}}
