@@ -3,6 +3,7 @@ package dev.holdpoint.e2e.kube;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdpoint.app.adapter.kube.Examination;
+import dev.holdpoint.app.adapter.kube.OwnAccess;
 import dev.holdpoint.e2e.cluster.ClientIdentity;
 import dev.holdpoint.e2e.cluster.ClusterExtension;
 import dev.holdpoint.e2e.cluster.Command;
@@ -11,11 +12,13 @@ import dev.holdpoint.e2e.cluster.Wait;
 import dev.holdpoint.e2e.policies.Cast;
 import dev.holdpoint.e2e.policies.Removal;
 import io.fabric8.kubernetes.api.model.admissionregistration.v1.ValidatingWebhookConfigurationBuilder;
+import io.fabric8.kubernetes.client.KubernetesClient;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -74,6 +77,38 @@ class ExaminationTest {
         Command.Result json = doctor(test, "-o", "json");
         assertThat(json.exit()).isEqualTo(6);
         assertThat(json.output()).contains("\"holdpoint.dev/doctor/v1\"", "\"the operator is not ready\"");
+    }
+
+    @Test
+    void of_a_workstation_it_says_what_its_kubeconfig_lets_an_agent_do(TestCluster test) {
+        Cast cast = Cast.of(test);
+        assertThat(access(cast.mallory()))
+                .contains("as mallory on", "in the name of the attestor", "rules off", "read Holdpoint's Secrets")
+                .doesNotContain("another Holdpoint", "two people");
+        assertThat(access(test.installer())).contains("can install another Holdpoint");
+        assertThat(access(cast.breakGlass("ada"))).contains("one of the two people");
+        assertThat(access(test.as(ClientIdentity.of("passer-by")))).isEmpty();
+        assertThat(test.admin()
+                        .admissionRegistration()
+                        .v1()
+                        .validatingAdmissionPolicyBindings()
+                        .withName("holdpoint-d2")
+                        .require()
+                        .isMarkedForDeletion())
+                .as("it only tried")
+                .isFalse();
+
+        Command.Result words = doctor(test, "--workstation");
+        assertThat(words.exit()).isEqualTo(6);
+        assertThat(words.output()).contains("an agent can switch the API server's rules off");
+    }
+
+    private static String access(KubernetesClient client) {
+        return new OwnAccess(client)
+                .findings().stream()
+                        .filter(finding -> !finding.well())
+                        .map(Examination.Finding::what)
+                        .collect(Collectors.joining("\n"));
     }
 
     private static Command.Result doctor(TestCluster test, String... options) {

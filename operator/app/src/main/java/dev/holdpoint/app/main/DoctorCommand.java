@@ -1,20 +1,30 @@
 package dev.holdpoint.app.main;
 
 import dev.holdpoint.app.adapter.kube.Examination;
+import dev.holdpoint.app.adapter.kube.OwnAccess;
+import dev.holdpoint.app.adapter.workstation.Login;
 import dev.holdpoint.app.cli.Exit;
 import dev.holdpoint.app.cli.Results;
+import dev.holdpoint.app.cli.Workstation;
 import dev.holdpoint.app.port.Stalled;
 import dev.holdpoint.app.port.Unavailable;
+import dev.holdpoint.core.approval.Roster;
+import io.fabric8.kubernetes.api.model.NamedContext;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.fabric8.kubernetes.client.jdkhttp.JdkHttpClientFactory;
 import java.io.PrintWriter;
+import java.nio.file.Path;
 import java.time.Clock;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
+import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
 /** {@code doctor}: is every promise in force here, and what to do where not. */
@@ -32,6 +42,25 @@ final class DoctorCommand implements Callable<Integer> {
 
     @Mixin
     private Results results = new Results();
+
+    @ArgGroup(exclusive = false)
+    private Here here;
+
+    /** The options that turn the look from the cluster to this machine. */
+    static final class Here {
+        @Option(
+                names = "--workstation",
+                required = true,
+                description = "say instead what an agent could do that runs on this machine as you: with your SSH keys,"
+                        + " your credentials and the current context of your kubeconfig")
+        boolean workstation;
+
+        @Option(
+                names = "--roster",
+                paramLabel = "FILE",
+                description = "whose keys vote (default: the cluster's roster)")
+        Path roster;
+    }
 
     /** {@code doctor -o json}. */
     record Answer(String format, boolean well, List<Finding> findings) {
@@ -54,7 +83,8 @@ final class DoctorCommand implements Callable<Integer> {
         try (KubernetesClient client = new KubernetesClientBuilder()
                 .withHttpClientFactory(new JdkHttpClientFactory())
                 .build()) {
-            List<Examination.Finding> findings = new Examination(client, Clock.systemUTC()).findings();
+            List<Examination.Finding> findings =
+                    here == null ? new Examination(client, Clock.systemUTC()).findings() : workstation(client);
             if (results.areJson()) {
                 results.print(Answer.of(findings));
             } else {
@@ -68,6 +98,28 @@ final class DoctorCommand implements Callable<Integer> {
             spec.commandLine().getErr().println(e.getMessage());
             return Exit.STALLED;
         }
+    }
+
+    private List<Examination.Finding> workstation(KubernetesClient client) {
+        Optional<Roster> roster = Optional.ofNullable(here.roster).map(file -> Workstation.roster(spec, file));
+        // Without a kubeconfig the client takes itself for a pod, and has no context.
+        boolean configured = client.getConfiguration().getCurrentContext() != null
+                || System.getenv("KUBERNETES_SERVICE_HOST") != null;
+        List<Examination.Finding> all = new ArrayList<>(
+                new Workstation(Login.current(), configured ? Optional.of(new OwnAccess(client)) : Optional.empty())
+                        .findings(roster));
+        List<String> others = client.getConfiguration().getContexts().stream()
+                .filter(context -> !context.equals(client.getConfiguration().getCurrentContext()))
+                .map(NamedContext::getName)
+                .toList();
+        // Asking them could open a browser for each.
+        if (!others.isEmpty()) {
+            all.add(Examination.Finding.ill(
+                    "an agent can use the other contexts of the kubeconfig too, which were not asked: "
+                            + String.join(", ", others),
+                    "keep each in a file of its own, and ask again with KUBECONFIG=FILE"));
+        }
+        return all;
     }
 
     private void print(List<Examination.Finding> findings) {

@@ -39,11 +39,13 @@ public final class Examination {
 
     /** One thing that was looked at, and what to do when it is not well. */
     public record Finding(boolean well, String what, Optional<String> remedy) {
-        static Finding well(String what) {
+        /** Nothing is to be done. */
+        public static Finding well(String what) {
             return new Finding(true, what, Optional.empty());
         }
 
-        static Finding ill(String what, String remedy) {
+        /** Somebody must act. */
+        public static Finding ill(String what, String remedy) {
             return new Finding(false, what, Optional.of(remedy));
         }
     }
