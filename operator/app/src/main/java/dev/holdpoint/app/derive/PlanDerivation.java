@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
 /** The one derivation: read the evidence, judge it, write what may be shown. Pure; three roles compare its bytes. */
@@ -61,7 +62,8 @@ public final class PlanDerivation implements Derivation {
         String place = "Stack " + settings.stack().getMetadata().getName() + " ("
                 + (terms.production() ? "production" : "not production") + "). ";
         return switch (formats.plan(evidence.planJson())) {
-            case PlanReading.Unreadable(var where, var why) -> unreadable(evidence, terms, where, why);
+            case PlanReading.Unreadable(var where, var why) ->
+                withoutPlan(evidence, terms, seen -> Checks.unreadable(seen, where, why));
             case PlanReading.Sound(var plan) -> withPlan(evidence, terms, plan, place);
         };
     }
@@ -121,7 +123,7 @@ public final class PlanDerivation implements Derivation {
         StackSpec stack = evidence.settings().stack().getSpec();
         switch (formats.planFile(evidence.planFile(), stack.path == null ? "" : stack.path)) {
             case Formats.PlanFileReading.Refused(var why) -> {
-                return unreadable(evidence, terms, "the plan file", why);
+                return withoutPlan(evidence, terms, seen -> Checks.unopenable(seen, why));
             }
             case Formats.PlanFileReading.Opened(var made) -> contents = made;
         }
@@ -129,7 +131,8 @@ public final class PlanDerivation implements Derivation {
         if (evidence.state().isPresent()) {
             switch (formats.state(evidence.state().get())) {
                 case StateReading.Unreadable(var where, var why) -> {
-                    return unreadable(evidence, terms, "the registered state, " + where, why);
+                    return withoutPlan(
+                            evidence, terms, seen -> Checks.unreadable(seen, "the registered state, " + where, why));
                 }
                 case StateReading.Sound(var state) -> registered = new Registered.At(state, evidence.established());
             }
@@ -147,14 +150,14 @@ public final class PlanDerivation implements Derivation {
     }
 
     /** The same dossier over an empty plan: the finding says that there is none to show. */
-    private Derived unreadable(Evidence evidence, Terms terms, String where, String why) {
+    private Derived withoutPlan(Evidence evidence, Terms terms, Function<Case, Verdict> judge) {
         Case seen = Case.of(Plan.nothing(), terms).scanned(evidence.scan());
         // The requester's words are shown all the same, and may hold what the state marks.
         Optional<StateReading> state = evidence.state().map(formats::state);
         if (state.isPresent() && state.get() instanceof StateReading.Sound(var known)) {
             seen = seen.on(new Registered.At(known, evidence.established()), Optional.empty());
         }
-        return write(seen, Checks.unreadable(seen, where, why), evidence, "The plan could not be read. ");
+        return write(seen, judge.apply(seen), evidence, "The plan could not be read. ");
     }
 
     private static Derived write(Case seen, Verdict raw, Evidence evidence, String place) {

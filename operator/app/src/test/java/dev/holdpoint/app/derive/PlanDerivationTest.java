@@ -417,6 +417,9 @@ class PlanDerivationTest {
         Derived derived = derive(update());
 
         assertThat(derived.verdict()).isInstanceOf(Verdict.Refused.class);
+        assertThat(derived.verdict().findings())
+                .as("by this name the alarm is raised")
+                .anyMatch(finding -> finding.rule().equals("plan-forged"));
         assertThat(review(derived)).contains("it has two entries of one name").contains("The plan could not be read");
         assertThat(derived.actions().update()).isZero();
     }

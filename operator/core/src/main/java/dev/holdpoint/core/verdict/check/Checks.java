@@ -87,8 +87,17 @@ public final class Checks {
 
     /** The verdict where the plan, or what it has to be compared with, cannot be read. */
     public static Verdict unreadable(Case seen, String place, String reason) {
+        return withoutPlan(seen, PlanIncomplete.unreadable(place, reason));
+    }
+
+    /** The verdict where an engine has rendered a plan file that the strict opening refuses: no honest run makes one. */
+    public static Verdict unopenable(Case seen, String reason) {
+        return withoutPlan(seen, PlanForged.unopenable(reason));
+    }
+
+    private static Verdict withoutPlan(Case seen, Finding why) {
         List<Finding> findings = new ArrayList<>(new Scanned().judge(seen));
-        findings.add(PlanIncomplete.unreadable(place, reason));
+        findings.add(why);
         return verdict(findings, Tier.NONE);
     }
 

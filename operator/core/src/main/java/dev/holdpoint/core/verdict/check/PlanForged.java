@@ -25,7 +25,7 @@ import java.util.Map;
 final class PlanForged implements Check {
     static final Rule RULE = new Rule(
             "plan-forged",
-            "the plan file does something else than its rendering says, or holds another configuration or other variables than Git has, or another state than the registered one beyond what the"
+            "the plan file is not built as an engine builds it, or does something else than its rendering says, or holds another configuration or other variables than Git has, or another state than the registered one beyond what the"
                     + " refresh reports as changed outside; or a change names another thing than the state does",
             "refuse; ask, high, where a provider rewrote how it stores a thing, so that it cannot be compared",
             "Apply does what stands in the file, not what its rendering shows: this is how a harmless review destroys something"
@@ -91,6 +91,11 @@ final class PlanForged implements Check {
                         .requester("Write the value out."));
             }
         });
+    }
+
+    /** Two entries of one name, or another backend, are how a file shows one thing and does another. */
+    static Finding unopenable(String reason) {
+        return forged("", "the plan file cannot be opened: " + reason + ".");
     }
 
     private static Finding forged(String address, String saw) {
