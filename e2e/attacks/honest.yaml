@@ -81,3 +81,4 @@ attacks:
 - {attack: a Secret beside the keys is deleted, who: masters, request: "DELETE ${system}/secrets/old-registry"}
 - {attack: somebody takes a token of an account that no rule believes, who: mallory, request: POST /api/v1/namespaces/kube-system/serviceaccounts/harmless/token, body: {apiVersion: authentication.k8s.io/v1, kind: TokenRequest, spec: {}}}
 - {attack: somebody sets up the cluster's DNS, who: mallory, request: POST /api/v1/namespaces/kube-system/configmaps, body: {apiVersion: v1, kind: ConfigMap, metadata: {name: coredns-custom}, data: {a: b}}}
+- {attack: the scheduler places a pod of ours, who: scheduler, request: "POST ${system}/pods/${unplacedPod}/binding", body: {apiVersion: v1, kind: Binding, metadata: {name: "${unplacedPod}"}, target: {apiVersion: v1, kind: Node, name: paper}}}

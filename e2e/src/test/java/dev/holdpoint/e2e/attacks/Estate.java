@@ -178,6 +178,7 @@ final class Estate {
         names.put(
                 "attestorSet",
                 attestor.getMetadata().getOwnerReferences().getFirst().getName());
+        names.put("unplacedPod", pods.unplaced().getMetadata().getName());
         names.put("image", PaperPods.INSTALLATION.image());
         requests();
     }

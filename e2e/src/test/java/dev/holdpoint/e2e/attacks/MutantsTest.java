@@ -100,8 +100,8 @@ class MutantsTest {
         });
     }
 
-    /** Whoever steps into our pods is refused, and the pods here have their node already: MainJobTest has some without. */
-    private static final Set<String> NEVER = Set.of("c1", "r4b");
+    /** Its one expression is the word {@code false}: nobody steps into our pods. */
+    private static final Set<String> NEVER = Set.of("c1");
 
     /** A rule that nothing honest ever meets could refuse everybody, and no test would say so. */
     @Test

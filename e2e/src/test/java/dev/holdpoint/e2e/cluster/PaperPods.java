@@ -93,16 +93,21 @@ public final class PaperPods {
 
     /** The pod of an account in holdpoint-system. */
     public Pod role(String account) {
-        return roles.computeIfAbsent(account, this::deployed);
+        return roles.computeIfAbsent(account, name -> place(deployed(name, account)));
     }
 
-    private Pod deployed(String account) {
-        Map<String, String> labels = Map.of("test.holdpoint.dev/paper", account);
+    /** A pod of ours that waits for a node. */
+    public Pod unplaced() {
+        return deployed("unplaced", "retention");
+    }
+
+    private Pod deployed(String name, String account) {
+        Map<String, String> labels = Map.of("test.holdpoint.dev/paper", name);
         test.installer()
                 .resource(new DeploymentBuilder()
                         .withNewMetadata()
                         .withNamespace(SYSTEM)
-                        .withName("paper-" + account)
+                        .withName("paper-" + name)
                         .endMetadata()
                         .withNewSpec()
                         .withNewSelector()
@@ -142,7 +147,7 @@ public final class PaperPods {
                         .endSpec()
                         .build())
                 .serverSideApply();
-        return place(first(SYSTEM, labels));
+        return first(SYSTEM, labels);
     }
 
     /** The pod of a new order of this stack; each call another one. */

@@ -69,12 +69,8 @@ class AbsentFieldsTest {
                 + "authentication.kubernetes.io/credential-id: [JTI=1], authentication.kubernetes.io/pod-uid: [any]}}";
     }
 
-    /** All but R3, which asks the API server who may. */
     static List<String> rules() {
-        return Policies.of(Paper.VALUES).stream()
-                .map(AdmissionPolicy::id)
-                .filter(id -> !id.equals("r3"))
-                .toList();
+        return Policies.of(Paper.VALUES).stream().map(AdmissionPolicy::id).toList();
     }
 
     @ParameterizedTest

@@ -29,11 +29,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
  * A rule asked about one request, on paper: its expressions with the macros and functions that the API server gives them, and
- * no API server. The attack suite plays the same on a real one; here it takes no minutes. R3 is beyond it: it asks who may.
+ * no API server. The attack suite plays the same on a real one; here it takes no minutes. Where R3 asks who may, everybody may.
  */
 final class Paper {
     private static final CelOptions OPTIONS =
@@ -55,6 +56,9 @@ final class Paper {
     private static final CelValidator MIXED_LISTS = CelValidatorFactory.standardCelValidatorBuilder(COMPILER, RUNTIME)
             .addAstValidators(HomogeneousLiteralValidator.newInstance())
             .build();
+
+    /** A question to the API server's authorizer; the name that it is about is still worked out, and may fail. */
+    private static final Pattern AUTHORIZER = Pattern.compile("authorizer\\..*\\.name\\(([^)]*)\\).*\\.allowed\\(\\)");
 
     private static final Map<String, CelRuntime.Program> PROGRAMS = new ConcurrentHashMap<>();
 
@@ -198,7 +202,9 @@ final class Paper {
 
     private static CelRuntime.Program program(String cel) {
         try {
-            CelAbstractSyntaxTree tree = COMPILER.compile(cel).getAst();
+            CelAbstractSyntaxTree tree = COMPILER.compile(
+                            AUTHORIZER.matcher(cel).replaceAll("($1.size() >= 0)"))
+                    .getAst();
             CelValidationResult result = MIXED_LISTS.validate(tree);
             if (result.hasError()) {
                 throw new AssertionError(result.getErrorString());
