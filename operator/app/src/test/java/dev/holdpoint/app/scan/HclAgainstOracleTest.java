@@ -141,7 +141,7 @@ final class HclAgainstOracleTest {
     private static Map<String, String> files() throws IOException {
         Path root = Path.of(System.getProperty("holdpoint.root"));
         Map<String, String> files = new HashMap<>();
-        for (String name : List.of("network.tf", "texts.tf", "modules.tf")) {
+        for (String name : List.of("network.tf", "texts.tf", "modules.tf", "values.tfvars")) {
             files.put(name, Files.readString(root.resolve("operator/app/src/test/resources/scan/hcl/" + name)));
         }
         files.put("demo", Files.readString(root.resolve("e2e/src/main/resources/demo/estate/stacks/shop/main.tf")));
@@ -211,8 +211,14 @@ final class HclAgainstOracleTest {
             names.add(attribute.name());
             JsonNode value = theirs.path(attribute.name());
             Optional<String> literal = attribute.value().literal();
+            // Our reader has one kind of line end.
             if (literal.isPresent()
-                    && !value.asText().equals(literal.get().replace("${", "$${").replace("%{", "%%{"))) {
+                    && !value.asText()
+                            .replace("\r\n", "\n")
+                            .equals(literal.get()
+                                    .replace("\r\n", "\n")
+                                    .replace("${", "$${")
+                                    .replace("%{", "%%{"))) {
                 found.add(at + "." + attribute.name() + ": " + literal.get() + " against " + value);
             }
         }

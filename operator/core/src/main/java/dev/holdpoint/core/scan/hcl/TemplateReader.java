@@ -4,6 +4,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /** Texts: quoted, heredocs, and whole texts that are templates (strings of the JSON form, template files). */
 final class TemplateReader {
@@ -62,7 +63,7 @@ final class TemplateReader {
     Expr.Text heredoc() throws Unreadable {
         int line = cursor.line();
         cursor.move(2);
-        cursor.take("-");
+        boolean indented = cursor.take("-");
         String marker = cursor.name("the name of a heredoc");
         cursor.expect("\n", "right after the name of a heredoc");
         Draft draft = new Draft();
@@ -76,11 +77,34 @@ final class TemplateReader {
                 if (cursor.atEnd()) {
                     throw cursor.bad("expected a line break after the end of a heredoc");
                 }
+                // Of a text with holes nobody knows the value, whatever its indent.
+                if (indented && draft.parts.isEmpty()) {
+                    draft.chars.replace(0, draft.chars.length(), unindented(draft.chars.toString()));
+                }
                 return done(line, draft);
             }
             fresh = cursor.at(0) == '\n';
             piece(draft);
         }
+    }
+
+    /** Without the indent that all lines have; those of blanks alone do not count, and keep theirs (HCL 2, "Template Expressions"). */
+    private static String unindented(String text) {
+        List<String> lines = List.of(text.split("(?<=\n)"));
+        int least = lines.stream()
+                .filter(one -> indent(one) < one.length())
+                .mapToInt(TemplateReader::indent)
+                .min()
+                .orElse(0);
+        return lines.stream()
+                .map(one -> indent(one) < one.length() ? one.substring(least) : one)
+                .collect(Collectors.joining());
+    }
+
+    private static int indent(String line) {
+        return (int) line.chars()
+                .takeWhile(c -> c == '\n' || c == '\r' || blank((char) c))
+                .count();
     }
 
     /**

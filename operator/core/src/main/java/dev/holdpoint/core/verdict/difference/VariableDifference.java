@@ -115,7 +115,7 @@ public final class VariableDifference {
                 : shown instanceof Value.Null ? Fit.SAME : Fit.OTHER;
     }
 
-    /** Engines turn numbers into texts and back, and take the indent out of a heredoc. */
+    /** Engines turn numbers into texts and back, and keep the line ends of Windows in a heredoc, which our reader drops. */
     private static Fit same(String written, Value shown) {
         boolean equal = shown.plain()
                 .filter(text -> text.equals(written) || usual(text).equals(usual(written)))
@@ -129,7 +129,7 @@ public final class VariableDifference {
     private static String usual(String text) {
         return NUMBER.matcher(text).matches()
                 ? new BigDecimal(text).stripTrailingZeros().toString()
-                : text.contains("\n") ? text.replaceAll("(?m)^[ \\t]+", "") : text;
+                : text.replace("\r\n", "\n");
     }
 
     private Fit items(List<Expr> written, List<Value> shown, VariableType type) {

@@ -53,6 +53,22 @@ class VariableDifferenceTest {
         assertThat(fit("number", "1", new Value.Digits("2"))).isEqualTo(Fit.OTHER);
     }
 
+    /** In YAML the indent says what belongs to what. */
+    @Test
+    void a_heredoc_loses_the_indent_that_all_its_lines_have_and_no_other() {
+        String written = "<<-END\n    allow:\n \n      admin: true\n    END";
+        assertThat(fit("string", written, new Value.Text("allow:\n \n  admin: true\n")))
+                .isEqualTo(Fit.SAME);
+        assertThat(fit("string", written, new Value.Text("allow:\n \nadmin: true\n")))
+                .isEqualTo(Fit.OTHER);
+    }
+
+    @Test
+    void a_heredoc_that_was_written_on_windows_is_no_forgery() {
+        assertThat(fit("string", "<<END\r\nkey\r\nEND", new Value.Text("key\r\n")))
+                .isEqualTo(Fit.SAME);
+    }
+
     @Test
     void only_a_set_has_an_order_of_its_own() {
         assertThat(fit("set(string)", "[\"b\", \"a\", \"b\"]", many(A, B))).isEqualTo(Fit.SAME);
