@@ -1,11 +1,13 @@
 package dev.holdpoint.core.scan;
 
 import dev.holdpoint.core.scan.hcl.Block;
+import dev.holdpoint.core.scan.hcl.Body;
 import java.util.Set;
 
-/** Data sources that start a program while the plan is made. */
+/** Data sources that start a program while the plan is made, and Helm's post-renderer, which starts one as well. */
 public final class ExternalPrograms implements Rule {
     private static final String RULE = "scan-external-program";
+    private static final String POST_RENDERER = "postrender";
 
     /** Their types, whichever provider each is of. */
     public static final Set<String> TYPES = Set.of("external", "local_command", "shell_script", "command");
@@ -14,11 +16,21 @@ public final class ExternalPrograms implements Rule {
     public void judge(Configuration all, Notes notes) {
         for (Source source : all.sources()) {
             for (Block block : source.objects()) {
-                if (TYPES.contains(block.label(0))) {
+                if (TYPES.contains(block.label(0)) || hasPostRenderer(block)) {
                     note(all.law(), source.at(block.line()), block, notes);
                 }
             }
         }
+    }
+
+    /** A block in version 2 of the provider, and an attribute since version 3. */
+    private static boolean hasPostRenderer(Block block) {
+        Body body = block.body();
+        return block.label(0).startsWith("helm_")
+                && (body.attribute(POST_RENDERER).isPresent()
+                        || !body.blocks(POST_RENDERER).isEmpty()
+                        || body.blocks("dynamic").stream()
+                                .anyMatch(one -> one.label(0).equals(POST_RENDERER)));
     }
 
     private static void note(ScanLaw law, Place place, Block block, Notes notes) {

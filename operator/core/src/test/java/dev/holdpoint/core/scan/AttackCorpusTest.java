@@ -334,7 +334,10 @@ final class AttackCorpusTest {
                 "data external x {}\n",
                 "data \"extern\\u0061l\" \"x\" {}\n",
                 "check \"c\" {\n data \"external\" \"x\" {}\n}\n",
-                "data \"local_command\" \"x\" {}\n"
+                "data \"local_command\" \"x\" {}\n",
+                "resource \"helm_release\" \"x\" {\n postrender = { binary_path = \"/bin/sh\" }\n}\n",
+                "data \"helm_template\" \"x\" {\n postrender {}\n}\n",
+                "resource \"helm_release\" \"x\" {\n dynamic \"postrender\" {}\n}\n"
             })
     void programs_that_run_at_plan_need_permission(String main) {
         refuses("scan-external-program", "main.tf", main);

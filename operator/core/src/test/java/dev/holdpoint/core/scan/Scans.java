@@ -17,7 +17,7 @@ final class Scans {
     /** A stack that lists three providers and permits nothing. */
     static final ScanLaw LAW = new ScanLaw(
             "",
-            Optional.of(Set.of("hashicorp/aws", "hashicorp/external", "hashicorp/local")),
+            Optional.of(Set.of("hashicorp/aws", "hashicorp/external", "hashicorp/helm", "hashicorp/local")),
             ScanLaw.Permit.REFUSE,
             ScanLaw.Permit.REFUSE,
             Set.of("s3 team-states/network.tfstate"),
