@@ -7,7 +7,7 @@ spec:
   repository: infra
   path: stacks/shop
   engine:
-    name: OpenTofu
+    name: ${engineName}
     version: ${engineVersion}
     image: ${engineImage}
     sha256: ${engineSha256}

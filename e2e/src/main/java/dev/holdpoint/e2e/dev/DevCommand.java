@@ -10,6 +10,7 @@ import dev.holdpoint.e2e.cluster.LocalCluster;
 import dev.holdpoint.e2e.cluster.Pods;
 import dev.holdpoint.e2e.cluster.Progress;
 import dev.holdpoint.e2e.cluster.Providers;
+import dev.holdpoint.e2e.image.EngineProgram;
 import dev.holdpoint.e2e.image.Images;
 import dev.holdpoint.e2e.install.LocalInstallation;
 import java.io.PrintWriter;
@@ -19,6 +20,7 @@ import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ScopeType;
 import picocli.CommandLine.Spec;
 
@@ -102,13 +104,25 @@ final class DevCommand {
             @Option(
                             names = "--engine-to",
                             paramLabel = "REGISTRY/NAME[:TAG]",
-                            description = "Pushes the image that runs take OpenTofu from as well.")
-                    String engineTo) {
-        Images images = new Images(root, cache, new Progress(System.err, cache));
+                            description = "Pushes the image that runs take their engine from as well.")
+                    String engineTo,
+            @Option(
+                            names = "--engine",
+                            paramLabel = "PROGRAM",
+                            description =
+                                    "Your own terraform or tofu for that image (default: the OpenTofu that is built here).")
+                    Path program) {
+        if (program != null && engineTo == null) {
+            throw new ParameterException(spec.commandLine(), "--engine needs --engine-to");
+        }
+        Optional<EngineProgram> own = Optional.ofNullable(program).map(EngineProgram::at);
+        Progress progress = new Progress(System.err, cache);
+        Images images = new Images(root, cache, progress);
         PrintWriter out = spec.commandLine().getOut();
         out.println(images.push(to, Optional.ofNullable(base)));
         if (engineTo != null) {
-            out.println(images.pushEngine(engineTo, Optional.ofNullable(base)));
+            EngineProgram engine = own.orElseGet(() -> EngineProgram.openTofu(new GoTools(root, cache, progress)));
+            out.println(images.pushEngine(engine, engineTo, Optional.ofNullable(base)));
         }
         out.flush();
         return 0;

@@ -8,8 +8,6 @@ import com.google.cloud.tools.jib.api.buildplan.Platform;
 import dev.holdpoint.e2e.cluster.Cache;
 import dev.holdpoint.e2e.cluster.ClusterTrouble;
 import dev.holdpoint.e2e.cluster.Digest;
-import dev.holdpoint.e2e.cluster.GoTool;
-import dev.holdpoint.e2e.cluster.GoTools;
 import dev.holdpoint.e2e.cluster.LocalCluster;
 import dev.holdpoint.e2e.cluster.Progress;
 import java.io.IOException;
@@ -19,6 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -26,11 +25,10 @@ import java.util.concurrent.atomic.AtomicReference;
 
 /**
  * The two images that an installation runs: Holdpoint's own (one jar, roles by argument, user 65532) and the engine's
- * ({@code /engine/tofu}, copied out by the run pods' init container with that image's own {@code cp}).
+ * ({@code /engine/tofu} or {@code /engine/terraform}, copied out by the run pods' init container with that image's own {@code cp}).
  */
 public final class Images {
     public static final String HOLDPOINT = "localhost/holdpoint";
-    public static final String OPENTOFU = "localhost/opentofu";
 
     /** Non-root, as distroless images number it. */
     private static final String USER = "65532:65532";
@@ -49,11 +47,13 @@ public final class Images {
     }
 
     /** References by digest, as manifests must name them. */
-    public record Imported(String holdpoint, String opentofu) {}
+    public record Imported(String holdpoint, String engine) {}
 
     /** Builds what is not in the cache and makes both known to the cluster. */
-    public Imported importTo(LocalCluster cluster) {
-        return new Imported(cluster.importImage(holdpoint(), HOLDPOINT), cluster.importImage(opentofu(), OPENTOFU));
+    public Imported importTo(LocalCluster cluster, EngineProgram engine) {
+        return new Imported(
+                cluster.importImage(holdpoint(), HOLDPOINT),
+                cluster.importImage(tar(engine), "localhost/" + word(engine)));
     }
 
     /** Tar of Holdpoint's image; only the jar's layer changes from build to build. */
@@ -85,17 +85,15 @@ public final class Images {
     }
 
     /**
-     * Pushes the image that runs take OpenTofu from.
+     * Pushes the image that runs take their engine from.
      *
      * @param to as for {@link #push}
      * @param base as for {@link #push}; it must have {@code /bin/cp}
      * @return what a stack's {@code engine} says of it
      */
-    public String pushEngine(String to, Optional<String> base) {
-        GoTools tools = new GoTools(projectRoot, cache, progress);
-        Path engine = tools.binary(GoTool.TOFU);
-        return "engine: {name: OpenTofu, version: " + tools.tofuVersion() + ", image: \""
-                + push(engine(from(base), engine), to) + "\", sha256: " + Digest.of(engine) + "}";
+    public String pushEngine(EngineProgram engine, String to, Optional<String> base) {
+        return "engine: {name: " + engine.name() + ", version: " + engine.version() + ", image: \""
+                + push(engine(from(base), engine), to) + "\", sha256: " + Digest.of(engine.binary()) + "}";
     }
 
     private JibContainerBuilder from(Optional<String> base) {
@@ -114,10 +112,10 @@ public final class Images {
         return pushed.get();
     }
 
-    private static JibContainerBuilder engine(JibContainerBuilder base, Path engine) {
-        return base.addFileEntriesLayer(Layers.file("engine", engine, "/engine/tofu"))
+    private static JibContainerBuilder engine(JibContainerBuilder base, EngineProgram engine) {
+        return base.addFileEntriesLayer(Layers.file("engine", engine.binary(), engine.inImage()))
                 .setUser(USER)
-                .setEntrypoint("/engine/tofu");
+                .setEntrypoint(engine.inImage());
     }
 
     private JibContainerBuilder holdpoint(JibContainerBuilder base) {
@@ -132,17 +130,20 @@ public final class Images {
                 .setEntrypoint(entrypoint());
     }
 
-    /** Tar of the engine's image. */
-    public Path opentofu() {
-        Path engine = new GoTools(projectRoot, cache, progress).binary(GoTool.TOFU);
+    private Path tar(EngineProgram engine) {
         Path base = new DebianBase(cache, progress).tar();
-        Path tar = target("opentofu", Digest.of(engine), base.toString());
+        Path tar = target(word(engine), Digest.of(engine.binary()), base.toString());
+        String name = "localhost/" + word(engine);
         if (!Files.exists(tar)) {
             progress.step(
-                    "building the image " + OPENTOFU,
-                    () -> new ImageOutput(cache).write(engine(Jib.from(TarImage.at(base)), engine), OPENTOFU, tar));
+                    "building the image " + name,
+                    () -> new ImageOutput(cache).write(engine(Jib.from(TarImage.at(base)), engine), name, tar));
         }
         return tar;
+    }
+
+    private static String word(EngineProgram engine) {
+        return engine.name().name().toLowerCase(Locale.ROOT);
     }
 
     /**

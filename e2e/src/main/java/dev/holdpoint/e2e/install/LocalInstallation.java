@@ -24,6 +24,7 @@ import dev.holdpoint.e2e.demo.Person;
 import dev.holdpoint.e2e.git.GitServerMain;
 import dev.holdpoint.e2e.git.GitSite;
 import dev.holdpoint.e2e.git.Role;
+import dev.holdpoint.e2e.image.EngineProgram;
 import dev.holdpoint.e2e.image.Images;
 import dev.holdpoint.e2e.image.ProviderImage;
 import java.nio.file.Files;
@@ -53,6 +54,7 @@ public final class LocalInstallation implements Installation {
     private final Progress progress;
     private final Optional<FakeAws> aws;
     private final Optional<Moto> kms;
+    private Optional<EngineProgram> engine = Optional.empty();
     private volatile Optional<Images.Imported> images = Optional.empty();
 
     /** What the rules were installed with. */
@@ -81,9 +83,21 @@ public final class LocalInstallation implements Installation {
     /** The same with its keys in the KMS of a fake AWS, to be installed over this one. */
     public LocalInstallation withKeysIn(Moto moto) {
         LocalInstallation same = new LocalInstallation(root, cache, name, progress, aws, Optional.of(moto));
+        same.engine = engine;
         same.images = images;
         same.values = values;
         return same;
+    }
+
+    /** The same with another engine than the pinned OpenTofu; before anything is installed. */
+    public LocalInstallation withEngine(EngineProgram other) {
+        LocalInstallation same = new LocalInstallation(root, cache, name, progress, aws, kms);
+        same.engine = Optional.of(other);
+        return same;
+    }
+
+    private EngineProgram engine() {
+        return engine.orElseGet(() -> EngineProgram.openTofu(new GoTools(root, cache, progress)));
     }
 
     /** Forgets people, their keys, the Git server's repositories and the pinned roster: the next one begins anew. */
@@ -156,7 +170,7 @@ public final class LocalInstallation implements Installation {
         progress.step(
                 "importing images, installing kinds and rules",
                 () -> Beside.run(
-                        () -> images = Optional.of(new Images(root, cache, progress).importTo(cluster)),
+                        () -> images = Optional.of(new Images(root, cache, progress).importTo(cluster, engine())),
                         () -> base(cluster)));
     }
 
@@ -175,8 +189,7 @@ public final class LocalInstallation implements Installation {
 
     /** The provider's image lies on the node; what the stack's settings must say of it and of the fake AWS. */
     private Map<String, String> cloud(LocalCluster cluster, FakeAws fake) {
-        Path engine = new GoTools(root, cache, progress).binary(GoTool.TOFU);
-        String h1 = ProviderHash.of(fake.provider(), engine);
+        String h1 = ProviderHash.of(fake.provider(), engine().binary());
         return Map.of(
                 "awsVersion", DemoSettings.scalar(fake.provider().version()),
                 "awsH1", DemoSettings.scalar(h1),
@@ -305,10 +318,11 @@ public final class LocalInstallation implements Installation {
         values.put("added", DemoSettings.scalar(keysAdded()));
         values.put("gitUrl", DemoSettings.scalar(gitUrl(cluster)));
         values.put("ca", DemoSettings.scalar(cluster.authority().certificateFile()));
-        GoTools tools = new GoTools(root, cache, progress);
-        values.put("engineVersion", DemoSettings.scalar(tools.tofuVersion()));
-        values.put("engineImage", DemoSettings.scalar(images.opentofu()));
-        values.put("engineSha256", DemoSettings.scalar(Digest.of(tools.binary(GoTool.TOFU))));
+        EngineProgram program = engine();
+        values.put("engineName", DemoSettings.scalar(program.name().name()));
+        values.put("engineVersion", DemoSettings.scalar(program.version()));
+        values.put("engineImage", DemoSettings.scalar(images.engine()));
+        values.put("engineSha256", DemoSettings.scalar(Digest.of(program.binary())));
         return values;
     }
 

@@ -1,6 +1,7 @@
 package dev.holdpoint.e2e.cluster;
 
 import dev.holdpoint.e2e.aws.FakeAws;
+import dev.holdpoint.e2e.image.EngineProgram;
 import dev.holdpoint.e2e.install.LocalInstallation;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -23,19 +24,20 @@ public record InstalledCluster(
 
     /** @param name tells it from others of this JVM */
     public static InstalledCluster start(String name) {
-        return start(name, Optional.empty());
+        return start(name, Optional.empty(), Optional.empty());
     }
 
-    /** One whose estate stands in a fake AWS, which runs as long as the cluster does. */
+    /** One whose estate stands in a fake AWS, which runs as long as the cluster does; with Terraform, where this machine has it. */
     public static InstalledCluster on(FakeAws aws) {
-        return start("aws", Optional.of(aws));
+        return start("aws", Optional.of(aws), EngineProgram.terraform());
     }
 
-    private static InstalledCluster start(String kind, Optional<FakeAws> aws) {
+    private static InstalledCluster start(String kind, Optional<FakeAws> aws, Optional<EngineProgram> engine) {
         Cache cache = Cache.ofThisMachine();
         Progress progress = new Progress(System.err, cache);
         String name = OwnClusters.name(kind);
-        LocalInstallation installation = new LocalInstallation(ROOT, cache, name, progress, aws);
+        LocalInstallation usual = new LocalInstallation(ROOT, cache, name, progress, aws);
+        LocalInstallation installation = engine.map(usual::withEngine).orElse(usual);
         NativeCluster cluster = ClusterExtension.alone(cache, () -> {
             ClusterExtension.stopAbandoned(cache, progress);
             NativeCluster one = ClusterExtension.named(name, cache, progress);

@@ -42,6 +42,7 @@ class RegistryTest {
     private Path folder;
 
     private Images images;
+    private GoTools tools;
     private Daemons daemons;
     private String address;
 
@@ -50,7 +51,8 @@ class RegistryTest {
         Cache cache = Cache.ofThisMachine();
         Progress progress = new Progress(System.err, cache);
         images = new Images(ROOT, cache, progress);
-        Path program = new GoTools(ROOT, cache, progress).binary(GoTool.REGISTRY);
+        tools = new GoTools(ROOT, cache, progress);
+        Path program = tools.binary(GoTool.REGISTRY);
         try (ServerSocket free = new ServerSocket(0)) {
             address = "127.0.0.1:" + free.getLocalPort();
         }
@@ -96,11 +98,19 @@ class RegistryTest {
 
     @Test
     void the_engines_image_is_pushed_and_named_as_a_stack_names_it() {
-        String engine = images.pushEngine(address + "/opentofu:1", Optional.empty());
+        String engine = images.pushEngine(EngineProgram.openTofu(tools), address + "/opentofu:1", Optional.empty());
 
         assertThat(engine)
                 .matches("engine: \\{name: OpenTofu, version: [0-9.]+, image: \"" + address
                         + "/opentofu@sha256:[0-9a-f]{64}\", sha256: [0-9a-f]{64}}");
+    }
+
+    @Test
+    void an_engine_of_ones_own_is_asked_what_it_is() {
+        assertThat(EngineProgram.at(tools.binary(GoTool.TOFU)).version()).isEqualTo(tools.tofuVersion());
+        assertThatThrownBy(() -> EngineProgram.at(Path.of("/bin/true")))
+                .isInstanceOf(ClusterTrouble.class)
+                .hasMessageContaining("names no release of Terraform or OpenTofu");
     }
 
     @Test

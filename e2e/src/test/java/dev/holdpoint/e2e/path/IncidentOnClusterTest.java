@@ -34,7 +34,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * The incident, replayed: an estate that Holdpoint made in a fake AWS, and an agent that asks for one way after the other to
- * lose it. Real pods, the real provider; the fake AWS itself says what is still there.
+ * lose it. Real pods, the real provider, and Terraform where this machine has it, else OpenTofu; the fake AWS itself says what is still there.
  */
 @EnabledIfSystemProperty(
         named = "holdpoint.full",

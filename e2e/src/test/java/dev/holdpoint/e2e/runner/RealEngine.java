@@ -3,15 +3,12 @@ package dev.holdpoint.e2e.runner;
 import dev.holdpoint.api.EngineName;
 import dev.holdpoint.app.port.RunDesk.Assignment;
 import dev.holdpoint.core.digest.Sha256;
-import dev.holdpoint.e2e.cluster.Command;
+import dev.holdpoint.e2e.image.EngineProgram;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * An engine of this machine.
@@ -19,11 +16,10 @@ import java.util.stream.Stream;
  * @param sha256 of its binary
  */
 record RealEngine(EngineName name, String version, Path binary, String sha256) {
-    private static final Pattern VERSION = Pattern.compile("v([0-9]+\\.[0-9]+\\.[0-9]+)");
     private static final int LIMIT_SECONDS = 900;
 
     static RealEngine openTofu() throws IOException {
-        return at(EngineName.OpenTofu, PlayedPod.engine());
+        return of(EngineProgram.at(PlayedPod.engine()));
     }
 
     /** The one of this name; empty where this machine has none. */
@@ -34,31 +30,17 @@ record RealEngine(EngineName name, String version, Path binary, String sha256) {
         };
     }
 
-    /** Terraform is never brought along: it is used where a machine has it. */
     static Optional<RealEngine> terraform() throws IOException {
-        Optional<Path> found = Stream.of(System.getenv("PATH").split(":", -1))
-                .map(folder -> Path.of(folder, "terraform"))
-                .filter(Files::isExecutable)
-                .findFirst();
-        return found.isEmpty()
-                ? Optional.empty()
-                : Optional.of(at(EngineName.Terraform, found.get().toRealPath()));
+        Optional<EngineProgram> found = EngineProgram.terraform();
+        return found.isEmpty() ? Optional.empty() : Optional.of(of(found.get()));
     }
 
-    private static RealEngine at(EngineName name, Path binary) throws IOException {
-        String said = Command.of(binary.toString(), "version")
-                .with("CHECKPOINT_DISABLE", "1")
-                .with("TF_CLI_CONFIG_FILE", "/dev/null")
-                .run();
-        Matcher version = VERSION.matcher(said);
-        if (!version.find()) {
-            throw new AssertionError("no version in: " + said);
-        }
+    private static RealEngine of(EngineProgram program) throws IOException {
         return new RealEngine(
-                name,
-                version.group(1),
-                binary,
-                Sha256.of(Files.readAllBytes(binary)).hex());
+                program.name(),
+                program.version(),
+                program.binary(),
+                Sha256.of(Files.readAllBytes(program.binary())).hex());
     }
 
     /**
