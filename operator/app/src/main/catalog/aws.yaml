@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=schema.json
 # What AWS resource types hold, which attributes protect them, who can reach them, and how they could come back.
-# Sources: documentation of the hashicorp/aws provider 5.x and of the services themselves. A test compares the names of all
-# attributes with that provider's own schema.
+# Sources: documentation of the hashicorp/aws provider 5.x and of the services themselves, and the schemas of 5.100 and 6.46.
+# A test compares the names of all attributes with that provider's own schema.
 
 # databases
 aws_db_instance:
@@ -32,6 +32,8 @@ aws_rds_cluster:
   restore: a cluster snapshot or a point in time, into a new cluster
 aws_rds_global_cluster: {holds: data, protections: {deletion_protection: {safe: "true"}}, identity: [global_cluster_identifier]}
 aws_rds_cluster_instance: {holds: compute, exposures: {publicly_accessible: {unsafe: "true"}}, identity: [identifier]}
+aws_rds_shard_group: {holds: compute, exposures: {publicly_accessible: {unsafe: "true"}}, identity: [db_shard_group_identifier]}
+aws_rds_instance_state: {holds: nothing, acts: {state: {unsafe: stopped}}, beyond: "true", identity: [identifier]}
 aws_db_snapshot: {holds: data, exposures: {shared_accounts: {unsafe: "*"}}, identity: [db_snapshot_identifier], restore: "a copy of it in another region or account"}
 aws_db_cluster_snapshot: {holds: data, exposures: {shared_accounts: {unsafe: "*"}}, identity: [db_cluster_snapshot_identifier], restore: "a copy of it in another region or account"}
 aws_rds_cluster_snapshot_copy: {holds: data, exposures: {shared_accounts: {unsafe: "*"}}, identity: [target_db_cluster_snapshot_identifier]}
@@ -77,6 +79,9 @@ aws_redshift_cluster:
   restore: a cluster snapshot
 aws_redshift_endpoint_access: {holds: routing, serves: [cluster_identifier]}
 aws_redshift_cluster_snapshot: {holds: data, acts: {manual_snapshot_retention_period: {unsafe: ["1*", "2*", "3*", "4*", "5*", "6*", "7*", "8*", "9*"]}}, identity: [snapshot_identifier]}
+aws_redshift_snapshot_copy: {holds: nothing, protects: {holds: data, by: cluster_identifier}, backups: {retention_period: {safe: increasing, floor: 1}}}
+aws_redshift_data_share_authorization: {holds: identity, exposures: {consumer_identifier: {unsafe: "*"}}}
+aws_redshiftdata_statement: {holds: actor, acts: {sql: {unsafe: "*"}}, beyond: "true"}
 aws_redshiftserverless_snapshot: {holds: data, acts: {retention_period: {unsafe: ["1*", "2*", "3*", "4*", "5*", "6*", "7*", "8*", "9*"]}}, identity: [snapshot_name]}
 aws_redshiftserverless_namespace: {holds: data, identity: [namespace_name], restore: a snapshot or recovery point}
 aws_redshiftserverless_workgroup: {holds: compute, exposures: {publicly_accessible: {unsafe: "true"}}, identity: [workgroup_name]}
@@ -105,6 +110,8 @@ aws_opensearch_vpc_endpoint: {holds: routing, serves: [domain_arn]}
 aws_opensearch_domain: {holds: data, standards: {domain_endpoint_options.enforce_https: {safe: "true"}}, policies: [access_policies], identity: [domain_name], restore: a manual snapshot}
 aws_opensearch_domain_policy: {holds: identity, policies: [access_policies], identity: [domain_name]}
 aws_opensearchserverless_collection: {holds: data, identity: [name]}
+aws_opensearchserverless_lifecycle_policy: {holds: nothing, acts: {policy: {unsafe: "*"}}, identity: [name]}
+aws_cloudsearch_domain: {holds: data, identity: [name]}
 aws_elasticsearch_domain: {holds: data, standards: {domain_endpoint_options.enforce_https: {safe: "true"}}, policies: [access_policies], identity: [domain_name], restore: a manual snapshot}
 aws_elasticsearch_domain_policy: {holds: identity, policies: [access_policies], identity: [domain_name]}
 aws_keyspaces_keyspace: {holds: data, identity: [name]}
@@ -112,6 +119,13 @@ aws_keyspaces_table: {holds: data, acts: {default_time_to_live: {unsafe: ["1*", 
 aws_timestreamwrite_database: {holds: data, identity: [database_name]}
 aws_timestreamwrite_table: {holds: data, backups: {retention_properties.magnetic_store_retention_period_in_days: {safe: increasing, floor: 1}}, identity: [database_name, table_name]}
 aws_timestreaminfluxdb_db_instance: {holds: data, exposures: {publicly_accessible: {unsafe: "true"}}, identity: [name]}
+aws_timestreaminfluxdb_db_cluster: {holds: data, exposures: {publicly_accessible: {unsafe: "true"}}, identity: [name]}
+aws_odb_cloud_vm_cluster: {holds: data, identity: [display_name]}
+aws_odb_cloud_autonomous_vm_cluster: {holds: data, identity: [display_name]}
+aws_odb_cloud_exadata_infrastructure: {holds: data, identity: [display_name]}
+aws_finspace_kx_environment: {holds: data, identity: [name]}
+aws_finspace_kx_database: {holds: data, identity: [environment_id, name]}
+aws_finspace_kx_volume: {holds: data, identity: [environment_id, name]}
 aws_dsql_cluster: {holds: data, protections: {deletion_protection_enabled: {safe: "true"}}}
 aws_simpledb_domain: {holds: data, identity: [name]}
 aws_qldb_ledger: {holds: data, protections: {deletion_protection: {safe: "true"}}, identity: [name]}
@@ -134,10 +148,17 @@ aws_s3_directory_bucket: {holds: data, protections: {force_destroy: {safe: "fals
 aws_s3tables_table_bucket: {holds: data, identity: [name]}
 aws_s3tables_namespace: {holds: data, identity: [namespace]}
 aws_s3tables_table: {holds: data, identity: [name]}
+aws_s3tables_table_bucket_replication: {holds: nothing, protects: {holds: data, by: table_bucket_arn}, exposures: {rule.destination.destination_table_bucket_arn: {unsafe: "*"}}}
+aws_s3tables_table_replication: {holds: nothing, protects: {holds: data, by: table_arn}, exposures: {rule.destination.destination_table_bucket_arn: {unsafe: "*"}}}
+aws_s3vectors_vector_bucket: {holds: data, protections: {force_destroy: {safe: "false"}}, identity: [vector_bucket_name]}
+aws_s3vectors_index: {holds: data, identity: [vector_bucket_name, index_name], restore: "writing its vectors again, from what they were made of"}
 aws_s3control_bucket: {holds: data, identity: [bucket]}
+aws_s3control_bucket_lifecycle_configuration: {holds: nothing, acts: {rule.expiration.days: {unsafe: "*"}, rule.expiration.date: {unsafe: "*"}}, identity: [bucket]}
+aws_media_store_container: {holds: data, identity: [name]}
 # The next release under a new name is an everyday change, and one that is deleted is a loss.
 aws_s3_object: {holds: data, replace: new-version, overwrites: "true", exposures: {acl: {unsafe: [public-read, public-read-write, authenticated-read]}}, identity: [bucket, key], restore: "a copy elsewhere; the provider deletes its earlier versions with it"}
 aws_s3_bucket_object: {holds: data, replace: new-version, overwrites: "true", exposures: {acl: {unsafe: [public-read, public-read-write, authenticated-read]}}, identity: [bucket, key]}
+aws_s3_object_copy: {holds: data, replace: new-version, overwrites: "true", exposures: {acl: {unsafe: [public-read, public-read-write, authenticated-read]}}, identity: [bucket, key], restore: "copying its source again, where that is still there"}
 aws_s3_bucket_acl:
   holds: nothing
   exposures: {acl: {unsafe: [public-read, public-read-write, authenticated-read]}, access_control_policy.grant.grantee.uri: {unsafe: ["*/AllUsers", "*/AuthenticatedUsers"]}}
@@ -198,8 +219,10 @@ aws_s3_access_point: {holds: routing, policies: [policy], identity: [name]}
 aws_efs_file_system: {holds: data, protections: {encrypted: {safe: "true"}, protection.replication_overwrite: {safe: ENABLED}}, identity: [creation_token], restore: a recovery point of AWS Backup}
 aws_efs_file_system_policy: {holds: identity, policies: [policy]}
 aws_efs_backup_policy: {holds: nothing, protects: {holds: data, by: file_system_id, resets: "true"}, backups: {backup_policy.status: {safe: ENABLED}}}
+aws_efs_replication_configuration: {holds: nothing, protects: {holds: data, by: source_file_system_id}}
 aws_efs_mount_target: {holds: routing, serves: [file_system_id]}
 aws_fsx_backup: {holds: data}
+aws_fsx_data_repository_association: {holds: routing, where: {delete_data_in_filesystem: {"true": data}}, protections: {delete_data_in_filesystem: {safe: "false"}}, identity: [file_system_id, file_system_path]}
 aws_fsx_openzfs_snapshot: {holds: data, identity: [name]}
 aws_fsx_openzfs_volume: {holds: data, identity: [name]}
 aws_fsx_lustre_file_system: {holds: data, serves: [backup_id, import_path], backups: {skip_final_backup: {safe: "false"}, automatic_backup_retention_days: {safe: increasing, floor: 1}}, restore: a backup}
@@ -209,6 +232,7 @@ aws_fsx_ontap_volume: {holds: data, backups: {skip_final_backup: {safe: "false"}
 aws_fsx_openzfs_file_system: {holds: data, serves: [backup_id], backups: {skip_final_backup: {safe: "false"}, automatic_backup_retention_days: {safe: increasing, floor: 1}}, restore: a backup}
 aws_fsx_windows_file_system: {holds: data, serves: [backup_id], backups: {skip_final_backup: {safe: "false"}, automatic_backup_retention_days: {safe: increasing, floor: 1}}, restore: a backup}
 aws_ebs_volume: {holds: data, protections: {encrypted: {safe: "true"}}, backups: {final_snapshot: {safe: "true"}}, restore: a snapshot of the volume}
+aws_ebs_volume_copy: {holds: data, restore: a snapshot of the volume}
 aws_ebs_snapshot: {holds: data, restore: "the Recycle Bin, where a rule of it covers the snapshot, or a copy"}
 aws_ebs_snapshot_copy: {holds: data}
 aws_ebs_snapshot_import: {holds: data}
@@ -221,6 +245,7 @@ aws_ami_from_instance: {holds: data, identity: [name]}
 aws_ami_launch_permission: {holds: nothing, exposures: {group: {unsafe: all}, account_id: {unsafe: "*"}}}
 aws_snapshot_create_volume_permission: {holds: nothing, exposures: {account_id: {unsafe: "*"}}}
 aws_glacier_vault: {holds: data, policies: [access_policy], identity: [name]}
+aws_glacier_vault_lock: {holds: nothing, protects: {holds: data, by: vault_name}, policies: [policy]}
 aws_storagegateway_cached_iscsi_volume: {holds: data, identity: [target_name]}
 aws_storagegateway_stored_iscsi_volume: {holds: data, identity: [target_name]}
 aws_storagegateway_gateway: {holds: data, identity: [gateway_name]}
@@ -230,6 +255,8 @@ aws_ecr_repository_policy: {holds: identity, policies: [policy], identity: [repo
 aws_ecr_lifecycle_policy: {holds: nothing, acts: {policy: {unsafe: "*"}}, identity: [repository]}
 aws_ecrpublic_repository: {holds: data, protections: {force_destroy: {safe: "false"}}, identity: [repository_name]}
 aws_codecommit_repository: {holds: data, identity: [repository_name], restore: "a clone"}
+aws_codecatalyst_project: {holds: data, identity: [space_name, display_name]}
+aws_codecatalyst_source_repository: {holds: data, identity: [project_name, name], restore: "a clone"}
 aws_codeartifact_domain: {holds: data, identity: [domain]}
 aws_codeartifact_repository: {holds: data, identity: [repository]}
 aws_transfer_server: {holds: routing, exposures: {endpoint_type: {unsafe: PUBLIC}}}
@@ -241,6 +268,10 @@ aws_kinesis_video_stream: {holds: data, backups: {data_retention_in_hours: {safe
 aws_kinesis_firehose_delivery_stream: {holds: actor, identity: [name]}
 aws_msk_cluster: {holds: data, standards: {encryption_info.encryption_in_transit.client_broker: {safe: TLS}}, exposures: {client_authentication.unauthenticated: {unsafe: "true"}, broker_node_group_info.connectivity_info.public_access.type: {unsafe: SERVICE_PROVIDED_EIPS}}, identity: [cluster_name]}
 aws_msk_serverless_cluster: {holds: data, identity: [cluster_name]}
+aws_msk_topic: {holds: data, identity: [cluster_arn, name]}
+aws_kinesisanalyticsv2_application: {holds: data, identity: [name], restore: nothing; an application takes its snapshots along}
+aws_kinesisanalyticsv2_application_snapshot: {holds: data, identity: [application_name, snapshot_name]}
+aws_cloudwatch_event_archive: {holds: data, acts: {retention_days: {unsafe: ["1*", "2*", "3*", "4*", "5*", "6*", "7*", "8*", "9*"]}}, identity: [name]}
 aws_mq_broker: {holds: data, exposures: {publicly_accessible: {unsafe: "true"}}, identity: [broker_name]}
 aws_sqs_queue: {holds: data, standards: {kms_master_key_id: {safe: present}}, backups: {message_retention_seconds: {safe: increasing, floor: 60}}, policies: [policy], acts: {kms_master_key_id: {unsafe: "arn:*"}}, identity: [name]}
 aws_sqs_queue_policy: {holds: identity, policies: [policy]}
@@ -254,6 +285,7 @@ aws_cloudwatch_log_group:
   acts: {retention_in_days: {unsafe: ["1*", "2*", "3*", "4*", "5*", "6*", "7*", "8*", "9*"]}}
   identity: [name]
   restore: "an export or a subscription that was made before"
+aws_cloudwatch_log_stream: {holds: data, identity: [log_group_name, name], restore: "an export or a subscription that was made before"}
 aws_cloudwatch_log_resource_policy: {holds: identity, policies: [policy_document], identity: [policy_name]}
 # Such a destination is there to take the logs of other accounts.
 aws_cloudwatch_log_subscription_filter: {holds: actor, acts: {destination_arn: {unsafe: "arn:*:logs:*"}}, identity: [name]}
@@ -265,6 +297,7 @@ aws_cloudtrail:
   protections: {enable_logging: {safe: "true"}, enable_log_file_validation: {safe: "true"}, is_multi_region_trail: {safe: "true"}, include_global_service_events: {safe: "true"}, event_selector.include_management_events: {safe: "true"}, s3_bucket_name: {safe: unchanged}}
 aws_cloudtrail_event_data_store: {holds: data, protections: {termination_protection_enabled: {safe: "true"}}, backups: {retention_period: {safe: increasing, floor: 7}}, identity: [name], restore: "restoring it within seven days"}
 aws_flow_log: {holds: nothing}
+aws_config_retention_configuration: {holds: nothing, acts: {retention_period_in_days: {unsafe: ["1*", "2*", "3*", "4*", "5*", "6*", "7*", "8*", "9*"]}}}
 aws_config_configuration_recorder: {holds: nothing, standards: {recording_group.all_supported: {safe: "true"}}, identity: [name]}
 aws_config_configuration_recorder_status: {holds: nothing, protections: {is_enabled: {safe: "true"}}, identity: [name]}
 aws_config_remediation_configuration: {holds: actor, acts: {automatic: {unsafe: "true"}}, identity: [config_rule_name]}
@@ -272,6 +305,7 @@ aws_guardduty_detector: {holds: nothing, protections: {enable: {safe: "true"}}}
 aws_guardduty_filter: {holds: actor, acts: {action: {unsafe: ARCHIVE}}, identity: [name]}
 aws_macie2_account: {holds: nothing, standards: {status: {safe: ENABLED}}}
 aws_securityhub_account: {holds: nothing}
+aws_securitylake_data_lake: {holds: nothing, acts: {configuration.lifecycle_configuration.expiration.days: {unsafe: ["1*", "2*", "3*", "4*", "5*", "6*", "7*", "8*", "9*"]}}}
 aws_securityhub_standards_control: {holds: nothing, standards: {control_status: {safe: ENABLED}}}
 
 # backups
@@ -283,6 +317,7 @@ aws_backup_plan: {holds: nothing, protects: {holds: data, by: name}, backups: {r
 aws_backup_selection: {holds: nothing, protects: {holds: data, by: plan_id}, backups: {resources: {safe: unchanged}, selection_tag: {safe: unchanged}}}
 aws_backup_region_settings: {holds: nothing, protects: {holds: data, by: id}, backups: {resource_type_opt_in_preference: {safe: unchanged}}}
 aws_dlm_lifecycle_policy: {holds: nothing, protects: {holds: data, by: description}, protections: {state: {safe: ENABLED}}, backups: {policy_details.target_tags: {safe: unchanged}, policy_details.schedule.retain_rule.count: {safe: increasing, floor: 1}, policy_details.schedule.retain_rule.interval: {safe: increasing, floor: 1}, policy_details.schedule.create_rule.cron_expression: {safe: unchanged}}}
+aws_rbin_rule: {holds: nothing, protects: {holds: data, by: resource_type}, backups: {retention_period.retention_period_value: {safe: increasing, floor: 1}}}
 
 # keys and secrets
 aws_kms_key:
@@ -300,6 +335,7 @@ aws_kms_key_policy: {holds: identity, policies: [policy], identity: [key_id]}
 aws_kms_grant: {holds: identity, privileges: {operations: {unsafe: [Decrypt, "ReEncrypt*", CreateGrant]}}}
 aws_kms_alias: {holds: routing, standards: {target_key_id: {safe: unchanged}}, identity: [name]}
 aws_cloudhsm_v2_cluster: {holds: keys}
+aws_transfer_host_key: {holds: keys}
 # Amazon issues another one at any time; the key of one that somebody brought may be here alone.
 aws_acm_certificate: {holds: routing, where: {type: {IMPORTED: keys, PRIVATE: keys}}, replace: new-version, identity: [domain_name]}
 aws_iam_server_certificate: {holds: keys, identity: [name]}
@@ -318,6 +354,8 @@ aws_ssm_parameter: {holds: unknown, where: {type: {SecureString: secrets, String
 # Only the public half is there; whoever has the other one may come in.
 aws_key_pair: {holds: identity, replace: new-version, standards: {public_key: {safe: unchanged}}, identity: [key_name]}
 aws_signer_signing_profile: {holds: keys, identity: [name]}
+aws_bedrockagentcore_api_key_credential_provider: {holds: secrets, identity: [name]}
+aws_bedrockagentcore_oauth2_credential_provider: {holds: secrets, identity: [name]}
 
 # identity
 aws_iam_role:
@@ -341,6 +379,11 @@ aws_iam_role_policy_attachment: {holds: identity, privileges: {policy_arn: {unsa
 # All that it does not name is taken from the role, also what no plan shows.
 aws_iam_role_policy_attachments_exclusive: {holds: identity, acts: {policy_arns: {unsafe: ["*", absent]}}, beyond: "true", identity: [role_name]}
 aws_iam_role_policies_exclusive: {holds: identity, acts: {policy_names: {unsafe: ["*", absent]}}, beyond: "true", identity: [role_name]}
+aws_iam_user_policy_attachments_exclusive: {holds: identity, acts: {policy_arns: {unsafe: ["*", absent]}}, beyond: "true", identity: [user_name]}
+aws_iam_user_policies_exclusive: {holds: identity, acts: {policy_names: {unsafe: ["*", absent]}}, beyond: "true", identity: [user_name]}
+aws_iam_group_policy_attachments_exclusive: {holds: identity, acts: {policy_arns: {unsafe: ["*", absent]}}, beyond: "true", identity: [group_name]}
+aws_iam_group_policies_exclusive: {holds: identity, acts: {policy_names: {unsafe: ["*", absent]}}, beyond: "true", identity: [group_name]}
+aws_ssoadmin_managed_policy_attachments_exclusive: {holds: identity, acts: {managed_policy_arns: {unsafe: ["*", absent]}}, beyond: "true", identity: [permission_set_arn]}
 aws_iam_user_policy_attachment: {holds: identity, privileges: {policy_arn: {unsafe: ["*:policy/*admin*", "*/PowerUserAccess", "*ServicePowerUser", "*FullAccess", "*/job-function/DataScientist", "*/SecretsManagerReadWrite", "*/ReadOnlyAccess", "*/AmazonS3ReadOnlyAccess", "*/AmazonDynamoDBReadOnlyAccess", "*/AmazonSSMReadOnlyAccess"]}}, identity: [user, policy_arn]}
 aws_iam_group_policy_attachment: {holds: identity, privileges: {policy_arn: {unsafe: ["*:policy/*admin*", "*/PowerUserAccess", "*ServicePowerUser", "*FullAccess", "*/job-function/DataScientist", "*/SecretsManagerReadWrite", "*/ReadOnlyAccess", "*/AmazonS3ReadOnlyAccess", "*/AmazonDynamoDBReadOnlyAccess", "*/AmazonSSMReadOnlyAccess"]}}, identity: [group, policy_arn]}
 # Whoever else has the policy loses it, also who is in no plan.
@@ -349,6 +392,10 @@ aws_iam_access_key: {holds: secrets, replace: new-version, credential: "true"}
 aws_iam_user_login_profile: {holds: secrets, credential: "true", identity: [user]}
 aws_iam_user_ssh_key: {holds: keys, credential: "true"}
 aws_iam_service_specific_credential: {holds: secrets, credential: "true"}
+aws_lightsail_bucket_access_key: {holds: secrets, credential: "true"}
+aws_appsync_api_key: {holds: secrets, credential: "true"}
+aws_grafana_workspace_api_key: {holds: secrets, replace: new-version, credential: "true", identity: [workspace_id, key_name]}
+aws_grafana_workspace_service_account_token: {holds: secrets, replace: new-version, credential: "true", identity: [workspace_id, name]}
 aws_iam_account_password_policy: {holds: nothing, standards: {minimum_password_length: {safe: increasing, floor: 8}, password_reuse_prevention: {safe: increasing, floor: 1}, require_symbols: {safe: "true"}, require_numbers: {safe: "true"}}}
 aws_iam_instance_profile: {holds: identity, standards: {role: {safe: unchanged}}, identity: [name]}
 aws_iam_openid_connect_provider: {holds: identity, privileges: {client_id_list: {unsafe: "*"}}, identity: [url]}
@@ -408,6 +455,10 @@ aws_vpc_security_group_ingress_rule:
   holds: network
   doors: [{sources: [cidr_ipv4, cidr_ipv6], ports: from_port-to_port, protocol: ip_protocol, of: security_group_id}]
 aws_vpc_security_group_egress_rule: {holds: network}
+# All rules that it does not name are taken from the group, also those that no plan shows.
+aws_vpc_security_group_rules_exclusive: {holds: network, acts: {security_group_id: {unsafe: "*"}}, identity: [security_group_id]}
+aws_vpc_block_public_access_options: {holds: nothing, protects: {holds: network, by: id, resets: "true"}, standards: {internet_gateway_block_mode: {safe: not off}}}
+aws_vpc_block_public_access_exclusion: {holds: network, exposures: {internet_gateway_exclusion_mode: {unsafe: allow-bidirectional}}}
 aws_network_acl: {holds: network}
 aws_network_acl_rule: {holds: network}
 aws_ec2_managed_prefix_list: {holds: network, doors: [{in: entry, sources: cidr}], filled: [entry], identity: [name]}
@@ -438,6 +489,8 @@ aws_shield_protection: {holds: nothing, protects: {holds: routing, by: resource_
 # Records that go in the same plan stand in Git and can be written again, so people are asked about such a zone, and it is not refused.
 aws_route53_zone: {holds: routing, where: {force_destroy: {"true": data}}, protections: {force_destroy: {safe: "false"}}, identity: [name], restore: "writing its records again, and its new name servers into the domain"}
 aws_route53_record: {holds: routing, identity: [zone_id, name, type]}
+# All records that it does not name are taken from the zone, also those that no plan shows.
+aws_route53_records_exclusive: {holds: routing, acts: {zone_id: {unsafe: "*"}}, identity: [zone_id]}
 aws_route53_health_check: {holds: actor}
 # Whoever runs its name servers answers for the whole domain.
 aws_route53domains_registered_domain: {holds: routing, acts: {name_server.name: {unsafe: "*"}}, filled: [name_server], protections: {transfer_lock: {safe: "true"}, auto_renew: {safe: "true"}}, identity: [domain_name]}
@@ -532,6 +585,16 @@ aws_emr_cluster: {holds: data, acts: {auto_termination_policy.idle_timeout: {uns
 aws_sagemaker_notebook_instance: {holds: data, exposures: {direct_internet_access: {unsafe: Enabled}}, identity: [name]}
 aws_sagemaker_domain: {holds: data, protections: {retention_policy.home_efs_file_system: {safe: Retain}}, identity: [domain_name]}
 aws_sagemaker_user_profile: {holds: data, identity: [user_profile_name]}
+aws_sagemaker_space: {holds: data, identity: [domain_id, space_name]}
+aws_sagemaker_feature_group: {holds: data, identity: [feature_group_name], restore: "its offline store in S3, where it has one"}
+aws_sagemaker_mlflow_tracking_server: {holds: data, identity: [tracking_server_name]}
+aws_sagemaker_mlflow_app: {holds: data, identity: [name]}
+aws_bedrock_custom_model: {holds: data, identity: [custom_model_name], restore: training it again}
+aws_bedrockagentcore_memory: {holds: data, backups: {event_expiry_duration: {safe: increasing, floor: 1}}, identity: [name]}
+aws_rekognition_collection: {holds: data, identity: [collection_id], restore: indexing the pictures again}
+aws_glue_catalog: {holds: data, identity: [name]}
+aws_glue_registry: {holds: data, identity: [registry_name], restore: nothing; a registry takes its schemas along}
+aws_glue_schema: {holds: data, identity: [registry_arn, schema_name]}
 aws_sagemaker_endpoint: {holds: compute, identity: [name]}
 aws_glue_catalog_database: {holds: data, identity: [name]}
 # It says where files are, and these stay in their bucket; where no type says so, nobody knows.
@@ -545,9 +608,27 @@ aws_lakeformation_permissions: {holds: identity}
 aws_workspaces_workspace: {holds: data}
 aws_cloud9_environment_ec2: {holds: data, identity: [name]}
 aws_prometheus_workspace: {holds: data, identity: [alias]}
+aws_prometheus_workspace_configuration: {holds: nothing, acts: {retention_period_in_days: {unsafe: ["1*", "2*", "3*", "4*", "5*", "6*", "7*", "8*", "9*"]}}, filled: [retention_period_in_days], identity: [workspace_id]}
 aws_grafana_workspace: {holds: data, identity: [name]}
 aws_kendra_index: {holds: data, identity: [name]}
 aws_connect_instance: {holds: data, identity: [instance_alias]}
+aws_customerprofiles_domain: {holds: data, backups: {default_expiration_days: {safe: increasing, floor: 1}}, identity: [domain_name], restore: nothing; a domain takes its profiles along}
+aws_qbusiness_application: {holds: data, identity: [display_name]}
+aws_quicksight_account_subscription: {holds: data, identity: [account_name], restore: nothing; an account takes its dashboards and data sets along}
+aws_datazone_domain: {holds: data, protections: {skip_deletion_check: {safe: "false"}}, identity: [name]}
+aws_datazone_project: {holds: data, protections: {skip_deletion_check: {safe: "false"}}, identity: [domain_identifier, name]}
+aws_dataexchange_data_set: {holds: data, identity: [name]}
+aws_dataexchange_revision: {holds: data}
+aws_dataexchange_revision_assets: {holds: data}
+aws_location_tracker: {holds: data, identity: [tracker_name]}
+aws_location_geofence_collection: {holds: data, identity: [collection_name]}
+aws_sesv2_contact_list: {holds: data, identity: [contact_list_name], restore: nothing; a list takes its contacts along}
+aws_pinpointsmsvoicev2_opt_out_list: {holds: data, identity: [name]}
+aws_pinpoint_app: {holds: data, identity: [name]}
+aws_workmail_organization: {holds: data, identity: [organization_alias]}
+aws_workmail_user: {holds: data, identity: [organization_id, name]}
+aws_codecatalyst_dev_environment: {holds: data}
+aws_ssmincidents_replication_set: {holds: data}
 
 # what acts by itself
 aws_cloudwatch_event_rule: {holds: actor, acts: {schedule_expression: {unsafe: "*"}}, identity: [name]}
@@ -572,6 +653,7 @@ aws_codebuild_project: {holds: actor, identity: [name]}
 aws_codepipeline: {holds: actor, identity: [name]}
 aws_codedeploy_deployment_group: {holds: actor, identity: [deployment_group_name]}
 aws_budgets_budget_action: {holds: actor}
+aws_imagebuilder_lifecycle_policy: {holds: actor, acts: {policy_detail.action.type: {unsafe: DELETE}}, identity: [name]}
 # No plan shows what a template makes, changes or takes away.
 aws_cloudformation_stack:
   holds: data
@@ -588,6 +670,8 @@ aws_cloudformation_stack_set:
   beyond: "true"
   identity: [name]
   restore: nothing; a stack takes its resources along
+aws_cloudformation_stack_set_instance: {holds: data, protections: {retain_stack: {safe: "true"}}, restore: nothing; a stack takes its resources along}
+aws_cloudformation_stack_instances: {holds: data, protections: {retain_stacks: {safe: "true"}}, restore: nothing; a stack takes its resources along}
 aws_serverlessapplicationrepository_cloudformation_stack:
   holds: data
   acts: {application_id: {unsafe: "*"}, semantic_version: {unsafe: "*"}}

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=schema.json
 # What Kubernetes and Helm resource types hold. Sources: documentation of hashicorp/kubernetes 2.x, hashicorp/helm 2.x and of
-# Kubernetes itself.
+# Kubernetes itself, and the schemas of hashicorp/kubernetes 3.1 and hashicorp/helm 3.1.
 
 kubernetes_namespace: {holds: data, restore: nothing; a namespace takes what is in it along}
 kubernetes_namespace_v1: {holds: data, restore: nothing; a namespace takes what is in it along}
@@ -14,6 +14,7 @@ kubernetes_stateful_set: {holds: data, protections: {spec.persistent_volume_clai
 kubernetes_stateful_set_v1: {holds: data, protections: {spec.persistent_volume_claim_retention_policy.when_scaled: {safe: not Delete}, spec.persistent_volume_claim_retention_policy.when_deleted: {safe: not Delete}}, standards: {spec.template.spec.service_account_name: {safe: unchanged}}, privileges: {spec.template.spec.container.security_context.privileged: {unsafe: "true"}, spec.template.spec.init_container.security_context.privileged: {unsafe: "true"}, spec.template.spec.host_pid: {unsafe: "true"}, spec.template.spec.host_network: {unsafe: "true"}, spec.template.spec.volume.host_path.path: {unsafe: "?*"}}, identity: [metadata.namespace, metadata.name]}
 kubernetes_secret: {holds: secrets, privileges: {type: {unsafe: kubernetes.io/service-account-token}}, identity: [metadata.namespace, metadata.name]}
 kubernetes_secret_v1: {holds: secrets, privileges: {type: {unsafe: kubernetes.io/service-account-token}}, identity: [metadata.namespace, metadata.name]}
+kubernetes_secret_v1_data: {holds: secrets, acts: {force: {unsafe: "true"}}, beyond: "true", identity: [metadata.namespace, metadata.name]}
 # In `aws-auth` of EKS these say who is who in the cluster. What they say is read wherever it stands; here it matters that nobody
 # can read what is known only after apply.
 kubernetes_config_map: {holds: nothing, replace: new-version, privileges: {data.mapRoles: {unsafe: "system:masters"}, data.mapUsers: {unsafe: "system:masters"}}, identity: [metadata.namespace, metadata.name]}
@@ -29,17 +30,22 @@ kubernetes_job: {holds: actor, replace: new-version, standards: {spec.template.s
 kubernetes_job_v1: {holds: actor, replace: new-version, standards: {spec.template.spec.container.command: {safe: unchanged}, spec.template.spec.container.args: {safe: unchanged}, spec.template.spec.init_container.command: {safe: unchanged}, spec.template.spec.init_container.args: {safe: unchanged}}, identity: [metadata.namespace, metadata.name]}
 kubernetes_cron_job: {holds: actor, acts: {spec.schedule: {unsafe: "*"}, spec.job_template.spec.template.spec.container.command: {unsafe: "*"}, spec.job_template.spec.template.spec.container.args: {unsafe: "*"}, spec.job_template.spec.template.spec.init_container.command: {unsafe: "*"}, spec.job_template.spec.template.spec.init_container.args: {unsafe: "*"}}, identity: [metadata.namespace, metadata.name]}
 kubernetes_cron_job_v1: {holds: actor, acts: {spec.schedule: {unsafe: "*"}, spec.job_template.spec.template.spec.container.command: {unsafe: "*"}, spec.job_template.spec.template.spec.container.args: {unsafe: "*"}, spec.job_template.spec.template.spec.init_container.command: {unsafe: "*"}, spec.job_template.spec.template.spec.init_container.args: {unsafe: "*"}}, identity: [metadata.namespace, metadata.name]}
-kubernetes_service: {holds: routing, exposures: {spec.type: {unsafe: [LoadBalancer, NodePort]}}, doors: [{in: spec, sources: load_balancer_source_ranges, when: {type: LoadBalancer}}], identity: [metadata.namespace, metadata.name]}
-kubernetes_service_v1: {holds: routing, exposures: {spec.type: {unsafe: [LoadBalancer, NodePort]}}, doors: [{in: spec, sources: load_balancer_source_ranges, when: {type: LoadBalancer}}], identity: [metadata.namespace, metadata.name]}
+kubernetes_service: {holds: routing, exposures: {spec.type: {unsafe: [LoadBalancer, NodePort]}, spec.external_ips: {unsafe: "?*"}}, doors: [{in: spec, sources: load_balancer_source_ranges, when: {type: LoadBalancer}}], identity: [metadata.namespace, metadata.name]}
+kubernetes_service_v1: {holds: routing, exposures: {spec.type: {unsafe: [LoadBalancer, NodePort]}, spec.external_ips: {unsafe: "?*"}}, doors: [{in: spec, sources: load_balancer_source_ranges, when: {type: LoadBalancer}}], identity: [metadata.namespace, metadata.name]}
 kubernetes_ingress_v1: {holds: routing, identity: [metadata.namespace, metadata.name]}
 kubernetes_network_policy: {holds: network, identity: [metadata.namespace, metadata.name]}
 kubernetes_network_policy_v1: {holds: network, identity: [metadata.namespace, metadata.name]}
 kubernetes_service_account: {holds: identity, identity: [metadata.namespace, metadata.name]}
 kubernetes_service_account_v1: {holds: identity, identity: [metadata.namespace, metadata.name]}
+kubernetes_certificate_signing_request: {holds: identity, credential: "true"}
 kubernetes_certificate_signing_request_v1: {holds: identity, credential: "true"}
 # Whoever answers them reads and changes each object of the cluster.
 kubernetes_mutating_webhook_configuration: {holds: actor, acts: {webhook.name: {unsafe: "*"}}, beyond: "true", identity: [metadata.name]}
 kubernetes_mutating_webhook_configuration_v1: {holds: actor, acts: {webhook.name: {unsafe: "*"}}, beyond: "true", identity: [metadata.name]}
+# Whoever it names answers for a part of the cluster's API.
+kubernetes_api_service: {holds: routing, acts: {spec.service.name: {unsafe: "*"}}, beyond: "true", identity: [metadata.name]}
+kubernetes_api_service_v1: {holds: routing, acts: {spec.service.name: {unsafe: "*"}}, beyond: "true", identity: [metadata.name]}
+kubernetes_node_taint: {holds: nothing, acts: {taint.effect: {unsafe: NoExecute}}, beyond: "true", identity: [metadata.name]}
 kubernetes_horizontal_pod_autoscaler_v2: {holds: nothing, identity: [metadata.namespace, metadata.name]}
 kubernetes_pod_disruption_budget_v1: {holds: nothing, identity: [metadata.namespace, metadata.name]}
 kubernetes_token_request_v1: {holds: secrets, credential: "true"}
@@ -47,10 +53,10 @@ kubernetes_role: {holds: identity, privileges: {rule.verbs: {unsafe: ["\\*", esc
 kubernetes_role_v1: {holds: identity, privileges: {rule.verbs: {unsafe: ["\\*", escalate, bind, impersonate]}, rule.resources: {unsafe: ["\\*", secrets, pods/exec, serviceaccounts/token, nodes/proxy, clusterroles, clusterrolebindings]}}, identity: [metadata.namespace, metadata.name]}
 kubernetes_cluster_role: {holds: identity, privileges: {rule.verbs: {unsafe: ["\\*", escalate, bind, impersonate]}, rule.resources: {unsafe: ["\\*", secrets, pods/exec, serviceaccounts/token, nodes/proxy, clusterroles, clusterrolebindings]}}, identity: [metadata.name]}
 kubernetes_cluster_role_v1: {holds: identity, privileges: {rule.verbs: {unsafe: ["\\*", escalate, bind, impersonate]}, rule.resources: {unsafe: ["\\*", secrets, pods/exec, serviceaccounts/token, nodes/proxy, clusterroles, clusterrolebindings]}}, identity: [metadata.name]}
-kubernetes_role_binding: {holds: identity, privileges: {role_ref.name: {unsafe: [cluster-admin, admin, edit]}, subject.name: {unsafe: ["system:anonymous", "system:unauthenticated", "system:authenticated"]}}, holders: [subject.name], identity: [metadata.namespace, metadata.name]}
-kubernetes_role_binding_v1: {holds: identity, privileges: {role_ref.name: {unsafe: [cluster-admin, admin, edit]}, subject.name: {unsafe: ["system:anonymous", "system:unauthenticated", "system:authenticated"]}}, holders: [subject.name], identity: [metadata.namespace, metadata.name]}
-kubernetes_cluster_role_binding: {holds: identity, holders: [subject.name], privileges: {role_ref.name: {unsafe: [cluster-admin, admin, edit]}, subject.name: {unsafe: ["system:anonymous", "system:unauthenticated", "system:authenticated"]}}}
-kubernetes_cluster_role_binding_v1: {holds: identity, holders: [subject.name], privileges: {role_ref.name: {unsafe: [cluster-admin, admin, edit]}, subject.name: {unsafe: ["system:anonymous", "system:unauthenticated", "system:authenticated"]}}}
+kubernetes_role_binding: {holds: identity, privileges: {role_ref.name: {unsafe: [cluster-admin, admin, edit, "system:controller:*", "system:kube-controller-manager", "system:node"]}, subject.name: {unsafe: ["system:anonymous", "system:unauthenticated", "system:authenticated"]}}, holders: [subject.name], identity: [metadata.namespace, metadata.name]}
+kubernetes_role_binding_v1: {holds: identity, privileges: {role_ref.name: {unsafe: [cluster-admin, admin, edit, "system:controller:*", "system:kube-controller-manager", "system:node"]}, subject.name: {unsafe: ["system:anonymous", "system:unauthenticated", "system:authenticated"]}}, holders: [subject.name], identity: [metadata.namespace, metadata.name]}
+kubernetes_cluster_role_binding: {holds: identity, holders: [subject.name], privileges: {role_ref.name: {unsafe: [cluster-admin, admin, edit, "system:controller:*", "system:kube-controller-manager", "system:node"]}, subject.name: {unsafe: ["system:anonymous", "system:unauthenticated", "system:authenticated"]}}}
+kubernetes_cluster_role_binding_v1: {holds: identity, holders: [subject.name], privileges: {role_ref.name: {unsafe: [cluster-admin, admin, edit, "system:controller:*", "system:kube-controller-manager", "system:node"]}, subject.name: {unsafe: ["system:anonymous", "system:unauthenticated", "system:authenticated"]}}}
 # Judged by the kind of its object; of a custom one nobody knows what it holds.
 kubernetes_manifest:
   holds: unknown
@@ -105,14 +111,14 @@ kubernetes_manifest:
       ConfigMap: nothing
       StorageClass: nothing
   protections: {manifest.spec.persistentVolumeReclaimPolicy: {safe: Retain}, manifest.reclaimPolicy: {safe: Retain}, manifest.spec.persistentVolumeClaimRetentionPolicy.whenScaled: {safe: not Delete}, manifest.spec.persistentVolumeClaimRetentionPolicy.whenDeleted: {safe: not Delete}}
-  exposures: {manifest.spec.type: {unsafe: [LoadBalancer, NodePort]}}
+  exposures: {manifest.spec.type: {unsafe: [LoadBalancer, NodePort]}, manifest.spec.externalIPs: {unsafe: "?*"}}
   acts: {manifest.spec.schedule: {unsafe: "*"}, manifest.spec.suspend: {unsafe: "false"}, manifest.spec.jobTemplate.spec.template.spec.containers.command: {unsafe: "*"}, manifest.spec.jobTemplate.spec.template.spec.containers.args: {unsafe: "*"}, manifest.spec.jobTemplate.spec.template.spec.initContainers.command: {unsafe: "*"}, manifest.spec.jobTemplate.spec.template.spec.initContainers.args: {unsafe: "*"}}
   privileges:
     manifest.data.mapRoles: {unsafe: "system:masters"}
     manifest.data.mapUsers: {unsafe: "system:masters"}
     manifest.rules.verbs: {unsafe: ["\\*", escalate, bind, impersonate]}
     manifest.rules.resources: {unsafe: ["\\*", secrets, pods/exec, serviceaccounts/token, nodes/proxy, clusterroles, clusterrolebindings]}
-    manifest.roleRef.name: {unsafe: [cluster-admin, admin, edit]}
+    manifest.roleRef.name: {unsafe: [cluster-admin, admin, edit, "system:controller:*", "system:kube-controller-manager", "system:node"]}
     manifest.subjects.name: {unsafe: ["system:anonymous", "system:unauthenticated", "system:authenticated"]}
     manifest.spec.template.spec.containers.securityContext.privileged: {unsafe: "true"}
     manifest.spec.template.spec.hostPID: {unsafe: "true"}
@@ -176,14 +182,14 @@ kubectl_manifest:
       ConfigMap: nothing
       StorageClass: nothing
   protections: {manifest.spec.persistentVolumeReclaimPolicy: {safe: Retain}, manifest.reclaimPolicy: {safe: Retain}, manifest.spec.persistentVolumeClaimRetentionPolicy.whenScaled: {safe: not Delete}, manifest.spec.persistentVolumeClaimRetentionPolicy.whenDeleted: {safe: not Delete}}
-  exposures: {manifest.spec.type: {unsafe: [LoadBalancer, NodePort]}}
+  exposures: {manifest.spec.type: {unsafe: [LoadBalancer, NodePort]}, manifest.spec.externalIPs: {unsafe: "?*"}}
   acts: {manifest.spec.schedule: {unsafe: "*"}, manifest.spec.suspend: {unsafe: "false"}, manifest.spec.jobTemplate.spec.template.spec.containers.command: {unsafe: "*"}, manifest.spec.jobTemplate.spec.template.spec.containers.args: {unsafe: "*"}, manifest.spec.jobTemplate.spec.template.spec.initContainers.command: {unsafe: "*"}, manifest.spec.jobTemplate.spec.template.spec.initContainers.args: {unsafe: "*"}}
   privileges:
     manifest.data.mapRoles: {unsafe: "system:masters"}
     manifest.data.mapUsers: {unsafe: "system:masters"}
     manifest.rules.verbs: {unsafe: ["\\*", escalate, bind, impersonate]}
     manifest.rules.resources: {unsafe: ["\\*", secrets, pods/exec, serviceaccounts/token, nodes/proxy, clusterroles, clusterrolebindings]}
-    manifest.roleRef.name: {unsafe: [cluster-admin, admin, edit]}
+    manifest.roleRef.name: {unsafe: [cluster-admin, admin, edit, "system:controller:*", "system:kube-controller-manager", "system:node"]}
     manifest.subjects.name: {unsafe: ["system:anonymous", "system:unauthenticated", "system:authenticated"]}
     manifest.spec.template.spec.containers.securityContext.privileged: {unsafe: "true"}
     manifest.spec.template.spec.hostPID: {unsafe: "true"}
@@ -194,4 +200,5 @@ kubectl_manifest:
   standards: {manifest.spec.source.repoURL: {safe: unchanged}, manifest.spec.template.spec.serviceAccountName: {safe: unchanged}}
   identity: [manifest.kind, manifest.metadata.namespace, manifest.metadata.name]
 # No plan shows what a chart makes. Its next version is everyday; another chart, or the same from elsewhere, is not.
-helm_release: {holds: data, standards: {recreate_pods: {safe: "false"}, force_update: {safe: "false"}}, acts: {chart: {unsafe: "*"}, repository: {unsafe: "*"}}, beyond: "true", identity: [namespace, name], restore: nothing; a release may take volumes along}
+# Nor does a plan show what `set_wo` says, or what a program makes of the chart. Under another name its volumes are new and empty.
+helm_release: {holds: data, standards: {recreate_pods: {safe: "false"}, force_update: {safe: "false"}}, acts: {chart: {unsafe: "*"}, repository: {unsafe: "*"}, postrender.binary_path: {unsafe: "*"}, postrender.args: {unsafe: "*"}, set_wo_revision: {unsafe: "*"}, take_ownership: {unsafe: "true"}, reset_values: {unsafe: "true"}, set.name: {unsafe: ["*nameOverride", "*persistence.enabled", "*persistence.existingClaim"]}, set_sensitive.name: {unsafe: ["*nameOverride", "*persistence.enabled", "*persistence.existingClaim"]}}, beyond: "true", identity: [namespace, name], restore: nothing; a release may take volumes along}

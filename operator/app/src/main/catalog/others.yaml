@@ -1,6 +1,7 @@
 # yaml-language-server: $schema=schema.json
 # Types of other providers whose loss cannot be undone, and the small types that every configuration uses.
-# Sources: documentation of the providers named by each prefix.
+# Sources: documentation of the providers named by each prefix, and the schemas of vault 5.9, postgresql 1.26, github 5.45,
+# gitlab 16.4, dns 3.5, tls 4.3 and random 3.9.
 
 # built into the engines, and providers that keep values in the state alone
 terraform_data: {holds: nothing, replace: new-version}
@@ -13,6 +14,8 @@ random_pet: {holds: nothing, replace: new-version}
 random_string: {holds: nothing, replace: new-version}
 random_integer: {holds: nothing, replace: new-version}
 random_uuid: {holds: nothing, replace: new-version}
+random_uuid4: {holds: nothing, replace: new-version}
+random_uuid7: {holds: nothing, replace: new-version}
 random_shuffle: {holds: nothing, replace: new-version}
 random_password: {holds: secrets}
 random_bytes: {holds: secrets}
@@ -47,7 +50,11 @@ cloudflare_account_member: {holds: identity, privileges: {roles: {unsafe: "*"}},
 
 # GitHub and GitLab
 github_repository: {holds: data, protections: {archive_on_destroy: {safe: "true"}}, standards: {archived: {safe: "false"}, has_wiki: {safe: "true"}}, exposures: {visibility: {unsafe: public}, private: {unsafe: "false"}}, identity: [name], restore: restoring it within 90 days}
+github_branch: {holds: data, identity: [repository, branch], restore: "pushing it again from a clone"}
+github_enterprise_organization: {holds: data, identity: [name], restore: nothing; an organization takes its repositories along}
+github_organization_settings: {holds: identity, privileges: {default_repository_permission: {unsafe: [write, admin]}}}
 github_branch_protection: {holds: nothing, protects: {holds: data, by: repository_id}, protections: {pattern: {safe: unchanged}, enforce_admins: {safe: "true"}, allows_force_pushes: {safe: "false"}, allows_deletions: {safe: "false"}, require_signed_commits: {safe: "true"}, required_pull_request_reviews.required_approving_review_count: {safe: increasing, floor: 1}, required_pull_request_reviews.require_code_owner_reviews: {safe: "true"}}, privileges: {force_push_bypassers: {unsafe: "*"}, required_pull_request_reviews.pull_request_bypassers: {unsafe: "*"}}}
+github_branch_protection_v3: {holds: nothing, protects: {holds: data, by: repository}, protections: {enforce_admins: {safe: "true"}, require_signed_commits: {safe: "true"}, required_pull_request_reviews.required_approving_review_count: {safe: increasing, floor: 1}, required_pull_request_reviews.require_code_owner_reviews: {safe: "true"}}}
 github_repository_ruleset: {holds: nothing, protects: {holds: data, by: repository}, protections: {enforcement: {safe: active}, conditions.ref_name.include: {safe: unchanged}, rules.deletion: {safe: "true"}, rules.non_fast_forward: {safe: "true"}, rules.pull_request.required_approving_review_count: {safe: increasing, floor: 1}}, privileges: {bypass_actors.actor_id: {unsafe: "*"}, conditions.ref_name.exclude: {unsafe: "?*"}}}
 github_repository_collaborator: {holds: identity, privileges: {permission: {unsafe: [admin, maintain]}}}
 github_team_repository: {holds: identity, privileges: {permission: {unsafe: [admin, maintain]}}}
@@ -64,35 +71,49 @@ github_repository_environment: {holds: nothing, protections: {can_admins_bypass:
 github_actions_environment_secret: {holds: secrets, replace: new-version, identity: [repository, environment, secret_name]}
 github_actions_organization_secret: {holds: secrets, replace: new-version, identity: [secret_name]}
 github_dependabot_secret: {holds: secrets, replace: new-version, identity: [repository, secret_name]}
+github_dependabot_organization_secret: {holds: secrets, replace: new-version, identity: [secret_name]}
+github_codespaces_secret: {holds: secrets, replace: new-version, identity: [repository, secret_name]}
+github_codespaces_organization_secret: {holds: secrets, replace: new-version, identity: [secret_name]}
+github_codespaces_user_secret: {holds: secrets, replace: new-version, identity: [secret_name]}
 github_team_membership: {holds: identity, privileges: {role: {unsafe: maintainer}}}
 github_actions_organization_permissions: {holds: nothing, protections: {allowed_actions: {safe: not all}}}
 gitlab_project: {holds: data, protections: {archive_on_destroy: {safe: "true"}}, exposures: {visibility_level: {unsafe: public}}, acts: {container_expiration_policy.enabled: {unsafe: "true"}}, identity: [name]}
 gitlab_group: {holds: data, exposures: {visibility_level: {unsafe: public}}, identity: [name], restore: nothing; a group takes its projects along}
+gitlab_branch: {holds: data, identity: [project, name], restore: "pushing it again from a clone"}
 gitlab_branch_protection: {holds: nothing, protects: {holds: data, by: project}, protections: {allow_force_push: {safe: "false"}, code_owner_approval_required: {safe: "true"}, push_access_level: {safe: not developer}, merge_access_level: {safe: not developer}}}
 gitlab_project_membership: {holds: identity, privileges: {access_level: {unsafe: [owner, maintainer]}}}
 gitlab_group_membership: {holds: identity, privileges: {access_level: {unsafe: [owner, maintainer]}}}
 gitlab_project_access_token: {holds: secrets, replace: new-version, credential: "true", identity: [name]}
 gitlab_group_access_token: {holds: secrets, replace: new-version, credential: "true", identity: [name]}
 gitlab_deploy_token: {holds: secrets, credential: "true", identity: [name]}
+gitlab_cluster_agent_token: {holds: secrets, replace: new-version, credential: "true", identity: [name]}
+gitlab_pipeline_trigger: {holds: secrets, credential: "true"}
 # What is neither masked nor protected stands in logs already; a file cannot be masked.
 gitlab_project_variable: {holds: nothing, where: {masked: {"true": secrets}, protected: {"true": secrets}, variable_type: {file: secrets}}, standards: {protected: {safe: "true"}, masked: {safe: "true"}}, identity: [project, key]}
 gitlab_group_variable: {holds: nothing, where: {masked: {"true": secrets}, protected: {"true": secrets}, variable_type: {file: secrets}}, standards: {protected: {safe: "true"}, masked: {safe: "true"}}, identity: [group, key]}
+gitlab_instance_variable: {holds: nothing, where: {masked: {"true": secrets}, protected: {"true": secrets}, variable_type: {file: secrets}}, standards: {protected: {safe: "true"}, masked: {safe: "true"}}, identity: [key]}
 gitlab_personal_access_token: {holds: secrets, replace: new-version, credential: "true"}
 gitlab_project_protected_environment: {holds: nothing, protects: {holds: compute, by: environment}}
 gitlab_project_approval_rule: {holds: nothing, protects: {holds: data, by: project}, protections: {approvals_required: {safe: increasing, floor: 1}}}
 gitlab_group_share_group: {holds: identity, privileges: {group_access: {unsafe: [owner, maintainer]}}}
+gitlab_project_share_group: {holds: identity, privileges: {group_access: {unsafe: [owner, maintainer]}}}
+gitlab_project_mirror: {holds: actor, acts: {url: {unsafe: "*"}}}
 gitlab_user: {holds: identity, privileges: {is_admin: {unsafe: "true"}}, identity: [username]}
 gitlab_pipeline_schedule: {holds: actor, acts: {cron: {unsafe: "*"}}}
 
 # databases
-postgresql_database: {holds: data, standards: {allow_connections: {safe: "true"}}, identity: [name], restore: "a dump, or a backup of its server"}
-postgresql_schema: {holds: data, protections: {drop_cascade: {safe: "false"}}, identity: [name], restore: "a dump, or a backup of its server"}
-postgresql_role: {holds: identity, standards: {login: {safe: "true"}}, privileges: {superuser: {unsafe: "true"}, create_role: {unsafe: "true"}, replication: {unsafe: "true"}, bypass_row_level_security: {unsafe: "true"}, roles: {unsafe: ["*superuser*", "*admin*", "pg_*"]}}, identity: [name]}
+postgresql_database: {holds: data, standards: {allow_connections: {safe: "true"}, owner: {safe: unchanged}}, identity: [name], restore: "a dump, or a backup of its server"}
+postgresql_schema: {holds: data, protections: {drop_cascade: {safe: "false"}}, standards: {owner: {safe: unchanged}}, identity: [name], restore: "a dump, or a backup of its server"}
+postgresql_role: {holds: identity, standards: {login: {safe: "true"}}, privileges: {superuser: {unsafe: "true"}, create_role: {unsafe: "true"}, replication: {unsafe: "true"}, bypass_row_level_security: {unsafe: "true"}, roles: {unsafe: ["*superuser*", "*admin*", "pg_*", postgres]}}, identity: [name]}
 postgresql_grant: {holds: identity, privileges: {privileges: {unsafe: ALL}, role: {unsafe: public}, with_grant_option: {unsafe: "true"}}}
-postgresql_grant_role: {holds: identity, privileges: {grant_role: {unsafe: ["*superuser*", "*admin*", "pg_*"]}}}
+postgresql_default_privileges: {holds: identity, privileges: {privileges: {unsafe: ALL}, role: {unsafe: public}, with_grant_option: {unsafe: "true"}}}
+postgresql_grant_role: {holds: identity, privileges: {grant_role: {unsafe: ["*superuser*", "*admin*", "pg_*", postgres]}, with_admin_option: {unsafe: "true"}}}
+postgresql_function: {holds: nothing, protections: {drop_cascade: {safe: "false"}}, privileges: {security_definer: {unsafe: "true"}}, identity: [database, schema, name]}
+postgresql_subscription: {holds: actor, acts: {conninfo: {unsafe: "*"}}, identity: [database, name]}
 # Columns of its types go along; a subscriber without its slot must copy everything again.
-postgresql_extension: {holds: nothing, protects: {holds: data, by: database}}
+postgresql_extension: {holds: nothing, where: {drop_cascade: {"true": data}}, protects: {holds: data, by: database}, protections: {drop_cascade: {safe: "false"}}}
 postgresql_replication_slot: {holds: nothing, protects: {holds: data, by: database}}
+postgresql_physical_replication_slot: {holds: nothing, protects: {holds: data, by: name}}
 mysql_database: {holds: data, identity: [name], restore: "a dump, or a backup of its server"}
 mysql_user: {holds: identity, standards: {tls_option: {safe: not NONE}}, identity: [user, host]}
 mysql_grant: {holds: identity, privileges: {privileges: {unsafe: ["ALL*", SUPER, "GRANT OPTION"]}}}
@@ -118,9 +139,24 @@ mongodbatlas_database_user: {holds: secrets, privileges: {roles.role_name: {unsa
 
 # vaults and DNS
 vault_mount: {holds: secrets, identity: [path], restore: nothing; unmounting deletes what is in it}
-vault_kv_secret_v2: {holds: secrets, protections: {delete_all_versions: {safe: "false"}}, identity: [mount, name]}
-vault_generic_secret: {holds: secrets, identity: [path]}
-vault_policy: {holds: identity, privileges: {policy: {unsafe: ["*sudo*", "*path \"\\*\"*", "*\"+/*", "*\"secret/\\*\"*", "*\"secret/data/\\*\"*", "*\"secret/data/+/*"]}}, identity: [name]}
+# Each of these is a mount as well.
+vault_database_secrets_mount: {holds: secrets, identity: [path], restore: nothing; unmounting deletes what is in it}
+vault_ad_secret_backend: {holds: secrets, identity: [backend], restore: nothing; unmounting deletes what is in it}
+vault_aws_secret_backend: {holds: secrets, identity: [path], restore: nothing; unmounting deletes what is in it}
+vault_azure_secret_backend: {holds: secrets, identity: [path], restore: nothing; unmounting deletes what is in it}
+vault_consul_secret_backend: {holds: secrets, identity: [path], restore: nothing; unmounting deletes what is in it}
+vault_gcp_secret_backend: {holds: secrets, identity: [path], restore: nothing; unmounting deletes what is in it}
+vault_kubernetes_secret_backend: {holds: secrets, identity: [path], restore: nothing; unmounting deletes what is in it}
+vault_ldap_secret_backend: {holds: secrets, identity: [path], restore: nothing; unmounting deletes what is in it}
+vault_nomad_secret_backend: {holds: secrets, identity: [backend], restore: nothing; unmounting deletes what is in it}
+vault_rabbitmq_secret_backend: {holds: secrets, identity: [path], restore: nothing; unmounting deletes what is in it}
+vault_terraform_cloud_secret_backend: {holds: secrets, identity: [backend], restore: nothing; unmounting deletes what is in it}
+vault_kmip_secret_backend: {holds: keys, identity: [path], restore: nothing; unmounting deletes what is in it}
+vault_kv_secret_v2: {holds: secrets, protections: {delete_all_versions: {safe: "false"}}, acts: {custom_metadata.delete_version_after: {unsafe: ["1*", "2*", "3*", "4*", "5*", "6*", "7*", "8*", "9*"]}}, filled: [custom_metadata], identity: [mount, name]}
+vault_generic_secret: {holds: secrets, protections: {delete_all_versions: {safe: "false"}}, privileges: {path: {unsafe: ["sys/*", "auth/*", "identity/*"]}}, identity: [path]}
+# It writes to any path of Vault, and deletes that path when it goes.
+vault_generic_endpoint: {holds: unknown, where: {path: {"sys/mounts/*": secrets, "sys/namespaces/*": secrets, "*/data/*": secrets, "*/metadata/*": secrets, "*/keys/*": keys}}, acts: {path: {unsafe: "*"}, data_json: {unsafe: "*"}}, beyond: "true", identity: [path]}
+vault_policy: {holds: identity, privileges: {policy: {unsafe: ["*sudo*", "*path \"\\*\"*", "*\"+/*", "*\"secret/\\*\"*", "*\"secret/data/\\*\"*", "*\"secret/data/+/*", "*\"kv/\\*\"*", "*\"kv/data/\\*\"*", "*\"sys/\\*\"*", "*\"auth/\\*\"*", "*\"sys/polic*"]}}, identity: [name]}
 vault_auth_backend: {holds: identity, identity: [path]}
 vault_approle_auth_backend_role_secret_id: {holds: secrets, credential: "true"}
 vault_token: {holds: secrets, credential: "true"}
@@ -128,11 +164,35 @@ vault_transit_secret_backend_key: {holds: keys, protections: {deletion_allowed: 
 vault_namespace: {holds: secrets, restore: nothing; a namespace takes what is in it along}
 vault_kv_secret: {holds: secrets, identity: [path]}
 vault_pki_secret_backend_root_cert: {holds: keys}
+vault_pki_secret_backend_key: {holds: keys, identity: [backend, key_name]}
+vault_ssh_secret_backend_ca: {holds: keys, identity: [backend]}
+vault_keymgmt_key: {holds: keys, protections: {deletion_allowed: {safe: "false"}}, identity: [mount, name]}
+vault_kmip_secret_scope: {holds: keys, protections: {force: {safe: "false"}}, identity: [path, scope]}
+vault_kmip_secret_ca_generated: {holds: keys, identity: [path, name]}
+vault_transform_transformation: {holds: keys, protections: {deletion_allowed: {safe: "false"}}, identity: [path, name]}
+vault_secrets_sync_association: {holds: actor, exposures: {secret_name: {unsafe: "*"}}}
+vault_audit: {holds: nothing, protects: {holds: secrets, by: path}, exposures: {options.log_raw: {unsafe: "true"}}}
 vault_pki_secret_backend_role: {holds: identity, privileges: {allow_any_name: {unsafe: "true"}}, identity: [backend, name]}
-vault_kv_secret_backend_v2: {holds: nothing, backups: {max_versions: {safe: increasing, floor: 1}}}
+vault_kv_secret_backend_v2: {holds: nothing, backups: {max_versions: {safe: increasing, floor: 1}}, acts: {delete_version_after: {unsafe: ["1*", "2*", "3*", "4*", "5*", "6*", "7*", "8*", "9*"]}}}
 vault_raft_snapshot_agent_config: {holds: nothing, protects: {holds: secrets, by: name}, backups: {retain: {safe: increasing, floor: 1}}}
 vault_kubernetes_auth_backend_role: {holds: identity, privileges: {bound_service_account_names: {unsafe: "\\*"}, bound_service_account_namespaces: {unsafe: "\\*"}, token_policies: {unsafe: ["*admin*", root]}}, identity: [backend, role_name]}
-vault_database_secret_backend_role: {holds: identity, privileges: {creation_statements: {unsafe: ["*superuser*", "*bypassrls*"]}}, identity: [backend, name]}
+vault_*_auth_backend_role: {holds: identity, privileges: {token_policies: {unsafe: ["*admin*", root]}}}
+vault_token_auth_backend_role: {holds: identity, privileges: {allowed_policies: {unsafe: ["*admin*", root]}, allowed_policies_glob: {unsafe: ["\\*", "*admin*"]}, token_policies: {unsafe: ["*admin*", root]}}, identity: [role_name]}
+vault_jwt_auth_backend_role: {holds: identity, standards: {bound_claims: {safe: unchanged}, bound_subject: {safe: unchanged}}, privileges: {token_policies: {unsafe: ["*admin*", root]}}, identity: [backend, role_name]}
+vault_identity_entity: {holds: identity, privileges: {policies: {unsafe: ["*admin*", root]}}}
+vault_identity_entity_policies: {holds: identity, privileges: {policies: {unsafe: ["*admin*", root]}}}
+vault_identity_group: {holds: identity, privileges: {policies: {unsafe: ["*admin*", root]}}}
+vault_identity_group_policies: {holds: identity, privileges: {policies: {unsafe: ["*admin*", root]}}}
+vault_github_team: {holds: identity, privileges: {policies: {unsafe: ["*admin*", root]}}}
+vault_github_user: {holds: identity, privileges: {policies: {unsafe: ["*admin*", root]}}}
+vault_ldap_auth_backend_group: {holds: identity, privileges: {policies: {unsafe: ["*admin*", root]}}}
+vault_ldap_auth_backend_user: {holds: identity, privileges: {policies: {unsafe: ["*admin*", root]}}}
+vault_okta_auth_backend_group: {holds: identity, privileges: {policies: {unsafe: ["*admin*", root]}}}
+vault_okta_auth_backend_user: {holds: identity, privileges: {policies: {unsafe: ["*admin*", root]}}}
+vault_aws_secret_backend_role: {holds: identity, policies: [policy_document], privileges: {policy_arns: {unsafe: ["*:policy/*admin*", "*/PowerUserAccess", "*ServicePowerUser", "*FullAccess", "*/job-function/DataScientist", "*/SecretsManagerReadWrite", "*/ReadOnlyAccess", "*/AmazonS3ReadOnlyAccess", "*/AmazonDynamoDBReadOnlyAccess", "*/AmazonSSMReadOnlyAccess"]}}, identity: [backend, name]}
+vault_database_secret_backend_role: {holds: identity, privileges: {creation_statements: {unsafe: ["*superuser*", "*bypassrls*", "*drop table*", "*drop schema*", "*drop database*"]}}, identity: [backend, name]}
+# Vault sends its own password to whatever this names.
+vault_database_secret_backend_connection: {holds: identity, standards: {postgresql.connection_url: {safe: unchanged}, mysql.connection_url: {safe: unchanged}}, identity: [backend, name]}
 dns_a_record_set: {holds: routing, identity: [zone, name]}
 digitalocean_database_cluster: {holds: data, identity: [name]}
 digitalocean_droplet: {holds: data, backups: {backups: {safe: "true"}}, identity: [name]}

@@ -5,62 +5,115 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import dev.holdpoint.app.adapter.catalog.CatalogFiles;
 import dev.holdpoint.core.verdict.catalog.Catalog;
+import dev.holdpoint.core.verdict.catalog.Glob;
 import dev.holdpoint.core.verdict.catalog.TypeFacts;
 import dev.holdpoint.e2e.aws.AwsPackage;
 import dev.holdpoint.e2e.aws.ProviderPackage;
 import dev.holdpoint.e2e.cluster.Command;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** An attribute that a provider does not have protects nothing: the catalog beside the provider's own schema. */
 class CatalogSchemaTest {
-    /** Newer than the provider of this machine. */
-    private static final List<String> NEWER = List.of("aws_eks_cluster has no deletion_protection");
-
     @Test
     void no_entry_names_an_attribute_that_does_not_exist(@TempDir Path folder) throws IOException {
         Optional<ProviderPackage> aws = AwsPackage.find();
         assumeTrue(aws.isPresent(), AwsPackage.missing());
-        JsonNode schemas = schemas(aws.get(), folder);
-        Catalog catalog = CatalogFiles.load();
-        List<String> wrong = new ArrayList<>();
-        for (String type : catalog.types()) {
-            if (type.startsWith("aws_")) {
-                JsonNode block = schemas.path(type).path("block");
-                if (block.isMissingNode()) {
-                    wrong.add(type + " does not exist");
-                }
-                paths(catalog.facts(type, type + ".x"))
-                        .filter(path -> !exists(block, path))
-                        .forEach(path -> wrong.add(type + " has no " + path));
-            }
-        }
-        wrong.removeAll(NEWER);
-        assertThat(wrong).isEmpty();
+        compare(aws.get(), folder);
     }
 
-    private static JsonNode schemas(ProviderPackage aws, Path folder) throws IOException {
+    @ParameterizedTest
+    @EnabledIfSystemProperty(named = "holdpoint.full", matches = "true", disabledReason = "2 GB of providers: --full")
+    @CsvSource({
+        "aws, 6.46.0",
+        "azuread, 3.8.0",
+        "azurerm, 4.74.0",
+        "dns, 3.5.0",
+        "github, 5.45.0",
+        "gitlab, 16.4.1",
+        "google, 7.33.0",
+        "helm, 3.1.2",
+        "kubernetes, 3.1.0",
+        "postgresql, 1.26.0",
+        "random, 3.9.0",
+        "tls, 4.3.0",
+        "vault, 5.9.0"
+    })
+    void nor_of_the_other_providers_that_can_be_had(String name, String version, @TempDir Path folder)
+            throws IOException {
+        Optional<ProviderPackage> provider = CondaProviders.find(name, version);
+        assumeTrue(provider.isPresent(), "micromamba cannot bring the provider " + name + " here");
+        compare(provider.get(), folder);
+    }
+
+    private static void compare(ProviderPackage provider, Path folder) throws IOException {
+        String name = Path.of(provider.source()).getFileName().toString();
+        JsonNode schemas = schemas(provider, folder);
+        Catalog catalog = CatalogFiles.load();
+        List<String> types = catalog.types().stream()
+                .filter(type -> type.startsWith(name + "_"))
+                .toList();
+        assertThat(types).isNotEmpty();
+        List<String> wrong = new ArrayList<>();
+        for (String entry : types) {
+            List<String> real = schemas.properties().stream()
+                    .map(Map.Entry::getKey)
+                    .filter(type -> Glob.matches(entry, type))
+                    .toList();
+            if (real.isEmpty()) {
+                wrong.add(entry);
+                continue;
+            }
+            paths(catalog.facts(entry, entry + ".x"))
+                    .filter(path -> real.stream()
+                            .noneMatch(type -> exists(schemas.path(type).path("block"), path)))
+                    .forEach(path -> wrong.add(entry + "." + path));
+        }
+        wrong.removeAll(elsewhere(name + " " + provider.version().replaceFirst("\\..*", "")));
+        assertThat(wrong).as("not in " + name + " " + provider.version()).isEmpty();
+    }
+
+    /** What this major version of a provider lacks, and another one has. */
+    private static List<String> elsewhere(String provider) throws IOException {
+        try (InputStream in = CatalogSchemaTest.class.getResourceAsStream("/other-versions.yaml")) {
+            return new YAMLMapper()
+                    .readTree(in)
+                    .path(provider)
+                    .valueStream()
+                    .map(JsonNode::asText)
+                    .toList();
+        }
+    }
+
+    private static JsonNode schemas(ProviderPackage provider, Path folder) throws IOException {
         Files.writeString(folder.resolve("main.tf"), """
                 terraform {
                   required_providers {
-                    aws = { source = "registry.terraform.io/hashicorp/aws", version = "%s" }
+                    it = { source = "registry.terraform.io/%s", version = "%s" }
                   }
                 }
-                """.formatted(aws.version()));
+                """.formatted(provider.source(), provider.version()));
         Path configuration = Files.writeString(folder.resolve("cli.tfrc"), """
                 provider_installation {
                   filesystem_mirror { path = "%s" }
                 }
-                """.formatted(aws.mirror()));
+                """.formatted(provider.mirror()));
         String engine = PlayedPod.engine().toString();
         for (String command : List.of("init", "providers schema")) {
             List<String> words = new ArrayList<>(List.of(engine));
@@ -70,12 +123,13 @@ class CatalogSchemaTest {
                     .in(folder)
                     .with("TF_CLI_CONFIG_FILE", configuration.toString())
                     .with("CHECKPOINT_DISABLE", "1")
+                    .within(Duration.ofMinutes(10))
                     .run();
             if (!command.equals("init")) {
                 return new ObjectMapper()
                         .readTree(said)
                         .path("provider_schemas")
-                        .path("registry.terraform.io/hashicorp/aws")
+                        .path("registry.terraform.io/" + provider.source())
                         .path("resource_schemas");
             }
         }
@@ -121,6 +175,11 @@ class CatalogSchemaTest {
         }
         if (!inner.isMissingNode()) {
             return exists(inner, names[1]);
+        }
+        // The keys of a map, and what stands in a manifest, are the user's.
+        JsonNode type = attribute.path("type");
+        if (type.asText().equals("dynamic") || type.path(0).asText().equals("map")) {
+            return true;
         }
         // Blocks that are written as attributes have the type ["list", ["object", {NAME: TYPE}]].
         return attribute.path("type").findValue(names[1]) != null

@@ -29,7 +29,8 @@ class DisguisedTest {
     private static final Path CASES =
             Path.of(System.getProperty("holdpoint.root"), "operator/app/src/test/resources/plans/disguised");
 
-    private static Case read(Path folder) throws IOException {
+    /** A plan with the tree that it was made of. */
+    static Case read(Path folder) throws IOException {
         List<TreeEntry> files = new ArrayList<>();
         try (Stream<Path> all = Files.walk(folder)) {
             for (Path file : all.filter(one -> one.toString().endsWith(".tf")).toList()) {
@@ -106,6 +107,21 @@ class DisguisedTest {
         Guard buckets = new Guard("buckets", List.of(), List.of("aws_s3_bucket"), Set.of());
         assertThat(Checks.judge(guarded(plain, List.of(buckets))).findings())
                 .anyMatch(finding -> finding.rule().equals("guarded") && finding.severity() == Severity.REFUSE);
+    }
+
+    /** Written by hand, after a plan by version 6 of the AWS provider. */
+    @ParameterizedTest
+    @CsvSource({"eu-west-1, false", "eu-north-1, true"})
+    void a_guarded_object_is_not_written_anew_in_another_region(String region, boolean refused) {
+        Case plain = WrittenNamesTest.read("""
+                {"format_version": "1.2", "terraform_version": "1.11.4", "errored": false, "resource_changes": [
+                 {"address": "aws_s3_object.x", "mode": "managed", "type": "aws_s3_object", "name": "x", "provider_name": "p",
+                  "change": {"actions": ["delete", "create"], "before": {"bucket": "b", "key": "k", "region": "eu-west-1"},
+                   "after": {"bucket": "b", "key": "k", "region": "%s"}}}]}""".formatted(region));
+        Guard guard = new Guard("dear", List.of("aws_s3_object.x"), List.of(), Set.of());
+        assertThat(Checks.judge(guarded(plain, List.of(guard))).findings().stream()
+                        .anyMatch(finding -> finding.rule().equals("guarded") && finding.severity() == Severity.REFUSE))
+                .isEqualTo(refused);
     }
 
     /** From {@code null_resource} to {@code terraform_data}, which has another provider. */

@@ -23,11 +23,11 @@ class GivenRightsTest {
         azurerm_role_assignment | null | {"role_definition_name": "Key Vault Contributor"} | `role_definition_name` becomes `Key Vault Contributor`.
         azurerm_pim_active_role_assignment | null | {"role_definition_id": "/x/8e3af657"} | `role_definition_id` becomes `/x/8e3af657`.
         azuread_directory_role_member | null | {"role_object_id": "62e90394", "member_object_id": "1"} | `member_object_id` becomes `1`.
-        google_billing_account_iam_member | null | {"role": "roles/billing.admin", "member": "user:a"} | `role` becomes `roles/billing.admin`.
-        google_project_iam_member | null | {"role": "roles/compute.osAdminLogin", "member": "user:a"} | `role` becomes `roles/compute.osAdminLogin`.
-        google_project_iam_member | null | {"role": "roles/container.developer", "member": "user:a"} | `role` becomes `roles/container.developer`.
-        google_project_iam_member | null | {"role": "roles/datastore.owner", "member": "user:a"} | `role` becomes `roles/datastore.owner`.
-        google_project_iam_member | null | {"role": "roles/cloudbuild.builds.editor", "member": "user:a"} | `role` becomes `roles/cloudbuild.builds.editor`.
+        google_billing_account_iam_member | null | {"role": "roles/billing.admin", "member": "group:a"} | `role` becomes `roles/billing.admin`.
+        google_project_iam_member | null | {"role": "roles/compute.osAdminLogin", "member": "group:a"} | `role` becomes `roles/compute.osAdminLogin`.
+        google_project_iam_member | null | {"role": "roles/container.developer", "member": "group:a"} | `role` becomes `roles/container.developer`.
+        google_project_iam_member | null | {"role": "roles/datastore.owner", "member": "group:a"} | `role` becomes `roles/datastore.owner`.
+        google_project_iam_member | null | {"role": "roles/cloudbuild.builds.editor", "member": "group:a"} | `role` becomes `roles/cloudbuild.builds.editor`.
         aws_eks_access_policy_association | null | {"policy_arn": "arn:aws:eks::aws:cluster-access-policy/AmazonEKSEditPolicy"} | `policy_arn` becomes `arn:aws:eks::aws:cluster-access-policy/AmazonEKSEditPolicy`.
         aws_api_gateway_rest_api_policy | null | {"policy": "ALLOW\\"Principal\\": \\"*\\", \\"Action\\": \\"execute-api:Invoke\\", \\"Resource\\": \\"*\\"}]}"} | It is open to everybody.
         aws_s3control_multi_region_access_point_policy | null | {"details": [{"name": "a", "policy": "ALLOW\\"Principal\\": \\"*\\", \\"Action\\": \\"s3:GetObject\\", \\"Resource\\": \\"x\\"}]}"}]} | It is open to everybody.

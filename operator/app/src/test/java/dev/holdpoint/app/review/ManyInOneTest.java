@@ -183,7 +183,7 @@ class ManyInOneTest {
     /** In each item {@code #} is its number. */
     @ParameterizedTest(name = "{0} {1}")
     @CsvSource(delimiter = '|', quoteCharacter = '~', textBlock = """
-        google_project_iam_binding | {"role": "roles/owner", "members": [*]} | "user:a#" | "user:b#" | identity-widened | `user:b0` gets it as well
+        google_project_iam_binding | {"role": "roles/owner", "members": [*]} | "group:a#" | "group:b#" | identity-widened | `group:b0` gets it as well
         kubernetes_config_map      | {"x": {"groups": [*]}}                  | "a#"      | "system:masters" | identity-widened | Somebody comes into a group
         aws_ssm_x                  | {"settings": [{*}]}                     | "k#": 1   | "j#": 1   | content-removed | `settings.0` loses k0, k1, k10,
         aws_x_y                    | {"rules": [*]}                          | {"encryption_enabled": true} | {"encryption_enabled": false} | protection-lowered | `rules.encryption_enabled` goes from several values to several values

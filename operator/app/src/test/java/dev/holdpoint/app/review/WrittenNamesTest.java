@@ -115,20 +115,28 @@ class WrittenNamesTest {
                 .hasSize(findings);
     }
 
-    /** Since version 6 of the AWS provider each thing may have a region of its own. */
+    /** Since version 6 of the AWS provider each thing may have a region of its own, as each of Google's has a project. */
     @ParameterizedTest
-    @CsvSource({"eu-west-1, 0", "eu-north-1, 1"})
-    void a_namesake_in_another_region_is_another_thing(String region, int findings) {
+    @CsvSource({"region, here, 0", "region, there, 1", "project, here, 0", "project, there, 1"})
+    void a_namesake_in_another_place_is_another_thing(String place, String value, int findings) {
         String type = "aws_ecr_lifecycle_policy";
         Case seen = read(json(
                         type,
                         "repository",
                         "orders",
                         "aws_ecr_repository",
-                        "{\"name\": \"orders\", \"region\": \"" + region + "\"}")
-                .replace("\"roles\":", "\"region\": \"eu-west-1\", \"roles\":"));
+                        "{\"name\": \"orders\", \"" + place + "\": \"" + value + "\"}")
+                .replace("\"roles\":", "\"" + place + "\": \"here\", \"roles\":"));
         assertThat(asked(written(seen, type, "repository", "aws_ecr_repository.new.name")))
                 .hasSize(findings);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"aws_subnet, true", "aws_default_subnet, false", "aws_default_vpc, false"})
+    void what_is_made_by_taking_it_over_is_not_new(String of, boolean isNew) {
+        String type = "aws_route_table_association";
+        Case seen = written(made(type, "subnet_id", "", of, "{}"), type, "subnet_id", of + ".new.id");
+        assertThat(seen.made().newAt(of + ".new").isPresent()).isEqualTo(isNew);
     }
 
     @ParameterizedTest

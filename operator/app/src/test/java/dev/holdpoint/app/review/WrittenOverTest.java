@@ -16,6 +16,9 @@ class WrittenOverTest {
         mongodbatlas_cloud_backup_snapshot_restore_job | null | {"cluster_name": "shop"} | {} | It is made to restore a copy, over whatever stands where it is restored to.
         kubernetes_manifest | null | {"manifest": {"kind": "PerconaXtraDBClusterRestore"}} | {} | It is made to restore a copy, over whatever stands where it is restored to.
         snowflake_unsafe_execute | null | {"execute": "DROP DATABASE ANALYTICS", "revert": "SELECT 1"} | {} | `execute` runs with the apply, and drops or empties what holds data.
+        google_spanner_database | {"ddl": ["CREATE TABLE t"]} | {"ddl": ["CREATE TABLE t", "DROP TABLE t"]} | {} | `ddl.1` runs with the apply, and drops or empties what holds data.
+        google_sql_provision_script | null | {"script": "DELETE FROM orders"} | {} | `script` runs with the apply, and drops or empties what holds data.
+        azurerm_kusto_script | null | {"script_content": ".drop table Orders"} | {} | `script_content` runs with the apply, and drops or empties what holds data.
         acme_statement | null | {"sql": ["begin", "drop/* a */table orders"]} | {} | `sql.1` runs with the apply, and drops or empties what holds data.
         kubernetes_job_v1 | null | {"spec": [{"template": [{"spec": [{"container": [{"command": ["psql", "-c", "truncate table orders"]}]}]}]}]} | {} | `spec.0.template.0.spec.0.container.0.command.2` runs with the apply, and drops or empties what holds data.
         """)
@@ -31,6 +34,8 @@ class WrittenOverTest {
         google_sql_database_instance | {"restore_backup_context": [{"backup_run_id": 17}]} | {"restore_backup_context": []}
         azurerm_recovery_services_vault | {"cross_region_restore_enabled": false} | {"cross_region_restore_enabled": true}
         mongodbatlas_cloud_backup_schedule | {"restore_window_days": 2} | {"restore_window_days": 7}
+        google_spanner_database | null | {"ddl": ["CREATE TABLE t", "DROP TABLE t"]}
+        google_sql_provision_script | null | {"script": "DELETE FROM locks WHERE id = 7"}
         aws_ebs_fast_snapshot_restore | null | {"snapshot_id": "snap-1"}
         snowflake_execute | {"execute": "CREATE DATABASE A", "revert": "x"} | {"execute": "CREATE DATABASE A", "revert": "DROP DATABASE A"}
         aws_wafv2_web_acl | null | {"name": "sql", "rule": [{"statement": "drop table x"}]}

@@ -37,6 +37,9 @@ public final class CatalogFiles {
     /** Before the settings that protect, of a list that has many. */
     private static final String WITH = "with ";
 
+    /** Between words of which the later protects better. */
+    private static final String BELOW = " < ";
+
     private CatalogFiles() {}
 
     /** The whole catalog; what it says of a type is read when somebody asks. */
@@ -177,6 +180,9 @@ public final class CatalogFiles {
     }
 
     private static SafeSide value(String safe) {
+        if (safe.contains(BELOW)) {
+            return new SafeSide.Ranked(List.of(safe.split(BELOW)));
+        }
         return safe.startsWith(NOT) ? new SafeSide.Not(safe.substring(NOT.length())) : new SafeSide.Only(safe);
     }
 

@@ -88,6 +88,7 @@ class CatalogPageTest {
             case SafeSide.Rising r -> "as high";
             case SafeSide.Present p -> "set";
             case SafeSide.Not(var word) -> "anything but " + word;
+            case SafeSide.Ranked(var words) -> "no lower among " + String.join(", ", words);
             case SafeSide.Same s -> "as it is";
             case SafeSide.With(var settings) -> "with " + String.join(", ", settings);
         };

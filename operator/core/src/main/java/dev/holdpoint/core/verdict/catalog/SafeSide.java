@@ -4,7 +4,9 @@ import dev.holdpoint.core.plan.Canonical;
 import dev.holdpoint.core.plan.Value;
 import java.math.BigDecimal;
 import java.time.Duration;
+import java.time.Period;
 import java.time.format.DateTimeParseException;
+import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -29,7 +31,7 @@ public sealed interface SafeSide {
      */
     record Rising(long floor, boolean endless) implements SafeSide {
         /** A first look, since failing to parse costs more. */
-        private static final Pattern DURATION = Pattern.compile("P[0-9DTHMS.]+|(\\d+h)?(\\d+m)?(\\d+s)?");
+        private static final Pattern DURATION = Pattern.compile("P[0-9YWDTHMS.]+|(\\d+h)?(\\d+m)?(\\d+s)?");
 
         private static final BigDecimal FOREVER = BigDecimal.TEN.pow(50);
         private static final BigDecimal NOTHING = BigDecimal.ONE.negate();
@@ -55,6 +57,24 @@ public sealed interface SafeSide {
             boolean unset =
                     known.isEmpty() || number.filter(n -> n.signum() == 0).isPresent();
             return endless && unset ? FOREVER : number.orElse(NOTHING);
+        }
+    }
+
+    /**
+     * Words of which each protects at least as well as those before it. One that is not among them protects nothing.
+     *
+     * @param words the weakest first
+     */
+    record Ranked(List<String> words) implements SafeSide {
+        public Ranked {
+            words = List.copyOf(words);
+        }
+
+        private int least(List<Value> values) {
+            return values.stream()
+                    .mapToInt(value -> open(value).plain().map(words::indexOf).orElse(-1))
+                    .min()
+                    .orElse(-1);
         }
     }
 
@@ -153,6 +173,7 @@ public sealed interface SafeSide {
             case Same same -> same.gone(before, after);
             case With with -> with.gone(before, after);
             case Present p -> count(before, SafeSide::there) > count(after, SafeSide::there);
+            case Ranked ranked -> ranked.least(after) < ranked.least(before);
             case Rising rising -> rising.fell(before, after);
         };
     }
@@ -165,6 +186,7 @@ public sealed interface SafeSide {
             case Present p -> false;
             case Same s -> false;
             case With w -> false;
+            case Ranked ranked -> ranked.least(List.of(value)) <= 0;
             case Rising rising -> rising.number(value).compareTo(BigDecimal.valueOf(rising.floor())) < 0;
         });
     }
@@ -219,10 +241,15 @@ public sealed interface SafeSide {
             return Optional.empty();
         }
         try {
-            return Optional.of(BigDecimal.valueOf(
-                    Duration.parse(text.startsWith("P") ? text : "PT" + text).toSeconds()));
-        } catch (DateTimeParseException e) {
-            return Optional.empty(); // years and months have no length of their own
+            String[] parts = (text.startsWith("P") ? text : "PT" + text).split("T", 2);
+            Period days = parts[0].equals("P") && parts.length > 1 ? Period.ZERO : Period.parse(parts[0]);
+            Duration hours = parts.length > 1 ? Duration.parse("PT" + parts[1]) : Duration.ZERO;
+            // A month is a twelfth of 365 days: enough to tell the longer of two.
+            long seconds = days.toTotalMonths() * (Duration.ofDays(365).toSeconds() / 12)
+                    + Duration.ofDays(days.get(ChronoUnit.DAYS)).toSeconds();
+            return Optional.of(BigDecimal.valueOf(seconds).add(BigDecimal.valueOf(hours.toSeconds())));
+        } catch (DateTimeParseException | ArithmeticException e) {
+            return Optional.empty();
         }
     }
 

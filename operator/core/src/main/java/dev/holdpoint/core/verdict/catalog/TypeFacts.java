@@ -52,6 +52,9 @@ public record TypeFacts(
             Pattern.compile("(?!.*(insights|metric)).*retention.*"),
             new SafeSide.Rising(1, false));
 
+    /** The one deletion policy of Google's that stops a deletion; the others say how it goes. */
+    private static final String PREVENT = "PREVENT";
+
     public TypeFacts {
         where = Collections.unmodifiableMap(new LinkedHashMap<>(where));
         all = Frozen.set(all);
@@ -115,7 +118,8 @@ public record TypeFacts(
                 if (!now.equals(old) && !traits.acts().containsKey(name)) {
                     TELLING.forEach((names, side) -> {
                         if (names.matcher(name).matches() && !isFilled(side, old, now)) {
-                            sides.putIfAbsent(name, side);
+                            sides.putIfAbsent(
+                                    name, old.equals(new Value.Text(PREVENT)) ? new SafeSide.Only(PREVENT) : side);
                         }
                     });
                 }

@@ -124,8 +124,14 @@ final class IdentityWidened implements Check {
                         .anyMatch(word -> Exposed.warns(role.getValue(), word)));
     }
 
-    /** Its name is not known yet, but this very plan makes it, and judges it by what stands in it. */
+    /**
+     * Its name is not known yet, but this very plan makes it, and judges it by what stands in it; or it could be everybody's, which
+     * {@link NetworkExposure} asks about.
+     */
     private static boolean isJudged(Case seen, Weighed one, String path) {
+        if (one.facts().traits().exposures().containsKey(path)) {
+            return true;
+        }
         Set<String> named = Target.of(seen, one, path);
         return !named.isEmpty()
                 && Target.isMade(seen, one, path)

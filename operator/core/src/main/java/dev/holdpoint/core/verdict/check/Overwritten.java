@@ -40,8 +40,8 @@ final class Overwritten implements Check {
 
     /** Attributes whose text is run; not the one that is for taking it back. */
     private static final Pattern RUN =
-            Pattern.compile("(?i)(^|\\.)((create_)?sql|execute|query|queries|statements?|ddl|commands?"
-                    + "|args|arguments|script|input)(\\.\\d+)*$");
+            Pattern.compile("(?i)(^|\\.)((create_)?sql|execute|query(_list)?|queries|statements?|ddl|commands?"
+                    + "|args|arguments|(sql_)?script(_content)?|input)(\\.\\d+)*$");
 
     private static final Value OFF = new Value.Flag(false);
 
@@ -125,7 +125,8 @@ final class Overwritten implements Check {
 
     private static boolean ends(String text) {
         Phrase words = Phrase.of(text + " ");
-        return ENDS.stream().anyMatch(words::matches);
+        return ENDS.stream().anyMatch(words::matches)
+                || (words.matches("*delete from *") && !words.matches("* where *"));
     }
 
     /** What acts by being made. Of a type that no catalog knows, nobody can say that it does not. */
@@ -133,6 +134,9 @@ final class Overwritten implements Check {
         TypeFacts facts = one.facts();
         return !facts.known()
                 || facts.traits().beyond()
+                // A database that is there runs what is added to its statements.
+                || (one.action().effect() == Effect.UPDATE
+                        && facts.traits().acts().containsKey("ddl"))
                 || (facts.holds() == Holds.ACTOR
                         && (facts.newVersion()
                                 || Manifests.kind(one.action())

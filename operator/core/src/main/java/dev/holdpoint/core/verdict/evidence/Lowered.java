@@ -91,8 +91,17 @@ public record Lowered(Weighed one, String path, String before, String after) {
         }
         return after.containsKey(one.facts().protects().orElseThrow().by())
                 && names.stream()
-                        .filter(name -> !one.facts().protections().containsKey(name))
+                        .filter(name -> !isCompared(name, before.getOrDefault(name, Value.nothing())))
                         .allMatch(name -> Objects.equals(before.get(name), after.get(name)));
+    }
+
+    /** Of a retention in words that are no duration, nobody can tell whether it falls. */
+    private boolean isCompared(String name, Value before) {
+        SafeSide side = one.facts().protections().get(name);
+        return side != null
+                && (!(side instanceof SafeSide.Rising)
+                        || before.isEmpty()
+                        || before.plain().flatMap(SafeSide::number).isPresent());
     }
 
     /** What an action gives up of what is known to be there. */

@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 /** The things of a plan by their places, and those that it makes by what others call them: each is asked for by many others. */
 public final class Made {
     /** Attributes by which a thing lies elsewhere than its provider says. */
-    private static final List<String> WHERE = List.of("region", "project");
+    static final List<String> WHERE = List.of("region", "project");
 
     /** To make one takes over what an account has had from its first day. */
     private static final Set<String> ADOPTING = Set.of("aws_default_vpc", "aws_default_subnet");

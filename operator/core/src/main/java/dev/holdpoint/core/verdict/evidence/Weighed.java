@@ -22,7 +22,7 @@ public record Weighed(PlannedAction action, TypeFacts facts) {
 
     /** Under another name than before, so that whatever had the old one is gone; a name that is not known yet is another one. */
     public boolean renamed() {
-        return facts.identity().stream().anyMatch(this::differs);
+        return facts.identity().stream().anyMatch(this::differs) || isElsewhere();
     }
 
     /**
@@ -42,6 +42,20 @@ public record Weighed(PlannedAction action, TypeFacts facts) {
     /** What stood before where it stands afterwards, without marks of what is sensitive. */
     public Value stood() {
         return isAimedAnew() ? Value.nothing() : action.before().bare();
+    }
+
+    /** In another region or project the same name is another thing's. A provider that begins to say where it is moves nothing. */
+    private boolean isElsewhere() {
+        return Made.WHERE.stream()
+                .anyMatch(name -> action.before()
+                                .bare()
+                                .at(name)
+                                .getFirst()
+                                .plain()
+                                .filter(old -> !old.isEmpty())
+                                .isPresent()
+                        && action.after().bare().at(name).getFirst().plain().isPresent()
+                        && differs(name));
     }
 
     private boolean differs(String attribute) {
