@@ -111,16 +111,21 @@ class DisguisedTest {
 
     /** Written by hand, after a plan by version 6 of the AWS provider. */
     @ParameterizedTest
-    @CsvSource({"eu-west-1, false", "eu-north-1, true"})
-    void a_guarded_object_is_not_written_anew_in_another_region(String region, boolean refused) {
+    @CsvSource({
+        "eu-west-1, delete, create, guarded, false",
+        "eu-north-1, delete, create, guarded, true",
+        "eu-north-1, create, delete, stateful-destroy, true"
+    })
+    void an_object_is_not_written_anew_in_another_region(
+            String region, String first, String then, String rule, boolean refused) {
         Case plain = WrittenNamesTest.read("""
                 {"format_version": "1.2", "terraform_version": "1.11.4", "errored": false, "resource_changes": [
                  {"address": "aws_s3_object.x", "mode": "managed", "type": "aws_s3_object", "name": "x", "provider_name": "p",
-                  "change": {"actions": ["delete", "create"], "before": {"bucket": "b", "key": "k", "region": "eu-west-1"},
-                   "after": {"bucket": "b", "key": "k", "region": "%s"}}}]}""".formatted(region));
+                  "change": {"actions": ["%s", "%s"], "before": {"bucket": "b", "key": "k", "region": "eu-west-1"},
+                   "after": {"bucket": "b", "key": "k", "region": "%s"}}}]}""".formatted(first, then, region));
         Guard guard = new Guard("dear", List.of("aws_s3_object.x"), List.of(), Set.of());
         assertThat(Checks.judge(guarded(plain, List.of(guard))).findings().stream()
-                        .anyMatch(finding -> finding.rule().equals("guarded") && finding.severity() == Severity.REFUSE))
+                        .anyMatch(finding -> finding.rule().equals(rule) && finding.severity() == Severity.REFUSE))
                 .isEqualTo(refused);
     }
 

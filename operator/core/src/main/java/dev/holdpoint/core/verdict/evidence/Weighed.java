@@ -15,14 +15,20 @@ public record Weighed(PlannedAction action, TypeFacts facts) {
 
     /** Replaced, but that is how this type is edited: nothing is lost. */
     public boolean renewed() {
-        // Written first and then deleted under the same name, nothing of it is left.
-        boolean undone = action.effect() == Effect.REPLACE_CREATE_FIRST && facts.holds() == Holds.DATA && !renamed();
+        // Written first and then deleted under the same name, nothing of it is left; a bucket is the same from each
+        // region.
+        boolean undone =
+                action.effect() == Effect.REPLACE_CREATE_FIRST && facts.holds() == Holds.DATA && !hasOtherName();
         return action.effect().isReplace() && facts.newVersion() && !undone;
     }
 
     /** Under another name than before, so that whatever had the old one is gone; a name that is not known yet is another one. */
     public boolean renamed() {
-        return facts.identity().stream().anyMatch(this::differs) || isElsewhere();
+        return hasOtherName() || isElsewhere();
+    }
+
+    private boolean hasOtherName() {
+        return facts.identity().stream().anyMatch(this::differs);
     }
 
     /**
