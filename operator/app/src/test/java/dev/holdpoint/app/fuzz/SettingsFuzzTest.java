@@ -82,6 +82,7 @@ class SettingsFuzzTest {
                     .replace(
                             "${cleo}",
                             "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIB8WnIntWbmTuvuq36TdXoZjKgDITmQsfikR1UU4+eFO")
+                    .replace("${engineName}", "OpenTofu")
                     .replace("${added}", "2026-11-20T12:00:00Z");
         } catch (IOException e) {
             throw new UncheckedIOException(e);
