@@ -110,7 +110,9 @@ class WorkstationTest {
             assertThat(findings(Optional.of(new OwnAccess(nobody)), Optional.empty()))
                     .filteredOn(finding -> !finding.well())
                     .satisfiesExactly(
-                            cluster -> assertThat(cluster.what()).startsWith("cannot ask http://127.0.0.1:1"),
+                            cluster -> assertThat(cluster.what())
+                                    .startsWith("cannot ask http://127.0.0.1:1")
+                                    .contains("nothing answers"),
                             keys -> assertThat(keys.remedy()).contains("name the roster: --roster FILE"));
         }
     }

@@ -3,8 +3,13 @@ package dev.holdpoint.app.adapter.kube;
 import dev.holdpoint.app.port.Stalled;
 import dev.holdpoint.app.port.Unavailable;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.net.ConnectException;
 import java.net.HttpURLConnection;
+import java.nio.channels.UnresolvedAddressException;
+import java.util.List;
+import java.util.Objects;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Who must act when the API server says no, or says nothing. */
 final class KubeFailure {
@@ -12,6 +17,9 @@ final class KubeFailure {
     private static final int UNPROCESSABLE = 422;
     private static final int TOO_MANY_REQUESTS = 429;
     private static final int SERVER_ERRORS = 500;
+
+    /** Causes may form a ring. */
+    private static final int MOST_CAUSES = 10;
 
     private KubeFailure() {}
 
@@ -33,8 +41,30 @@ final class KubeFailure {
                 || code == TOO_MANY_REQUESTS
                 || code >= SERVER_ERRORS;
         String message = "cannot " + what + ": "
-                + (e.getStatus() == null ? e.getMessage() : e.getStatus().getMessage());
+                + (e.getStatus() == null ? unanswered(e) : e.getStatus().getMessage());
         return passes ? new Unavailable(message, e) : new Stalled(message, e);
+    }
+
+    /** The client's own words are often no more than "An error has occurred."; the first cause says what did. */
+    private static String unanswered(KubernetesClientException e) {
+        List<Throwable> causes = Stream.iterate(e.getCause(), Objects::nonNull, Throwable::getCause)
+                .limit(MOST_CAUSES)
+                .toList();
+        if (causes.stream().anyMatch(UnresolvedAddressException.class::isInstance)) {
+            return "the name of the API server is not known here";
+        }
+        // The JDK's client gives this one no words.
+        if (causes.stream().anyMatch(ConnectException.class::isInstance)) {
+            return "nothing answers at the address of the API server";
+        }
+        return causes.reversed().stream()
+                .map(Throwable::getMessage)
+                .filter(Objects::nonNull)
+                .findFirst()
+                .map(cause -> String.valueOf(e.getMessage()).contains(cause)
+                        ? e.getMessage()
+                        : e.getMessage() + " (" + cause + ")")
+                .orElse(e.getMessage());
     }
 
     static boolean isConflict(KubernetesClientException e) {

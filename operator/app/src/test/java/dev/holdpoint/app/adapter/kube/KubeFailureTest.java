@@ -29,7 +29,7 @@ class KubeFailureTest {
                             "list pods",
                             () -> client.pods().inNamespace("default").list()))
                     .isInstanceOf(Unavailable.class)
-                    .hasMessageStartingWith("cannot list pods: ");
+                    .hasMessage("cannot list pods: nothing answers at the address of the API server");
         }
     }
 
