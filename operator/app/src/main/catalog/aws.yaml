@@ -36,9 +36,9 @@ aws_rds_shard_group: {holds: compute, exposures: {publicly_accessible: {unsafe: 
 aws_rds_instance_state: {holds: nothing, acts: {state: {unsafe: stopped}}, beyond: "true", identity: [identifier]}
 aws_db_snapshot: {holds: data, exposures: {shared_accounts: {unsafe: "*"}}, identity: [db_snapshot_identifier], restore: "a copy of it in another region or account"}
 aws_db_cluster_snapshot: {holds: data, exposures: {shared_accounts: {unsafe: "*"}}, identity: [db_cluster_snapshot_identifier], restore: "a copy of it in another region or account"}
-aws_rds_cluster_snapshot_copy: {holds: data, exposures: {shared_accounts: {unsafe: "*"}}, identity: [target_db_cluster_snapshot_identifier]}
+aws_rds_cluster_snapshot_copy: {holds: data, exposures: {shared_accounts: {unsafe: "*"}}, identity: [target_db_cluster_snapshot_identifier], restore: "nothing; a copy that is deleted is gone"}
 aws_rds_export_task: {holds: nothing, exposures: {s3_bucket_name: {unsafe: "*"}}}
-aws_db_snapshot_copy: {holds: data, exposures: {shared_accounts: {unsafe: "*"}}, identity: [target_db_snapshot_identifier]}
+aws_db_snapshot_copy: {holds: data, exposures: {shared_accounts: {unsafe: "*"}}, identity: [target_db_snapshot_identifier], restore: "nothing; a copy that is deleted is gone"}
 aws_db_instance_automated_backups_replication: {holds: nothing, protects: {holds: data, by: source_db_instance_arn}, backups: {retention_period: {safe: increasing, floor: 1}}}
 aws_db_proxy: {holds: routing, serves: [auth.secret_arn], standards: {require_tls: {safe: "true"}}, identity: [name]}
 aws_db_proxy_endpoint: {holds: routing, serves: [db_proxy_name]}
@@ -53,7 +53,7 @@ aws_docdb_cluster:
   backups: {skip_final_snapshot: {safe: "false"}, backup_retention_period: {safe: increasing, floor: 1}}
   identity: [cluster_identifier]
   restore: a cluster snapshot
-aws_docdb_cluster_snapshot: {holds: data, identity: [db_cluster_snapshot_identifier]}
+aws_docdb_cluster_snapshot: {holds: data, identity: [db_cluster_snapshot_identifier], restore: "nothing; a copy that is deleted is gone"}
 aws_docdb_global_cluster: {holds: data, protections: {deletion_protection: {safe: "true"}}, identity: [global_cluster_identifier]}
 aws_docdb_cluster_instance: {holds: compute, identity: [identifier]}
 aws_docdbelastic_cluster: {holds: data, backups: {backup_retention_period: {safe: increasing, floor: 1}}, identity: [name], restore: a snapshot}
@@ -64,7 +64,7 @@ aws_neptune_cluster:
   backups: {skip_final_snapshot: {safe: "false"}, backup_retention_period: {safe: increasing, floor: 1}}
   identity: [cluster_identifier]
   restore: a cluster snapshot
-aws_neptune_cluster_snapshot: {holds: data, identity: [db_cluster_snapshot_identifier]}
+aws_neptune_cluster_snapshot: {holds: data, identity: [db_cluster_snapshot_identifier], restore: "nothing; a copy that is deleted is gone"}
 aws_neptune_global_cluster: {holds: data, protections: {deletion_protection: {safe: "true"}}, identity: [global_cluster_identifier]}
 aws_neptunegraph_graph: {holds: data, protections: {deletion_protection: {safe: "true"}}, identity: [graph_name]}
 aws_neptune_cluster_instance: {holds: compute, exposures: {publicly_accessible: {unsafe: "true"}}, identity: [identifier]}
@@ -78,11 +78,11 @@ aws_redshift_cluster:
   identity: [cluster_identifier]
   restore: a cluster snapshot
 aws_redshift_endpoint_access: {holds: routing, serves: [cluster_identifier]}
-aws_redshift_cluster_snapshot: {holds: data, acts: {manual_snapshot_retention_period: {unsafe: ["1*", "2*", "3*", "4*", "5*", "6*", "7*", "8*", "9*"]}}, identity: [snapshot_identifier]}
+aws_redshift_cluster_snapshot: {holds: data, acts: {manual_snapshot_retention_period: {unsafe: ["1*", "2*", "3*", "4*", "5*", "6*", "7*", "8*", "9*"]}}, identity: [snapshot_identifier], restore: "nothing; a copy that is deleted is gone"}
 aws_redshift_snapshot_copy: {holds: nothing, protects: {holds: data, by: cluster_identifier}, backups: {retention_period: {safe: increasing, floor: 1}}}
 aws_redshift_data_share_authorization: {holds: identity, exposures: {consumer_identifier: {unsafe: "*"}}}
 aws_redshiftdata_statement: {holds: actor, acts: {sql: {unsafe: "*"}}, beyond: "true"}
-aws_redshiftserverless_snapshot: {holds: data, acts: {retention_period: {unsafe: ["1*", "2*", "3*", "4*", "5*", "6*", "7*", "8*", "9*"]}}, identity: [snapshot_name]}
+aws_redshiftserverless_snapshot: {holds: data, acts: {retention_period: {unsafe: ["1*", "2*", "3*", "4*", "5*", "6*", "7*", "8*", "9*"]}}, identity: [snapshot_name], restore: "nothing; a copy that is deleted is gone"}
 aws_redshiftserverless_namespace: {holds: data, identity: [namespace_name], restore: a snapshot or recovery point}
 aws_redshiftserverless_workgroup: {holds: compute, exposures: {publicly_accessible: {unsafe: "true"}}, identity: [workgroup_name]}
 aws_dynamodb_table:
@@ -105,7 +105,7 @@ aws_elasticache_serverless_cache: {holds: data, serves: [snapshot_arns_to_restor
 aws_elasticache_subnet_group: {holds: nothing, identity: [name]}
 aws_elasticache_parameter_group: {holds: nothing, standards: {parameter: {safe: "with maxmemory-policy=noeviction"}}, identity: [name]}
 aws_memorydb_cluster: {holds: data, serves: [snapshot_name, snapshot_arns], standards: {acl_name: {safe: not open-access}}, backups: {snapshot_retention_limit: {safe: increasing, floor: 1}, final_snapshot_name: {safe: present}}, identity: [name], restore: a snapshot}
-aws_memorydb_snapshot: {holds: data, identity: [name]}
+aws_memorydb_snapshot: {holds: data, identity: [name], restore: "nothing; a copy that is deleted is gone"}
 aws_opensearch_vpc_endpoint: {holds: routing, serves: [domain_arn]}
 aws_opensearch_domain: {holds: data, standards: {domain_endpoint_options.enforce_https: {safe: "true"}}, policies: [access_policies], identity: [domain_name], restore: a manual snapshot}
 aws_opensearch_domain_policy: {holds: identity, policies: [access_policies], identity: [domain_name]}
@@ -117,7 +117,7 @@ aws_elasticsearch_domain_policy: {holds: identity, policies: [access_policies], 
 aws_keyspaces_keyspace: {holds: data, identity: [name]}
 aws_keyspaces_table: {holds: data, acts: {default_time_to_live: {unsafe: ["1*", "2*", "3*", "4*", "5*", "6*", "7*", "8*", "9*"]}}, backups: {point_in_time_recovery.status: {safe: ENABLED}}, identity: [keyspace_name, table_name], restore: "a point in time within 35 days, where that was on"}
 aws_timestreamwrite_database: {holds: data, identity: [database_name]}
-aws_timestreamwrite_table: {holds: data, backups: {retention_properties.magnetic_store_retention_period_in_days: {safe: increasing, floor: 1}}, identity: [database_name, table_name]}
+aws_timestreamwrite_table: {holds: data, backups: {retention_properties.magnetic_store_retention_period_in_days: {safe: increasing, floor: 1}}, identity: [database_name, table_name], restore: "a backup that lies outside of it"}
 aws_timestreaminfluxdb_db_instance: {holds: data, exposures: {publicly_accessible: {unsafe: "true"}}, identity: [name]}
 aws_timestreaminfluxdb_db_cluster: {holds: data, exposures: {publicly_accessible: {unsafe: "true"}}, identity: [name]}
 aws_odb_cloud_vm_cluster: {holds: data, identity: [display_name]}
@@ -126,7 +126,7 @@ aws_odb_cloud_exadata_infrastructure: {holds: data, identity: [display_name]}
 aws_finspace_kx_environment: {holds: data, identity: [name]}
 aws_finspace_kx_database: {holds: data, identity: [environment_id, name]}
 aws_finspace_kx_volume: {holds: data, identity: [environment_id, name]}
-aws_dsql_cluster: {holds: data, protections: {deletion_protection_enabled: {safe: "true"}}}
+aws_dsql_cluster: {holds: data, protections: {deletion_protection_enabled: {safe: "true"}}, restore: "a backup that lies outside of it"}
 aws_simpledb_domain: {holds: data, identity: [name]}
 aws_qldb_ledger: {holds: data, protections: {deletion_protection: {safe: "true"}}, identity: [name]}
 aws_dms_replication_instance: {holds: compute, exposures: {publicly_accessible: {unsafe: "true"}}, identity: [replication_instance_id]}
@@ -144,7 +144,7 @@ aws_s3_bucket:
   filled: [lifecycle_rule, versioning, replication_configuration, grant]
   identity: [bucket]
   restore: nothing but a replica or a backup; a bucket's name may be taken by others
-aws_s3_directory_bucket: {holds: data, protections: {force_destroy: {safe: "false"}}, identity: [bucket]}
+aws_s3_directory_bucket: {holds: data, protections: {force_destroy: {safe: "false"}}, identity: [bucket], restore: "a copy of its objects elsewhere"}
 aws_s3tables_table_bucket: {holds: data, identity: [name]}
 aws_s3tables_namespace: {holds: data, identity: [namespace]}
 aws_s3tables_table: {holds: data, identity: [name]}
@@ -221,10 +221,10 @@ aws_efs_file_system_policy: {holds: identity, policies: [policy]}
 aws_efs_backup_policy: {holds: nothing, protects: {holds: data, by: file_system_id, resets: "true"}, backups: {backup_policy.status: {safe: ENABLED}}}
 aws_efs_replication_configuration: {holds: nothing, protects: {holds: data, by: source_file_system_id}}
 aws_efs_mount_target: {holds: routing, serves: [file_system_id]}
-aws_fsx_backup: {holds: data}
+aws_fsx_backup: {holds: data, restore: "nothing; a copy that is deleted is gone"}
 aws_fsx_data_repository_association: {holds: routing, where: {delete_data_in_filesystem: {"true": data}}, protections: {delete_data_in_filesystem: {safe: "false"}}, identity: [file_system_id, file_system_path]}
-aws_fsx_openzfs_snapshot: {holds: data, identity: [name]}
-aws_fsx_openzfs_volume: {holds: data, identity: [name]}
+aws_fsx_openzfs_snapshot: {holds: data, identity: [name], restore: "nothing; a copy that is deleted is gone"}
+aws_fsx_openzfs_volume: {holds: data, identity: [name], restore: "a backup that lies outside of it"}
 aws_fsx_lustre_file_system: {holds: data, serves: [backup_id, import_path], backups: {skip_final_backup: {safe: "false"}, automatic_backup_retention_days: {safe: increasing, floor: 1}}, restore: a backup}
 aws_fsx_ontap_file_system: {holds: data, backups: {automatic_backup_retention_days: {safe: increasing, floor: 1}}, restore: a backup}
 aws_fsx_ontap_storage_virtual_machine: {holds: data, identity: [name], restore: nothing; its volumes go with it}
@@ -253,7 +253,7 @@ aws_ecr_repository: {holds: data, protections: {force_delete: {safe: "false"}}, 
 aws_ecr_replication_configuration: {holds: nothing, exposures: {replication_configuration.rule.destination.registry_id: {unsafe: "*"}}}
 aws_ecr_repository_policy: {holds: identity, policies: [policy], identity: [repository]}
 aws_ecr_lifecycle_policy: {holds: nothing, acts: {policy: {unsafe: "*"}}, identity: [repository]}
-aws_ecrpublic_repository: {holds: data, protections: {force_destroy: {safe: "false"}}, identity: [repository_name]}
+aws_ecrpublic_repository: {holds: data, protections: {force_destroy: {safe: "false"}}, identity: [repository_name], restore: "pushing its images again, where somebody still has them"}
 aws_codecommit_repository: {holds: data, identity: [repository_name], restore: "a clone"}
 aws_codecatalyst_project: {holds: data, identity: [space_name, display_name]}
 aws_codecatalyst_source_repository: {holds: data, identity: [project_name, name], restore: "a clone"}
@@ -263,17 +263,17 @@ aws_transfer_server: {holds: routing, exposures: {endpoint_type: {unsafe: PUBLIC
 aws_transfer_ssh_key: {holds: identity, credential: "true"}
 
 # streams, queues and logs
-aws_kinesis_stream: {holds: data, protections: {enforce_consumer_deletion: {safe: "false"}}, standards: {encryption_type: {safe: KMS}}, backups: {retention_period: {safe: increasing, floor: 24}}, identity: [name]}
+aws_kinesis_stream: {holds: data, protections: {enforce_consumer_deletion: {safe: "false"}}, standards: {encryption_type: {safe: KMS}}, backups: {retention_period: {safe: increasing, floor: 24}}, identity: [name], restore: "nothing; only those who sent the messages can send them again"}
 aws_kinesis_video_stream: {holds: data, backups: {data_retention_in_hours: {safe: increasing, floor: 1}}, identity: [name]}
 aws_kinesis_firehose_delivery_stream: {holds: actor, identity: [name]}
-aws_msk_cluster: {holds: data, standards: {encryption_info.encryption_in_transit.client_broker: {safe: TLS}}, exposures: {client_authentication.unauthenticated: {unsafe: "true"}, broker_node_group_info.connectivity_info.public_access.type: {unsafe: SERVICE_PROVIDED_EIPS}}, identity: [cluster_name]}
-aws_msk_serverless_cluster: {holds: data, identity: [cluster_name]}
-aws_msk_topic: {holds: data, identity: [cluster_arn, name]}
+aws_msk_cluster: {holds: data, standards: {encryption_info.encryption_in_transit.client_broker: {safe: TLS}}, exposures: {client_authentication.unauthenticated: {unsafe: "true"}, broker_node_group_info.connectivity_info.public_access.type: {unsafe: SERVICE_PROVIDED_EIPS}}, identity: [cluster_name], restore: "nothing; only those who sent the messages can send them again"}
+aws_msk_serverless_cluster: {holds: data, identity: [cluster_name], restore: "nothing; only those who sent the messages can send them again"}
+aws_msk_topic: {holds: data, settings: [configs], identity: [cluster_arn, name], restore: "nothing; only those who sent the messages can send them again"}
 aws_kinesisanalyticsv2_application: {holds: data, identity: [name], restore: nothing; an application takes its snapshots along}
 aws_kinesisanalyticsv2_application_snapshot: {holds: data, identity: [application_name, snapshot_name]}
 aws_cloudwatch_event_archive: {holds: data, acts: {retention_days: {unsafe: ["1*", "2*", "3*", "4*", "5*", "6*", "7*", "8*", "9*"]}}, identity: [name]}
 aws_mq_broker: {holds: data, exposures: {publicly_accessible: {unsafe: "true"}}, identity: [broker_name]}
-aws_sqs_queue: {holds: data, standards: {kms_master_key_id: {safe: present}}, backups: {message_retention_seconds: {safe: increasing, floor: 60}}, policies: [policy], acts: {kms_master_key_id: {unsafe: "arn:*"}}, identity: [name]}
+aws_sqs_queue: {holds: data, standards: {kms_master_key_id: {safe: present}}, backups: {message_retention_seconds: {safe: increasing, floor: 60}}, policies: [policy], acts: {kms_master_key_id: {unsafe: "arn:*"}}, identity: [name], restore: "nothing; only those who sent the messages can send them again"}
 aws_sqs_queue_policy: {holds: identity, policies: [policy]}
 aws_sns_topic: {holds: actor, standards: {kms_master_key_id: {safe: present}}, policies: [policy], identity: [name]}
 aws_sns_topic_policy: {holds: identity, policies: [policy]}
@@ -414,7 +414,7 @@ aws_organizations_policy: {holds: identity, policies: [content], identity: [name
 aws_ram_principal_association: {holds: identity, exposures: {principal: {unsafe: "*"}}}
 aws_ram_resource_share: {holds: identity, exposures: {allow_external_principals: {unsafe: "true"}}, identity: [name]}
 aws_organizations_policy_attachment: {holds: nothing, protects: {holds: identity, by: target_id}}
-aws_cognito_user_pool: {holds: data, protections: {deletion_protection: {safe: ACTIVE}}, standards: {mfa_configuration: {safe: "ON"}, admin_create_user_config.allow_admin_create_user_only: {safe: "true"}}, identity: [name]}
+aws_cognito_user_pool: {holds: data, protections: {deletion_protection: {safe: ACTIVE}}, standards: {mfa_configuration: {safe: "ON"}, admin_create_user_config.allow_admin_create_user_only: {safe: "true"}}, identity: [name], restore: "nothing; passwords cannot be exported, so each user has to set one again"}
 aws_cognito_user: {holds: identity, identity: [user_pool_id, username]}
 aws_cognito_user_in_group: {holds: identity, privileges: {group_name: {unsafe: "*"}}}
 aws_cognito_user_pool_client: {holds: identity, identity: [name]}

@@ -45,7 +45,7 @@ azurerm_mysql_flexible_server: {holds: data, backups: {backup_retention_days: {s
 azurerm_mysql_flexible_database: {holds: data, identity: [name], restore: "a point in time of its server, into a new server"}
 azurerm_mysql_flexible_server_firewall_rule: {holds: network, doors: [{sources: start_ip_address-end_ip_address}], identity: [name]}
 azurerm_mariadb_server: {holds: data, identity: [name]}
-azurerm_cosmosdb_account: {holds: data, backups: {backup.retention_in_hours: {safe: increasing, floor: 8}, backup.tier: {safe: not Continuous7Days}, backup.storage_redundancy: {safe: Local < Zone < Geo}}, exposures: {public_network_access_enabled: {unsafe: "true"}, ip_range_filter: {unsafe: "0.0.0.0"}}, doors: [{sources: ip_range_filter}], identity: [name], restore: "a point in time, where backups were continuous; else a request to Azure's support, at once"}
+azurerm_cosmosdb_account: {holds: data, backups: {backup.interval_in_minutes: {safe: decreasing}, backup.retention_in_hours: {safe: increasing, floor: 8}, backup.tier: {safe: not Continuous7Days}, backup.storage_redundancy: {safe: Local < Zone < Geo}}, exposures: {public_network_access_enabled: {unsafe: "true"}, ip_range_filter: {unsafe: "0.0.0.0"}}, doors: [{sources: ip_range_filter}], identity: [name], restore: "a point in time, where backups were continuous; else a request to Azure's support, at once"}
 azurerm_cosmosdb_sql_database: {holds: data, identity: [name], restore: "a point in time, where backups were continuous; else a request to Azure's support, at once"}
 azurerm_cosmosdb_sql_container: {holds: data, acts: {default_ttl: {unsafe: ["1*", "2*", "3*", "4*", "5*", "6*", "7*", "8*", "9*"]}, analytical_storage_ttl: {unsafe: ["1*", "2*", "3*", "4*", "5*", "6*", "7*", "8*", "9*"]}}, identity: [name], restore: "a point in time, where backups were continuous; else a request to Azure's support, at once"}
 azurerm_cosmosdb_mongo_database: {holds: data, identity: [name], restore: "a point in time, where backups were continuous; else a request to Azure's support, at once"}
@@ -156,7 +156,7 @@ azurerm_storage_share: {holds: data, identity: [name], restore: "soft delete of 
 azurerm_storage_share_file: {holds: data, replace: new-version, identity: [storage_share_url, path, name]}
 azurerm_storage_table: {holds: data, identity: [name]}
 azurerm_storage_table_entity: {holds: data, identity: [storage_table_id, partition_key, row_key]}
-azurerm_storage_queue: {holds: data, identity: [name]}
+azurerm_storage_queue: {holds: data, identity: [name], restore: "nothing; only those who sent the messages can send them again"}
 azurerm_storage_management_policy:
   holds: nothing
   acts:
@@ -174,10 +174,10 @@ azurerm_managed_disk: {holds: data, standards: {network_access_policy: {safe: no
 azurerm_managed_disk_sas_token: {holds: identity, credential: "true"}
 azurerm_virtual_machine_implicit_data_disk_from_source: {holds: data, identity: [name]}
 azurerm_stack_hci_virtual_hard_disk: {holds: data, identity: [name]}
-azurerm_snapshot: {holds: data, identity: [name]}
+azurerm_snapshot: {holds: data, identity: [name], restore: "nothing; a copy that is deleted is gone"}
 azurerm_netapp_volume: {holds: data, backups: {data_protection_backup_policy.policy_enabled: {safe: "true"}, data_protection_snapshot_policy.snapshot_policy_id: {safe: unchanged}}, identity: [name]}
 azurerm_netapp_pool: {holds: data, identity: [name]}
-azurerm_netapp_snapshot: {holds: data, identity: [name]}
+azurerm_netapp_snapshot: {holds: data, identity: [name], restore: "nothing; a copy that is deleted is gone"}
 azurerm_netapp_backup_vault: {holds: data, identity: [name]}
 azurerm_netapp_volume_group_oracle: {holds: data, identity: [name]}
 azurerm_netapp_volume_group_sap_hana: {holds: data, identity: [name]}
@@ -195,7 +195,7 @@ azurerm_shared_image_version: {holds: data, identity: [gallery_name, image_name,
 azurerm_restore_point_collection: {holds: data, identity: [name]}
 azurerm_virtual_machine_restore_point: {holds: data, identity: [name]}
 azurerm_virtual_machine_restore_point_collection: {holds: data, identity: [name]}
-azurerm_container_registry: {holds: data, standards: {admin_enabled: {safe: "false"}, public_network_access_enabled: {safe: "false"}}, exposures: {anonymous_pull_enabled: {unsafe: "true"}}, acts: {retention_policy_in_days: {unsafe: ["1*", "2*", "3*", "4*", "5*", "6*", "7*", "8*", "9*"]}}, identity: [name]}
+azurerm_container_registry: {holds: data, standards: {admin_enabled: {safe: "false"}, public_network_access_enabled: {safe: "false"}}, exposures: {anonymous_pull_enabled: {unsafe: "true"}}, acts: {retention_policy_in_days: {unsafe: ["1*", "2*", "3*", "4*", "5*", "6*", "7*", "8*", "9*"]}}, identity: [name], restore: "pushing its images again, where somebody still has them"}
 azurerm_recovery_services_vault: {holds: data, protections: {soft_delete_enabled: {safe: "true"}, immutability: {safe: not Disabled}}, backups: {storage_mode_type: {safe: LocallyRedundant < ZoneRedundant < GeoRedundant}, cross_region_restore_enabled: {safe: "true"}}, identity: [name]}
 azurerm_data_protection_backup_vault: {holds: data, protections: {soft_delete: {safe: not Off}, immutability: {safe: not Disabled}, retention_duration_in_days: {safe: increasing, floor: 14}}, identity: [name]}
 azurerm_data_protection_resource_guard: {holds: nothing, protects: {holds: data, by: name}, privileges: {vault_critical_operation_exclusion_list: {unsafe: "?*"}}}
@@ -362,13 +362,13 @@ azurerm_logic_app_trigger_recurrence: {holds: actor, acts: {frequency: {unsafe: 
 azurerm_data_factory_trigger_schedule: {holds: actor, acts: {frequency: {unsafe: "*"}}, identity: [name]}
 azurerm_data_factory_trigger_tumbling_window: {holds: actor, acts: {frequency: {unsafe: "*"}}, identity: [name]}
 azurerm_logic_app_workflow: {holds: actor, identity: [name]}
-azurerm_servicebus_namespace: {holds: data, identity: [name]}
-azurerm_servicebus_queue: {holds: data, standards: {auto_delete_on_idle: {safe: increasing, floor: 1, absent: forever}, default_message_ttl: {safe: increasing, floor: 1, absent: forever}}, acts: {forward_to: {unsafe: "?*"}}, identity: [name]}
+azurerm_servicebus_namespace: {holds: data, identity: [name], restore: "nothing; only those who sent the messages can send them again"}
+azurerm_servicebus_queue: {holds: data, standards: {auto_delete_on_idle: {safe: increasing, floor: 1, absent: forever}, default_message_ttl: {safe: increasing, floor: 1, absent: forever}}, acts: {forward_to: {unsafe: "?*"}}, identity: [name], restore: "nothing; only those who sent the messages can send them again"}
 azurerm_windows_function_app: {holds: compute, identity: [name]}
 azurerm_monitor_scheduled_query_rules_alert_v2: {holds: actor, protections: {enabled: {safe: "true"}}, identity: [name]}
 azurerm_monitor_activity_log_alert: {holds: actor, protections: {enabled: {safe: "true"}}, identity: [name]}
-azurerm_servicebus_topic: {holds: data, standards: {auto_delete_on_idle: {safe: increasing, floor: 1, absent: forever}, default_message_ttl: {safe: increasing, floor: 1, absent: forever}}, identity: [name]}
-azurerm_servicebus_subscription: {holds: data, standards: {auto_delete_on_idle: {safe: increasing, floor: 1, absent: forever}, default_message_ttl: {safe: increasing, floor: 1, absent: forever}}, acts: {forward_to: {unsafe: "?*"}}, identity: [name]}
+azurerm_servicebus_topic: {holds: data, standards: {auto_delete_on_idle: {safe: increasing, floor: 1, absent: forever}, default_message_ttl: {safe: increasing, floor: 1, absent: forever}}, identity: [name], restore: "nothing; only those who sent the messages can send them again"}
+azurerm_servicebus_subscription: {holds: data, standards: {auto_delete_on_idle: {safe: increasing, floor: 1, absent: forever}, default_message_ttl: {safe: increasing, floor: 1, absent: forever}}, acts: {forward_to: {unsafe: "?*"}}, identity: [name], restore: "nothing; only those who sent the messages can send them again"}
 azurerm_iothub: {holds: data, identity: [name]}
 azurerm_iothub_dps: {holds: data, identity: [name]}
 azurerm_iotcentral_application: {holds: data, identity: [name]}
@@ -380,7 +380,7 @@ azurerm_eventgrid_namespace_topic: {holds: data, identity: [name]}
 azurerm_communication_service: {holds: data, identity: [name]}
 azurerm_api_management: {holds: data, identity: [name], restore: "soft delete, unless it is purged, as the provider does by default"}
 azurerm_eventhub_namespace: {holds: data, identity: [name]}
-azurerm_eventhub: {holds: data, backups: {message_retention: {safe: increasing, floor: 1}, retention_description.retention_time_in_hours: {safe: increasing, floor: 1}}, identity: [name]}
+azurerm_eventhub: {holds: data, backups: {message_retention: {safe: increasing, floor: 1}, retention_description.retention_time_in_hours: {safe: increasing, floor: 1}}, identity: [name], restore: "nothing; only those who sent the messages can send them again"}
 azurerm_log_analytics_workspace: {holds: data, protections: {immediate_data_purge_on_30_days_enabled: {safe: "false"}}, backups: {retention_in_days: {safe: increasing, floor: 30}}, identity: [name], restore: "soft delete within 14 days, unless it was deleted for good"}
 # The table is there already, with what it holds; this only says for how long.
 azurerm_log_analytics_workspace_table: {holds: nothing, protects: {holds: data, by: workspace_id}, backups: {retention_in_days: {safe: increasing, floor: 1}, total_retention_in_days: {safe: increasing, floor: 1}}, acts: {retention_in_days: {unsafe: ["1*", "2*", "3*", "4*", "5*", "6*", "7*", "8*", "9*"]}, total_retention_in_days: {unsafe: ["1*", "2*", "3*", "4*", "5*", "6*", "7*", "8*", "9*"]}}, identity: [workspace_id, name]}
@@ -404,6 +404,8 @@ azurerm_network_security_group:
       ports: [destination_port_range, destination_port_ranges]
       protocol: protocol
       when: {direction: Inbound, access: Allow}
+  # The first rule that fits decides, so another order is another firewall.
+  standards: {security_rule: {safe: unchanged, of: {access: Deny}}, security_rule.priority: {safe: unchanged}}
   filled: [security_rule]
   identity: [name]
 azurerm_network_security_rule:
@@ -415,6 +417,21 @@ azurerm_network_security_rule:
       when: {direction: Inbound, access: Allow}
       of: network_security_group_name
       to: [destination_address_prefix, destination_address_prefixes]
+  standards:
+    priority: {safe: unchanged}
+    access: {safe: Deny}
+    direction: {safe: unchanged, when: {access: Deny}}
+    protocol: {safe: unchanged, when: {access: Deny}}
+    source_application_security_group_ids: {safe: unchanged, when: {access: Deny}}
+    destination_application_security_group_ids: {safe: unchanged, when: {access: Deny}}
+    source_address_prefix: {safe: unchanged, when: {access: Deny}}
+    source_address_prefixes: {safe: unchanged, when: {access: Deny}}
+    source_port_range: {safe: unchanged, when: {access: Deny}}
+    source_port_ranges: {safe: unchanged, when: {access: Deny}}
+    destination_address_prefix: {safe: unchanged, when: {access: Deny}}
+    destination_address_prefixes: {safe: unchanged, when: {access: Deny}}
+    destination_port_range: {safe: unchanged, when: {access: Deny}}
+    destination_port_ranges: {safe: unchanged, when: {access: Deny}}
   identity: [name]
 azurerm_subnet_network_security_group_association: {holds: nothing, protects: {holds: network, by: subnet_id}}
 azurerm_network_interface_security_group_association: {holds: nothing, protects: {holds: network, by: network_interface_id}}

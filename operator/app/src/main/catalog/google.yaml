@@ -27,7 +27,7 @@ google_sql_provision_script: {holds: actor, replace: new-version, acts: {script:
 google_alloydb_user: {holds: secrets, credential: "true", privileges: {database_roles: {unsafe: alloydbsuperuser}}, identity: [cluster, user_id]}
 google_alloydb_cluster: {holds: data, protections: {deletion_policy: {safe: not FORCE}, deletion_protection: {safe: "true"}}, backups: {automated_backup_policy.enabled: {safe: "true"}, automated_backup_policy.quantity_based_retention.count: {safe: increasing, floor: 1}, automated_backup_policy.time_based_retention.retention_period: {safe: increasing, floor: 1}, automated_backup_policy.weekly_schedule.days_of_week: {safe: unchanged}, continuous_backup_config.enabled: {safe: "true"}, continuous_backup_config.recovery_window_days: {safe: increasing, floor: 1}}, identity: [cluster_id], restore: "a backup, into a new cluster"}
 google_alloydb_instance: {holds: compute, exposures: {network_config.enable_public_ip: {unsafe: "true"}}, doors: [{in: network_config.authorized_external_networks, sources: cidr_range}], identity: [instance_id]}
-google_spanner_instance: {holds: data, protections: {force_destroy: {safe: "false"}}, backups: {default_backup_schedule_type: {safe: AUTOMATIC}}, identity: [name]}
+google_spanner_instance: {holds: data, protections: {force_destroy: {safe: "false"}}, backups: {default_backup_schedule_type: {safe: AUTOMATIC}}, identity: [name], restore: "a backup that lies outside of it"}
 # Statements that are added to `ddl` run as soon as the change is applied. An index can be built again.
 google_spanner_database:
   holds: data
@@ -37,9 +37,9 @@ google_spanner_database:
   identity: [name]
   restore: "a backup, into a new database"
 google_spanner_backup_schedule: {holds: nothing, protects: {holds: data, by: database}, backups: {retention_duration: {safe: increasing, floor: 1}, spec.cron_spec.text: {safe: unchanged}}}
-google_bigtable_instance: {holds: data, protections: {deletion_protection: {safe: "true"}}, identity: [name]}
+google_bigtable_instance: {holds: data, protections: {deletion_protection: {safe: "true"}}, identity: [name], restore: "a backup that lies outside of it"}
 # A column family that gets another name is dropped, with all its cells.
-google_bigtable_table: {holds: data, protections: {deletion_protection: {safe: PROTECTED}, column_family.family: {safe: unchanged}}, backups: {automated_backup_policy.retention_period: {safe: increasing, floor: 1}}, identity: [name], restore: "a backup, or undelete within seven days"}
+google_bigtable_table: {holds: data, protections: {deletion_protection: {safe: PROTECTED}}, contents: {column_family.family: {safe: unchanged}}, backups: {automated_backup_policy.retention_period: {safe: increasing, floor: 1}}, identity: [name], restore: "a backup, or undelete within seven days"}
 google_bigtable_gc_policy: {holds: nothing, acts: {max_age.duration: {unsafe: "*"}, max_version.number: {unsafe: "*"}, gc_rules: {unsafe: "*"}}, filled: [max_age]}
 google_firestore_database: {holds: data, protections: {delete_protection_state: {safe: DELETE_PROTECTION_ENABLED}}, backups: {point_in_time_recovery_enablement: {safe: POINT_IN_TIME_RECOVERY_ENABLED}}, identity: [name], restore: "a backup or an export, into a new database"}
 google_firestore_backup_schedule: {holds: nothing, protects: {holds: data, by: database}, backups: {retention: {safe: increasing, floor: 1}}}
@@ -49,7 +49,7 @@ google_redis_instance: {holds: data, backups: {persistence_config.persistence_mo
 google_redis_cluster: {holds: data, protections: {deletion_protection_enabled: {safe: "true"}}, backups: {persistence_config.mode: {safe: not DISABLED}, automated_backup_config.retention: {safe: increasing, floor: 1}}, identity: [name], restore: "a backup, into a new one"}
 google_memcache_instance: {holds: data, identity: [name]}
 google_memorystore_instance: {holds: data, protections: {deletion_protection_enabled: {safe: "true"}}, backups: {persistence_config.mode: {safe: not DISABLED}, automated_backup_config.retention: {safe: increasing, floor: 1}}, identity: [instance_id], restore: "a backup, into a new one"}
-google_alloydb_backup: {holds: data, identity: [backup_id]}
+google_alloydb_backup: {holds: data, identity: [backup_id], restore: "nothing; a copy that is deleted is gone"}
 google_firestore_document: {holds: data, identity: [collection, document_id]}
 google_firebase_database_instance: {holds: data, identity: [instance_id]}
 google_healthcare_dataset: {holds: data, identity: [name], restore: nothing; a dataset takes its stores along}
@@ -94,7 +94,7 @@ google_bigquery_dataset:
   identity: [dataset_id]
   restore: "UNDROP SCHEMA, within its window of time travel (seven days at most)"
 google_bigquery_dataset_access: {holds: identity, privileges: {role: {unsafe: [OWNER, roles/bigquery.dataOwner, roles/bigquery.admin]}, domain: {unsafe: "?*"}}, exposures: {special_group: {unsafe: [allUsers, allAuthenticatedUsers]}, iam_member: {unsafe: [allUsers, allAuthenticatedUsers]}}}
-google_bigquery_table: {holds: data, protections: {deletion_protection: {safe: "true"}}, acts: {expiration_time: {unsafe: "*"}, time_partitioning.expiration_ms: {unsafe: ["1*", "2*", "3*", "4*", "5*", "6*", "7*", "8*", "9*"]}}, identity: [table_id], restore: "a table snapshot, or time travel (seven days at most)"}
+google_bigquery_table: {holds: data, where: {type: {VIEW: routing}}, contents: {schema.name: {safe: unchanged}}, protections: {deletion_protection: {safe: "true"}}, acts: {expiration_time: {unsafe: "*"}, time_partitioning.expiration_ms: {unsafe: ["1*", "2*", "3*", "4*", "5*", "6*", "7*", "8*", "9*"]}}, identity: [table_id], restore: "a table snapshot, or time travel (seven days at most)"}
 google_bigquery_job: {holds: actor, replace: new-version, acts: {query.query: {unsafe: "*"}, load.source_uris: {unsafe: "*"}, copy.source_tables.table_id: {unsafe: "*"}, extract.destination_uris: {unsafe: "*"}}, beyond: "true"}
 google_bigquery_row_access_policy: {holds: identity, standards: {filter_predicate: {safe: unchanged}}, identity: [dataset_id, table_id, policy_id]}
 google_bigquery_dataset_iam_policy: {holds: identity, privileges: {policy_data: {unsafe: "*"}}}
@@ -113,9 +113,9 @@ google_storage_bucket:
   restore: "soft delete, while its time lasts (seven days unless it was changed): the bucket first, then its objects"
 google_storage_bucket_object: {holds: data, replace: new-version, protections: {temporary_hold: {safe: "true"}, event_based_hold: {safe: "true"}}, overwrites: "true", identity: [bucket, name], restore: "an earlier version, or soft delete while its time lasts"}
 google_storage_folder: {holds: nothing, where: {force_destroy: {"true": data}}, protections: {force_destroy: {safe: "false"}}, identity: [bucket, name]}
-google_storage_bucket_iam_member: {holds: identity, privileges: {member: {unsafe: ["user:*", "domain:*"]}, role: {unsafe: [roles/owner, roles/editor, roles/storage.admin, roles/storage.legacyBucketOwner]}}, exposures: {member: {unsafe: [allUsers, allAuthenticatedUsers]}}}
+google_storage_bucket_iam_member: {holds: identity, privileges: {member: {unsafe: ["user:*", "domain:*", "group:*@googlegroups.com"]}, role: {unsafe: ["projects/*/roles/*", "organizations/*/roles/*", roles/owner, roles/editor, roles/storage.admin, roles/storage.legacyBucketOwner]}}, exposures: {member: {unsafe: [allUsers, allAuthenticatedUsers]}}}
 google_storage_bucket_iam_policy: {holds: identity, privileges: {policy_data: {unsafe: "*"}}}
-google_storage_bucket_iam_binding: {holds: identity, holders: [members], privileges: {members: {unsafe: ["user:*", "domain:*"]}, role: {unsafe: [roles/owner, roles/editor, roles/storage.admin, roles/storage.legacyBucketOwner]}}, exposures: {members: {unsafe: [allUsers, allAuthenticatedUsers]}}, overwrites: "true"}
+google_storage_bucket_iam_binding: {holds: identity, holders: [members], privileges: {members: {unsafe: ["user:*", "domain:*", "group:*@googlegroups.com"]}, role: {unsafe: ["projects/*/roles/*", "organizations/*/roles/*", roles/owner, roles/editor, roles/storage.admin, roles/storage.legacyBucketOwner]}}, exposures: {members: {unsafe: [allUsers, allAuthenticatedUsers]}}, overwrites: "true"}
 google_storage_bucket_acl: {holds: identity, exposures: {predefined_acl: {unsafe: ["public*", "authenticated*"]}, role_entity: {unsafe: ["*:allUsers", "*:allAuthenticatedUsers"]}}, filled: [role_entity]}
 google_storage_bucket_access_control: {holds: identity, exposures: {entity: {unsafe: [allUsers, allAuthenticatedUsers]}}}
 google_storage_object_access_control: {holds: identity, exposures: {entity: {unsafe: [allUsers, allAuthenticatedUsers]}}}
@@ -127,22 +127,22 @@ google_storage_transfer_job: {holds: actor, acts: {transfer_spec.transfer_option
 google_storage_batch_operations_job: {holds: actor, replace: new-version, acts: {delete_object.permanent_object_deletion_enabled: {unsafe: "*"}, rewrite_object.kms_key: {unsafe: "*"}, put_object_hold.event_based_hold: {unsafe: UNSET}, put_object_hold.temporary_hold: {unsafe: UNSET}}, beyond: "true"}
 google_compute_disk: {holds: data, backups: {create_snapshot_before_destroy: {safe: "true"}}, identity: [name], restore: "a snapshot"}
 google_compute_region_disk: {holds: data, backups: {create_snapshot_before_destroy: {safe: "true"}}, identity: [name], restore: "a snapshot"}
-google_compute_snapshot: {holds: data, identity: [name]}
+google_compute_snapshot: {holds: data, identity: [name], restore: "nothing; a copy that is deleted is gone"}
 google_compute_image: {holds: data, identity: [name]}
 google_compute_resource_policy: {holds: nothing, backups: {snapshot_schedule_policy.schedule.hourly_schedule.hours_in_cycle: {safe: unchanged}, snapshot_schedule_policy.retention_policy.max_retention_days: {safe: increasing, floor: 1}, snapshot_schedule_policy.retention_policy.on_source_disk_delete: {safe: not APPLY_RETENTION_POLICY}}, identity: [name]}
 google_compute_disk_resource_policy_attachment: {holds: nothing, protects: {holds: data, by: disk}}
 google_compute_region_disk_resource_policy_attachment: {holds: nothing, protects: {holds: data, by: disk}}
 google_compute_disk_async_replication: {holds: nothing, protects: {holds: data, by: primary_disk}}
 google_filestore_instance: {holds: data, protections: {deletion_protection_enabled: {safe: "true"}}, identity: [name], restore: "a backup"}
-google_filestore_backup: {holds: data, identity: [name]}
-google_artifact_registry_repository: {holds: data, standards: {docker_config.immutable_tags: {safe: "true"}}, acts: {cleanup_policies.action: {unsafe: DELETE}, cleanup_policy_dry_run: {unsafe: "false"}}, identity: [repository_id]}
+google_filestore_backup: {holds: data, identity: [name], restore: "nothing; a copy that is deleted is gone"}
+google_artifact_registry_repository: {holds: data, standards: {docker_config.immutable_tags: {safe: "true"}}, acts: {cleanup_policies.action: {unsafe: DELETE}, cleanup_policy_dry_run: {unsafe: "false"}}, identity: [repository_id], restore: "pushing its images again, where somebody still has them"}
 google_sourcerepo_repository: {holds: data, identity: [name]}
 google_secure_source_manager_repository: {holds: data, identity: [repository_id]}
 google_secure_source_manager_instance: {holds: data, identity: [instance_id]}
 google_netapp_volume: {holds: data, backups: {snapshot_policy.enabled: {safe: "true"}, backup_config.scheduled_backup_enabled: {safe: "true"}, backup_config.backup_policies: {safe: unchanged}}, identity: [name], restore: "a backup, into a new volume"}
 google_netapp_backup_vault: {holds: data, identity: [name]}
-google_netapp_backup: {holds: data, identity: [vault_name, name]}
-google_netapp_volume_snapshot: {holds: data, identity: [volume_name, name]}
+google_netapp_backup: {holds: data, identity: [vault_name, name], restore: "nothing; a copy that is deleted is gone"}
+google_netapp_volume_snapshot: {holds: data, identity: [volume_name, name], restore: "nothing; a copy that is deleted is gone"}
 google_netapp_backup_policy: {holds: nothing, backups: {enabled: {safe: "true"}, daily_backup_limit: {safe: increasing, floor: 1}, weekly_backup_limit: {safe: increasing, floor: 1}, monthly_backup_limit: {safe: increasing, floor: 1}}, identity: [name]}
 google_netapp_volume_replication: {holds: nothing, where: {delete_destination_volume: {"true": data}}, protects: {holds: data, by: volume_name}, protections: {delete_destination_volume: {safe: "false"}}, backups: {replication_enabled: {safe: "true"}, replication_schedule: {safe: unchanged}}}
 google_backup_dr_backup_plan: {holds: nothing, backups: {backup_rules.backup_retention_days: {safe: increasing, floor: 1}, backup_rules.standard_schedule.recurrence_type: {safe: unchanged}, backup_rules.standard_schedule.hourly_frequency: {safe: unchanged}, log_retention_days: {safe: increasing, floor: 1}}, identity: [backup_plan_id]}
@@ -153,7 +153,7 @@ google_compute_instant_snapshot: {holds: data, identity: [name]}
 google_compute_region_instant_snapshot: {holds: data, identity: [name]}
 google_parallelstore_instance: {holds: data, identity: [instance_id]}
 google_lustre_instance: {holds: data, identity: [instance_id]}
-google_filestore_snapshot: {holds: data, identity: [name]}
+google_filestore_snapshot: {holds: data, identity: [name], restore: "nothing; a copy that is deleted is gone"}
 google_backup_dr_backup_vault: {holds: data, protections: {force_delete: {safe: "false"}, ignore_inactive_datasources: {safe: "false"}, ignore_backup_plan_references: {safe: "false"}}, backups: {backup_minimum_enforced_retention_duration: {safe: increasing, floor: 1}}, identity: [backup_vault_id]}
 
 # clusters and compute
@@ -214,20 +214,20 @@ google_dataproc_cluster: {holds: data, acts: {cluster_config.lifecycle_config.id
 
 # keys, secrets and identity
 google_kms_key_ring: {holds: keys, identity: [name]}
-google_kms_key_ring_iam_member: {holds: identity, privileges: {member: {unsafe: ["user:*", "domain:*"]}, role: {unsafe: [roles/owner, roles/editor, roles/cloudkms.admin, "roles/cloudkms.*Decrypter*"]}}, exposures: {member: {unsafe: [allUsers, allAuthenticatedUsers]}}}
-google_kms_key_ring_iam_binding: {holds: identity, holders: [members], privileges: {members: {unsafe: ["user:*", "domain:*"]}, role: {unsafe: [roles/owner, roles/editor, roles/cloudkms.admin, "roles/cloudkms.*Decrypter*"]}}, exposures: {members: {unsafe: [allUsers, allAuthenticatedUsers]}}, overwrites: "true"}
+google_kms_key_ring_iam_member: {holds: identity, privileges: {member: {unsafe: ["user:*", "domain:*", "group:*@googlegroups.com"]}, role: {unsafe: ["projects/*/roles/*", "organizations/*/roles/*", roles/owner, roles/editor, roles/cloudkms.admin, "roles/cloudkms.*Decrypter*"]}}, exposures: {member: {unsafe: [allUsers, allAuthenticatedUsers]}}}
+google_kms_key_ring_iam_binding: {holds: identity, holders: [members], privileges: {members: {unsafe: ["user:*", "domain:*", "group:*@googlegroups.com"]}, role: {unsafe: ["projects/*/roles/*", "organizations/*/roles/*", roles/owner, roles/editor, roles/cloudkms.admin, "roles/cloudkms.*Decrypter*"]}}, exposures: {members: {unsafe: [allUsers, allAuthenticatedUsers]}}, overwrites: "true"}
 google_kms_key_ring_iam_policy: {holds: identity, privileges: {policy_data: {unsafe: "*"}}}
 google_kms_crypto_key: {holds: keys, standards: {rotation_period: {safe: present}}, identity: [name], restore: "restoring its versions while they are only scheduled for destruction; afterwards nothing, and what they encrypted is lost"}
 google_kms_crypto_key_version: {holds: keys, protections: {state: {safe: ENABLED}}, restore: "restoring it while it is only scheduled for destruction; afterwards nothing, and what it encrypted is lost"}
-google_kms_crypto_key_iam_member: {holds: identity, privileges: {member: {unsafe: ["user:*", "domain:*"]}, role: {unsafe: [roles/owner, roles/editor, roles/cloudkms.admin]}}, exposures: {member: {unsafe: [allUsers, allAuthenticatedUsers]}}}
-google_kms_crypto_key_iam_binding: {holds: identity, holders: [members], privileges: {members: {unsafe: ["user:*", "domain:*"]}, role: {unsafe: [roles/owner, roles/editor, roles/cloudkms.admin]}}, exposures: {members: {unsafe: [allUsers, allAuthenticatedUsers]}}, overwrites: "true"}
+google_kms_crypto_key_iam_member: {holds: identity, privileges: {member: {unsafe: ["user:*", "domain:*", "group:*@googlegroups.com"]}, role: {unsafe: ["projects/*/roles/*", "organizations/*/roles/*", roles/owner, roles/editor, roles/cloudkms.admin]}}, exposures: {member: {unsafe: [allUsers, allAuthenticatedUsers]}}}
+google_kms_crypto_key_iam_binding: {holds: identity, holders: [members], privileges: {members: {unsafe: ["user:*", "domain:*", "group:*@googlegroups.com"]}, role: {unsafe: ["projects/*/roles/*", "organizations/*/roles/*", roles/owner, roles/editor, roles/cloudkms.admin]}}, exposures: {members: {unsafe: [allUsers, allAuthenticatedUsers]}}, overwrites: "true"}
 google_kms_crypto_key_iam_policy: {holds: identity, privileges: {policy_data: {unsafe: "*"}}}
-google_secret_manager_secret: {holds: secrets, protections: {deletion_protection: {safe: "true"}}, backups: {version_destroy_ttl: {safe: increasing, floor: 1}}, acts: {ttl: {unsafe: "*"}, expire_time: {unsafe: "*"}}, identity: [secret_id]}
+google_secret_manager_secret: {holds: secrets, protections: {deletion_protection: {safe: "true"}}, backups: {version_destroy_ttl: {safe: increasing, floor: 1}}, acts: {ttl: {unsafe: "*"}, expire_time: {unsafe: "*"}}, identity: [secret_id], restore: "its value, where somebody still has it"}
 google_secret_manager_secret_version: {holds: secrets, replace: new-version, identity: [secret], standards: {enabled: {safe: "true"}}}
-google_secret_manager_regional_secret: {holds: secrets, protections: {deletion_protection: {safe: "true"}}, backups: {version_destroy_ttl: {safe: increasing, floor: 1}}, acts: {ttl: {unsafe: "*"}, expire_time: {unsafe: "*"}}, identity: [secret_id]}
+google_secret_manager_regional_secret: {holds: secrets, protections: {deletion_protection: {safe: "true"}}, backups: {version_destroy_ttl: {safe: increasing, floor: 1}}, acts: {ttl: {unsafe: "*"}, expire_time: {unsafe: "*"}}, identity: [secret_id], restore: "its value, where somebody still has it"}
 google_secret_manager_regional_secret_version: {holds: secrets, replace: new-version, identity: [secret], standards: {enabled: {safe: "true"}}}
-google_secret_manager_secret_iam_member: {holds: identity, privileges: {member: {unsafe: ["user:*", "domain:*"]}, role: {unsafe: [roles/owner, roles/editor, roles/secretmanager.admin]}}, exposures: {member: {unsafe: [allUsers, allAuthenticatedUsers]}}}
-google_secret_manager_secret_iam_binding: {holds: identity, holders: [members], privileges: {members: {unsafe: ["user:*", "domain:*"]}, role: {unsafe: [roles/owner, roles/editor, roles/secretmanager.admin]}}, exposures: {members: {unsafe: [allUsers, allAuthenticatedUsers]}}, overwrites: "true"}
+google_secret_manager_secret_iam_member: {holds: identity, privileges: {member: {unsafe: ["user:*", "domain:*", "group:*@googlegroups.com"]}, role: {unsafe: ["projects/*/roles/*", "organizations/*/roles/*", roles/owner, roles/editor, roles/secretmanager.admin]}}, exposures: {member: {unsafe: [allUsers, allAuthenticatedUsers]}}}
+google_secret_manager_secret_iam_binding: {holds: identity, holders: [members], privileges: {members: {unsafe: ["user:*", "domain:*", "group:*@googlegroups.com"]}, role: {unsafe: ["projects/*/roles/*", "organizations/*/roles/*", roles/owner, roles/editor, roles/secretmanager.admin]}}, exposures: {members: {unsafe: [allUsers, allAuthenticatedUsers]}}, overwrites: "true"}
 google_secret_manager_secret_iam_policy: {holds: identity, privileges: {policy_data: {unsafe: "*"}}}
 google_apikeys_key: {holds: secrets, credential: "true", identity: [name]}
 google_iap_client: {holds: secrets, credential: "true", identity: [display_name]}
@@ -257,8 +257,8 @@ google_service_account_iam_binding:
   identity: [service_account_id, role]
 google_service_account_iam_policy: {holds: identity, privileges: {policy_data: {unsafe: "*"}}}
 # In a whole project also who only reads gets the secrets and data of everything.
-google_project_iam_member: {holds: identity, exposures: {member: {unsafe: [allUsers, allAuthenticatedUsers]}}, privileges: {member: {unsafe: ["user:*", "domain:*"]}, role: {unsafe: [roles/owner, roles/editor, roles/viewer, "roles/*dmin", "roles/iam.*", "roles/secretmanager.secretAccess*", "roles/cloudkms.*Decrypter*", roles/storage.objectViewer, roles/storage.objectUser, "roles/bigquery.data*", "roles/spanner.database*", roles/bigtable.reader, roles/bigtable.user, roles/logging.privateLogViewer, "roles/compute.instanceAdmin*", roles/run.developer, roles/cloudfunctions.developer, roles/deploymentmanager.editor, roles/datastore.owner, roles/container.developer, "roles/compute.os*Login", "roles/cloudbuild.*ditor", roles/dataproc.editor, roles/dataflow.developer, roles/appengine.deployer, roles/writer, roles/reader, "roles/*.serviceAgent", roles/cloudbuild.builds.builder, roles/cloudsql.editor, roles/file.editor, roles/redis.editor]}}}
-google_project_iam_binding: {holds: identity, exposures: {members: {unsafe: [allUsers, allAuthenticatedUsers]}}, privileges: {members: {unsafe: ["user:*", "domain:*"]}, role: {unsafe: [roles/owner, roles/editor, roles/viewer, "roles/*dmin", "roles/iam.*", "roles/secretmanager.secretAccess*", "roles/cloudkms.*Decrypter*", roles/storage.objectViewer, roles/storage.objectUser, "roles/bigquery.data*", "roles/spanner.database*", roles/bigtable.reader, roles/bigtable.user, roles/logging.privateLogViewer, "roles/compute.instanceAdmin*", roles/run.developer, roles/cloudfunctions.developer, roles/deploymentmanager.editor, roles/datastore.owner, roles/container.developer, "roles/compute.os*Login", "roles/cloudbuild.*ditor", roles/dataproc.editor, roles/dataflow.developer, roles/appengine.deployer, roles/writer, roles/reader, "roles/*.serviceAgent", roles/cloudbuild.builds.builder, roles/cloudsql.editor, roles/file.editor, roles/redis.editor]}}, holders: [members], overwrites: "true"}
+google_project_iam_member: {holds: identity, exposures: {member: {unsafe: [allUsers, allAuthenticatedUsers]}}, privileges: {member: {unsafe: ["user:*", "domain:*", "group:*@googlegroups.com"]}, role: {unsafe: ["projects/*/roles/*", "organizations/*/roles/*", roles/owner, roles/editor, roles/viewer, "roles/*dmin", "roles/iam.*", "roles/secretmanager.secretAccess*", "roles/cloudkms.*Decrypter*", roles/storage.objectViewer, roles/storage.objectUser, "roles/bigquery.data*", "roles/spanner.database*", roles/bigtable.reader, roles/bigtable.user, roles/logging.privateLogViewer, "roles/compute.instanceAdmin*", roles/run.developer, roles/cloudfunctions.developer, roles/deploymentmanager.editor, roles/datastore.owner, roles/container.developer, "roles/compute.os*Login", "roles/cloudbuild.*ditor", roles/dataproc.editor, roles/dataflow.developer, roles/appengine.deployer, roles/writer, roles/reader, "roles/*.serviceAgent", roles/cloudbuild.builds.builder, roles/cloudsql.editor, roles/file.editor, roles/redis.editor]}}}
+google_project_iam_binding: {holds: identity, exposures: {members: {unsafe: [allUsers, allAuthenticatedUsers]}}, privileges: {members: {unsafe: ["user:*", "domain:*", "group:*@googlegroups.com"]}, role: {unsafe: ["projects/*/roles/*", "organizations/*/roles/*", roles/owner, roles/editor, roles/viewer, "roles/*dmin", "roles/iam.*", "roles/secretmanager.secretAccess*", "roles/cloudkms.*Decrypter*", roles/storage.objectViewer, roles/storage.objectUser, "roles/bigquery.data*", "roles/spanner.database*", roles/bigtable.reader, roles/bigtable.user, roles/logging.privateLogViewer, "roles/compute.instanceAdmin*", roles/run.developer, roles/cloudfunctions.developer, roles/deploymentmanager.editor, roles/datastore.owner, roles/container.developer, "roles/compute.os*Login", "roles/cloudbuild.*ditor", roles/dataproc.editor, roles/dataflow.developer, roles/appengine.deployer, roles/writer, roles/reader, "roles/*.serviceAgent", roles/cloudbuild.builds.builder, roles/cloudsql.editor, roles/file.editor, roles/redis.editor]}}, holders: [members], overwrites: "true"}
 google_project_iam_policy: {holds: identity, privileges: {policy_data: {unsafe: "*"}}}
 google_project_iam_custom_role: {holds: identity, privileges: {permissions: {unsafe: ["iam.*", "resourcemanager.*setIamPolicy", "*.setIamPolicy", "*.actAs", secretmanager.versions.access, "cloudkms.*.useToDecrypt", "cloudkms.*.destroy", resourcemanager.projects.delete, "cloudsql.*.delete", "*.backups.delete", "*.databases.delete", spanner.databases.drop, storage.buckets.delete, bigquery.datasets.delete, secretmanager.secrets.delete]}}, identity: [role_id]}
 google_organization_iam_custom_role: {holds: identity, privileges: {permissions: {unsafe: ["iam.*", "resourcemanager.*setIamPolicy", "*.setIamPolicy", "*.actAs", secretmanager.versions.access, "cloudkms.*.useToDecrypt", "cloudkms.*.destroy", resourcemanager.projects.delete, "cloudsql.*.delete", "*.backups.delete", "*.databases.delete", spanner.databases.drop, storage.buckets.delete, bigquery.datasets.delete, secretmanager.secrets.delete]}}, identity: [role_id]}
@@ -296,8 +296,8 @@ google_organization_iam_binding: {holds: identity, privileges: {role: {unsafe: "
 google_organization_iam_policy: {holds: identity, privileges: {policy_data: {unsafe: "*"}}}
 # As in a policy of AWS, a right for one person or a whole domain is asked about: nobody can tell a stranger by the name.
 # Whatever else has roles of its own. A binding takes its role from everybody whom it does not name; a policy, each role.
-"google_*_iam_member": {holds: identity, privileges: {member: {unsafe: ["user:*", "domain:*"]}, role: {unsafe: [roles/owner, roles/editor, "roles/*dmin*", "roles/*Owner", "roles/iam.*"]}}, exposures: {member: {unsafe: [allUsers, allAuthenticatedUsers]}}}
-"google_*_iam_binding": {holds: identity, holders: [members], privileges: {members: {unsafe: ["user:*", "domain:*"]}, role: {unsafe: [roles/owner, roles/editor, "roles/*dmin*", "roles/*Owner", "roles/iam.*"]}}, exposures: {members: {unsafe: [allUsers, allAuthenticatedUsers]}}, overwrites: "true"}
+"google_*_iam_member": {holds: identity, privileges: {member: {unsafe: ["user:*", "domain:*", "group:*@googlegroups.com"]}, role: {unsafe: ["projects/*/roles/*", "organizations/*/roles/*", roles/owner, roles/editor, "roles/*dmin*", "roles/*Owner", "roles/iam.*"]}}, exposures: {member: {unsafe: [allUsers, allAuthenticatedUsers]}}}
+"google_*_iam_binding": {holds: identity, holders: [members], privileges: {members: {unsafe: ["user:*", "domain:*", "group:*@googlegroups.com"]}, role: {unsafe: ["projects/*/roles/*", "organizations/*/roles/*", roles/owner, roles/editor, "roles/*dmin*", "roles/*Owner", "roles/iam.*"]}}, exposures: {members: {unsafe: [allUsers, allAuthenticatedUsers]}}, overwrites: "true"}
 "google_*_iam_policy": {holds: identity, privileges: {policy_data: {unsafe: "*"}}}
 google_iam_workload_identity_pool: {holds: identity, identity: [workload_identity_pool_id]}
 google_iam_workload_identity_pool_provider:
@@ -336,6 +336,13 @@ google_compute_firewall:
       when: {^direction: [INGRESS, absent], ^disabled: ["false", absent]}
       unless: [^source_tags, ^source_service_accounts]
       to: [target_tags, target_service_accounts]
+  standards:
+    priority: {safe: unchanged}
+    deny: {safe: unchanged}
+    source_ranges: {safe: unchanged, when: {deny.protocol: "?*"}}
+    destination_ranges: {safe: unchanged, when: {deny.protocol: "?*"}}
+    target_tags: {safe: exact, when: {deny.protocol: "?*"}}
+    target_service_accounts: {safe: exact, when: {deny.protocol: "?*"}}
   identity: [name]
 google_compute_firewall_policy_rule: {holds: network, doors: [{in: match.layer4_configs, sources: ^match.src_ip_ranges, ports: ports, protocol: ip_protocol, when: {^action: [allow, apply_security_profile_group], ^direction: INGRESS, ^disabled: ["false", absent]}, to: [target_service_accounts, target_secure_tags, target_resources]}], identity: [firewall_policy, priority]}
 google_compute_network_firewall_policy_rule: {holds: network, doors: [{in: match.layer4_configs, sources: ^match.src_ip_ranges, ports: ports, protocol: ip_protocol, when: {^action: [allow, apply_security_profile_group], ^direction: INGRESS, ^disabled: ["false", absent]}, to: [target_service_accounts, target_secure_tags]}], identity: [firewall_policy, priority]}
@@ -363,14 +370,14 @@ google_compute_managed_ssl_certificate: {holds: routing, identity: [name]}
 # As in AWS.
 google_dns_managed_zone: {holds: routing, where: {force_destroy: {"true": data}}, protections: {force_destroy: {safe: "false"}}, standards: {dnssec_config.state: {safe: "on"}}, identity: [name], restore: "writing its records again, and its new name servers into the domain"}
 google_dns_record_set: {holds: routing, identity: [managed_zone, name, type]}
-google_pubsub_topic: {holds: data, backups: {message_retention_duration: {safe: increasing, floor: 600}}, identity: [name]}
-google_pubsub_subscription: {holds: data, backups: {message_retention_duration: {safe: increasing, floor: 600}}, acts: {expiration_policy.ttl: {unsafe: "*s"}}, filled: [expiration_policy], identity: [name]}
+google_pubsub_topic: {holds: data, backups: {message_retention_duration: {safe: increasing, floor: 600}}, identity: [name], restore: "nothing; only those who sent the messages can send them again"}
+google_pubsub_subscription: {holds: data, backups: {message_retention_duration: {safe: increasing, floor: 600}}, acts: {expiration_policy.ttl: {unsafe: "*s"}}, exposures: {push_config.push_endpoint: {unsafe: "?*"}}, filled: [expiration_policy], identity: [name], restore: "nothing; only those who sent the messages can send them again"}
 google_pubsub_lite_topic: {holds: data, backups: {retention_config.per_partition_bytes: {safe: increasing, floor: 1}, retention_config.period: {safe: increasing, floor: 1, absent: forever}}, identity: [name]}
-google_managed_kafka_cluster: {holds: data, identity: [cluster_id]}
+google_managed_kafka_cluster: {holds: data, identity: [cluster_id], restore: "nothing; only those who sent the messages can send them again"}
 # How long it keeps messages stands in `configs`, under names with dots: so any other value there is asked about.
-google_managed_kafka_topic: {holds: data, standards: {configs: {safe: unchanged}}, acts: {configs: {unsafe: "*"}}, identity: [cluster, topic_id]}
+google_managed_kafka_topic: {holds: data, standards: {configs: {safe: unchanged}}, acts: {configs: {unsafe: "*"}}, identity: [cluster, topic_id], restore: "nothing; only those who sent the messages can send them again"}
 google_managed_kafka_acl: {holds: identity, privileges: {acl_entries.principal: {unsafe: "User:?"}, acl_entries.operation: {unsafe: [ALL, DELETE, ALTER]}}, identity: [cluster, acl_id]}
-google_cloud_tasks_queue: {holds: data, identity: [name]}
+google_cloud_tasks_queue: {holds: data, identity: [name], restore: "nothing; only those who sent the messages can send them again"}
 google_logging_project_sink: {holds: actor, standards: {disabled: {safe: "false"}, filter: {safe: unchanged}, destination: {safe: unchanged}}, acts: {exclusions.filter: {unsafe: "*"}}, identity: [name]}
 google_logging_folder_sink: {holds: actor, standards: {disabled: {safe: "false"}, filter: {safe: unchanged}, destination: {safe: unchanged}}, acts: {exclusions.filter: {unsafe: "*"}}, identity: [name]}
 google_logging_organization_sink: {holds: actor, standards: {disabled: {safe: "false"}, filter: {safe: unchanged}, destination: {safe: unchanged}}, acts: {exclusions.filter: {unsafe: "*"}}, identity: [name]}

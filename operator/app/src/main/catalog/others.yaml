@@ -31,7 +31,7 @@ archive_file: {holds: nothing, replace: new-version}
 cloudflare_zone: {holds: data, standards: {paused: {safe: "false"}}, restore: nothing; a new zone gets other name servers}
 cloudflare_record: {holds: routing, standards: {proxied: {safe: "true"}}, identity: [zone_id, name, type]}
 cloudflare_dns_record: {holds: routing, standards: {proxied: {safe: "true"}}, identity: [zone_id, name, type]}
-cloudflare_r2_bucket: {holds: data, identity: [name]}
+cloudflare_r2_bucket: {holds: data, identity: [name], restore: "a copy of its objects elsewhere"}
 cloudflare_d1_database: {holds: data, identity: [name]}
 cloudflare_workers_kv_namespace: {holds: data, identity: [title]}
 cloudflare_api_token: {holds: secrets, credential: "true", identity: [name]}
@@ -41,7 +41,7 @@ cloudflare_zero_trust_tunnel_cloudflared: {holds: secrets, identity: [name]}
 cloudflare_load_balancer: {holds: routing, identity: [name]}
 cloudflare_ruleset: {holds: network, standards: {rules.enabled: {safe: "true"}, rules.action: {safe: not skip}}, identity: [name]}
 cloudflare_logpush_job: {holds: actor, protections: {enabled: {safe: "true"}}}
-cloudflare_queue: {holds: data, identity: [queue_name]}
+cloudflare_queue: {holds: data, identity: [queue_name], restore: "nothing; only those who sent the messages can send them again"}
 cloudflare_r2_managed_domain: {holds: routing, exposures: {enabled: {unsafe: "true"}}}
 cloudflare_r2_bucket_lock: {holds: nothing, protects: {holds: data, by: bucket_name}}
 cloudflare_r2_bucket_lifecycle: {holds: nothing, acts: {rules.delete_objects_transition.condition.max_age: {unsafe: "*"}}}
@@ -61,17 +61,17 @@ github_team_repository: {holds: identity, privileges: {permission: {unsafe: [adm
 github_membership: {holds: identity, privileges: {role: {unsafe: admin}}}
 github_team: {holds: identity, identity: [name]}
 github_repository_deploy_key: {holds: keys, credential: "true"}
-github_actions_secret: {holds: secrets, replace: new-version, identity: [repository, secret_name]}
+github_actions_secret: {holds: secrets, replace: new-version, identity: [repository, secret_name], restore: "its value, where somebody still has it"}
 github_repository_webhook: {holds: actor, acts: {configuration.url: {unsafe: "*"}}}
 # A workflow runs with all secrets of its repository.
 github_repository_file: {holds: nothing, privileges: {file: {unsafe: ".github/workflows/*"}}, identity: [repository, branch, file]}
 github_repository_collaborators: {holds: identity, privileges: {user.permission: {unsafe: [admin, maintain]}, team.permission: {unsafe: [admin, maintain]}}}
 github_organization_ruleset: {holds: nothing, protects: {holds: data, by: name}, protections: {enforcement: {safe: active}, conditions.ref_name.include: {safe: unchanged}, conditions.repository_name.include: {safe: unchanged}}, privileges: {bypass_actors.actor_id: {unsafe: "*"}, conditions.ref_name.exclude: {unsafe: "?*"}, conditions.repository_name.exclude: {unsafe: "?*"}}}
 github_repository_environment: {holds: nothing, protections: {can_admins_bypass: {safe: "false"}, prevent_self_review: {safe: "true"}, reviewers: {safe: present}}, identity: [repository, environment]}
-github_actions_environment_secret: {holds: secrets, replace: new-version, identity: [repository, environment, secret_name]}
-github_actions_organization_secret: {holds: secrets, replace: new-version, identity: [secret_name]}
-github_dependabot_secret: {holds: secrets, replace: new-version, identity: [repository, secret_name]}
-github_dependabot_organization_secret: {holds: secrets, replace: new-version, identity: [secret_name]}
+github_actions_environment_secret: {holds: secrets, replace: new-version, identity: [repository, environment, secret_name], restore: "its value, where somebody still has it"}
+github_actions_organization_secret: {holds: secrets, replace: new-version, identity: [secret_name], restore: "its value, where somebody still has it"}
+github_dependabot_secret: {holds: secrets, replace: new-version, identity: [repository, secret_name], restore: "its value, where somebody still has it"}
+github_dependabot_organization_secret: {holds: secrets, replace: new-version, identity: [secret_name], restore: "its value, where somebody still has it"}
 github_codespaces_secret: {holds: secrets, replace: new-version, identity: [repository, secret_name]}
 github_codespaces_organization_secret: {holds: secrets, replace: new-version, identity: [secret_name]}
 github_codespaces_user_secret: {holds: secrets, replace: new-version, identity: [secret_name]}
@@ -152,17 +152,17 @@ vault_nomad_secret_backend: {holds: secrets, identity: [backend], restore: nothi
 vault_rabbitmq_secret_backend: {holds: secrets, identity: [path], restore: nothing; unmounting deletes what is in it}
 vault_terraform_cloud_secret_backend: {holds: secrets, identity: [backend], restore: nothing; unmounting deletes what is in it}
 vault_kmip_secret_backend: {holds: keys, identity: [path], restore: nothing; unmounting deletes what is in it}
-vault_kv_secret_v2: {holds: secrets, protections: {delete_all_versions: {safe: "false"}}, acts: {custom_metadata.delete_version_after: {unsafe: ["1*", "2*", "3*", "4*", "5*", "6*", "7*", "8*", "9*"]}}, filled: [custom_metadata], identity: [mount, name]}
-vault_generic_secret: {holds: secrets, protections: {delete_all_versions: {safe: "false"}}, privileges: {path: {unsafe: ["sys/*", "auth/*", "identity/*"]}}, identity: [path]}
+vault_kv_secret_v2: {holds: secrets, protections: {delete_all_versions: {safe: "false"}}, acts: {custom_metadata.delete_version_after: {unsafe: ["1*", "2*", "3*", "4*", "5*", "6*", "7*", "8*", "9*"]}}, filled: [custom_metadata], overwrites: "true", identity: [mount, name]}
+vault_generic_secret: {holds: secrets, protections: {delete_all_versions: {safe: "false"}}, privileges: {path: {unsafe: ["sys/*", "auth/*", "identity/*"]}}, overwrites: "true", identity: [path]}
 # It writes to any path of Vault, and deletes that path when it goes.
 vault_generic_endpoint: {holds: unknown, where: {path: {"sys/mounts/*": secrets, "sys/namespaces/*": secrets, "*/data/*": secrets, "*/metadata/*": secrets, "*/keys/*": keys}}, acts: {path: {unsafe: "*"}, data_json: {unsafe: "*"}}, beyond: "true", identity: [path]}
 vault_policy: {holds: identity, privileges: {policy: {unsafe: ["*sudo*", "*path \"\\*\"*", "*\"+/*", "*\"secret/\\*\"*", "*\"secret/data/\\*\"*", "*\"secret/data/+/*", "*\"kv/\\*\"*", "*\"kv/data/\\*\"*", "*\"sys/\\*\"*", "*\"auth/\\*\"*", "*\"sys/polic*"]}}, identity: [name]}
 vault_auth_backend: {holds: identity, identity: [path]}
 vault_approle_auth_backend_role_secret_id: {holds: secrets, credential: "true"}
 vault_token: {holds: secrets, credential: "true"}
-vault_transit_secret_backend_key: {holds: keys, protections: {deletion_allowed: {safe: "false"}, min_decryption_version: {safe: unchanged}, exportable: {safe: "false"}, allow_plaintext_backup: {safe: "false"}}, identity: [name]}
+vault_transit_secret_backend_key: {holds: keys, protections: {deletion_allowed: {safe: "false"}, min_decryption_version: {safe: unchanged}, exportable: {safe: "false"}, allow_plaintext_backup: {safe: "false"}}, identity: [name], restore: "a snapshot of Vault, or a backup of the key where that was allowed"}
 vault_namespace: {holds: secrets, restore: nothing; a namespace takes what is in it along}
-vault_kv_secret: {holds: secrets, identity: [path]}
+vault_kv_secret: {holds: secrets, overwrites: "true", identity: [path], restore: "its value, where somebody still has it"}
 vault_pki_secret_backend_root_cert: {holds: keys}
 vault_pki_secret_backend_key: {holds: keys, identity: [backend, key_name]}
 vault_ssh_secret_backend_ca: {holds: keys, identity: [backend]}
@@ -198,16 +198,16 @@ digitalocean_database_cluster: {holds: data, identity: [name]}
 digitalocean_droplet: {holds: data, backups: {backups: {safe: "true"}}, identity: [name]}
 digitalocean_kubernetes_cluster: {holds: data, protections: {destroy_all_associated_resources: {safe: "false"}}, identity: [name], restore: nothing; a cluster takes what runs in it along}
 digitalocean_database_db: {holds: data, identity: [cluster_id, name]}
-digitalocean_volume_snapshot: {holds: data, identity: [name]}
+digitalocean_volume_snapshot: {holds: data, identity: [name], restore: "nothing; a copy that is deleted is gone"}
 digitalocean_firewall: {holds: network, doors: [{in: inbound_rule, sources: source_addresses, ports: port_range, protocol: protocol}], identity: [name]}
 digitalocean_database_firewall: {holds: network, doors: [{in: rule, sources: value, when: {type: ip_addr}}]}
 digitalocean_volume: {holds: data, identity: [name], restore: "a snapshot"}
-digitalocean_spaces_bucket: {holds: data, protections: {force_destroy: {safe: "false"}}, backups: {versioning.enabled: {safe: "true"}}, exposures: {acl: {unsafe: public-read}}, acts: {lifecycle_rule.expiration.days: {unsafe: "*"}}, identity: [name]}
+digitalocean_spaces_bucket: {holds: data, protections: {force_destroy: {safe: "false"}}, backups: {versioning.enabled: {safe: "true"}}, exposures: {acl: {unsafe: public-read}}, acts: {lifecycle_rule.expiration.days: {unsafe: "*"}}, identity: [name], restore: "a copy of its objects elsewhere"}
 digitalocean_domain: {holds: data, identity: [name]}
 hcloud_server: {holds: data, protections: {delete_protection: {safe: "true"}, rebuild_protection: {safe: "true"}}, backups: {backups: {safe: "true"}}, identity: [name], restore: "a snapshot; its automatic backups go with it"}
 hcloud_volume: {holds: data, protections: {delete_protection: {safe: "true"}}, identity: [name]}
 hcloud_firewall: {holds: network, doors: [{in: rule, sources: source_ips, ports: port, protocol: protocol, when: {direction: in}}], identity: [name]}
-hcloud_snapshot: {holds: data}
+hcloud_snapshot: {holds: data, restore: "nothing; a copy that is deleted is gone"}
 hcloud_storage_box: {holds: data, protections: {delete_protection: {safe: "true"}}, identity: [name]}
 hcloud_primary_ip: {holds: network, protections: {delete_protection: {safe: "true"}}, identity: [name]}
 
@@ -222,3 +222,6 @@ okta_app_signon_policy_rule: {holds: nothing, protections: {factor_mode: {safe: 
 datadog_security_monitoring_rule: {holds: actor, protections: {enabled: {safe: "true"}}, identity: [name]}
 datadog_downtime_schedule: {holds: actor, acts: {scope: {unsafe: "\\*"}}}
 datadog_logs_index: {holds: data, backups: {retention_days: {safe: increasing, floor: 1}}, identity: [name]}
+# Mongey/kafka and confluentinc/confluent, by their documentation.
+kafka_topic: {holds: data, settings: [config], identity: [name], restore: nothing; Kafka keeps no copy of a topic}
+confluent_kafka_topic: {holds: data, settings: [config], identity: [topic_name], restore: nothing; Kafka keeps no copy of a topic}

@@ -9,6 +9,7 @@ import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import dev.holdpoint.app.adapter.catalog.CatalogFiles;
 import dev.holdpoint.core.verdict.catalog.Catalog;
 import dev.holdpoint.core.verdict.catalog.Glob;
+import dev.holdpoint.core.verdict.catalog.SafeSide;
 import dev.holdpoint.core.verdict.catalog.TypeFacts;
 import dev.holdpoint.e2e.aws.AwsPackage;
 import dev.holdpoint.e2e.aws.ProviderPackage;
@@ -139,7 +140,8 @@ class CatalogSchemaTest {
     /** Everything that an entry calls an attribute. */
     private static Stream<String> paths(TypeFacts facts) {
         return Stream.of(
-                        facts.protections().keySet().stream(),
+                        facts.protections().entrySet().stream().flatMap(one -> paths(one.getKey(), one.getValue())),
+                        facts.traits().settings().stream(),
                         facts.identity().stream(),
                         facts.where().keySet().stream(),
                         facts.protects().stream().map(TypeFacts.Protector::by),
@@ -166,6 +168,16 @@ class CatalogSchemaTest {
                 .flatMap(names -> names);
     }
 
+    private static Stream<String> paths(String path, SafeSide side) {
+        return side instanceof SafeSide.Partly(var inner, var when, var of)
+                ? Stream.of(
+                                Stream.of(path),
+                                when.keySet().stream(),
+                                of.keySet().stream().map(name -> path + "." + name))
+                        .flatMap(names -> names)
+                : Stream.of(path);
+    }
+
     private static boolean exists(JsonNode block, String path) {
         String[] names = path.split("\\.", 2);
         JsonNode attribute = block.path("attributes").path(names[0]);
@@ -179,6 +191,10 @@ class CatalogSchemaTest {
         // The keys of a map, and what stands in a manifest, are the user's.
         JsonNode type = attribute.path("type");
         if (type.asText().equals("dynamic") || type.path(0).asText().equals("map")) {
+            return true;
+        }
+        // The one text that the catalog reads as a document; no schema says what stands in it.
+        if (path.equals("schema.name") && type.asText().equals("string")) {
             return true;
         }
         // Blocks that are written as attributes have the type ["list", ["object", {NAME: TYPE}]].

@@ -20,7 +20,7 @@ class WrittenOverTest {
         google_sql_provision_script | null | {"script": "DELETE FROM orders"} | {} | `script` runs with the apply, and drops or empties what holds data.
         azurerm_kusto_script | null | {"script_content": ".drop table Orders"} | {} | `script_content` runs with the apply, and drops or empties what holds data.
         acme_statement | null | {"sql": ["begin", "drop/* a */table orders"]} | {} | `sql.1` runs with the apply, and drops or empties what holds data.
-        kubernetes_job_v1 | null | {"spec": [{"template": [{"spec": [{"container": [{"command": ["psql", "-c", "truncate table orders"]}]}]}]}]} | {} | `spec.0.template.0.spec.0.container.0.command.2` runs with the apply, and drops or empties what holds data.
+        kubernetes_job_v1 | null | {"spec": [{"template": [{"spec": [{"container": [{"command": ["psql", "-c", "truncate table orders"]}]}]}]}]} | {} | `spec.0.template.0.spec.0.container.0.command` runs with the apply, and drops or empties what holds data.
         """)
     void it_is_asked_about(String type, String before, String after, String unknown, String saw) {
         assertThat(ReachRulesTest.found(type, before, after, unknown, "{\"restore_backup_context\": {}}"))

@@ -94,6 +94,11 @@ public final class Marks {
         };
     }
 
+    /** Whether a text or a number in a value is marked as sensitive. */
+    public static boolean hides(Value value) {
+        return !secrets(value).isEmpty();
+    }
+
     /** The strings and numbers that stand inside a {@link Value.Secret} anywhere in a value. */
     public static Set<String> secrets(Value value) {
         Set<String> found = new TreeSet<>();

@@ -22,6 +22,8 @@ final class CatalogEntry {
     private final Map<String, SafeSide> protections = new LinkedHashMap<>();
     private final Set<String> backups = new LinkedHashSet<>();
     private final Set<String> standards = new LinkedHashSet<>();
+    private final Set<String> contents = new LinkedHashSet<>();
+    private final List<String> settings = new ArrayList<>();
     private final Map<String, Set<String>> exposures = new LinkedHashMap<>();
     private final Map<String, Set<String>> privileges = new LinkedHashMap<>();
     private final Map<String, Set<String>> acts = new LinkedHashMap<>();
@@ -47,6 +49,8 @@ final class CatalogEntry {
             case "protections" -> sides(path -> {});
             case "backups" -> sides(backups::add);
             case "standards" -> sides(standards::add);
+            case "contents" -> sides(contents::add);
+            case "settings" -> settings.addAll(CatalogFiles.words(parser, place));
             case "exposures" -> warned(exposures);
             case "privileges" -> warned(privileges);
             case "acts" -> warned(acts);
@@ -119,6 +123,8 @@ final class CatalogEntry {
                 CatalogFiles.flag(words, "credential", place),
                 backups,
                 standards,
+                contents,
+                settings,
                 acts,
                 holders,
                 serves,

@@ -158,10 +158,21 @@ public final class CatalogFiles {
 
     static SafeSide side(JsonParser parser, String place) throws IOException {
         Map<String, String> words = new LinkedHashMap<>();
+        Map<String, String> when = new LinkedHashMap<>();
+        Map<String, String> of = new LinkedHashMap<>();
         each(parser, place, name -> {
-            demand(List.of("safe", "floor", "absent").contains(name), place, "a protection has no field " + name);
-            words.put(name, word(parser, place));
+            switch (name) {
+                case "safe", "floor", "absent" -> words.put(name, word(parser, place));
+                case "when" -> each(parser, place, path -> when.put(path, word(parser, place)));
+                case "of" -> each(parser, place, path -> of.put(path, word(parser, place)));
+                default -> throw new IllegalArgumentException(place + ": a protection has no field " + name);
+            }
         });
+        SafeSide side = side(words, place);
+        return when.isEmpty() && of.isEmpty() ? side : new SafeSide.Partly(side, when, of);
+    }
+
+    private static SafeSide side(Map<String, String> words, String place) {
         demand(words.containsKey("safe"), place, "a protection needs safe");
         boolean rising = words.get("safe").equals("increasing");
         demand(rising == words.containsKey("floor"), place, "increasing, and it alone, has a floor");
@@ -173,6 +184,8 @@ public final class CatalogFiles {
         String safe = words.get("safe");
         return switch (safe) {
             case "increasing" -> new SafeSide.Rising(Long.parseLong(words.get("floor")), absent.equals("forever"));
+            case "decreasing" -> new SafeSide.Falling();
+            case "exact" -> new SafeSide.Exact();
             case "present" -> new SafeSide.Present();
             case "unchanged" -> new SafeSide.Same();
             default -> safe.startsWith(WITH) ? settings(safe.substring(WITH.length()), place) : value(safe);

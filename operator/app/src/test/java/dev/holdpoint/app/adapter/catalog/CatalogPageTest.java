@@ -76,6 +76,7 @@ class CatalogPageTest {
             all.add("is a credential");
         }
         facts.traits().acts().keySet().forEach(path -> all.add("`" + path + "` acts later"));
+        facts.traits().settings().forEach(path -> all.add("`" + path + "` stands over defaults"));
         if (facts.traits().overwrites()) {
             all.add("writes over what has its name");
         }
@@ -86,11 +87,22 @@ class CatalogPageTest {
         return switch (side) {
             case SafeSide.Only(var word) -> word;
             case SafeSide.Rising r -> "as high";
+            case SafeSide.Falling f -> "as low";
+            case SafeSide.Partly(var inner, var when, var of) ->
+                safe(inner) + where(" while ", when) + where(" where ", of);
+            case SafeSide.Exact e -> "exactly as it is";
             case SafeSide.Present p -> "set";
             case SafeSide.Not(var word) -> "anything but " + word;
             case SafeSide.Ranked(var words) -> "no lower among " + String.join(", ", words);
             case SafeSide.Same s -> "as it is";
             case SafeSide.With(var settings) -> "with " + String.join(", ", settings);
         };
+    }
+
+    private static String where(String word, Map<String, String> conditions) {
+        return new TreeMap<>(conditions)
+                .entrySet().stream()
+                        .map(one -> word + "`" + one.getKey() + "` is `" + one.getValue() + "`")
+                        .collect(Collectors.joining());
     }
 }

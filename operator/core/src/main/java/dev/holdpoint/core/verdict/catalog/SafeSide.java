@@ -2,11 +2,8 @@ package dev.holdpoint.core.verdict.catalog;
 
 import dev.holdpoint.core.plan.Canonical;
 import dev.holdpoint.core.plan.Value;
+import dev.holdpoint.core.text.Frozen;
 import java.math.BigDecimal;
-import java.time.Duration;
-import java.time.Period;
-import java.time.format.DateTimeParseException;
-import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -27,17 +24,18 @@ public sealed interface SafeSide {
     /**
      * More is safer, and below the floor there is no protection at all.
      *
+     * @param floor 0 where each one counts and somebody else chooses how many while none is written, as of replicas
      * @param endless whether no value, or zero, means for ever
      */
     record Rising(long floor, boolean endless) implements SafeSide {
-        /** A first look, since failing to parse costs more. */
-        private static final Pattern DURATION = Pattern.compile("P[0-9YWDTHMS.]+|(\\d+h)?(\\d+m)?(\\d+s)?");
-
         private static final BigDecimal FOREVER = BigDecimal.TEN.pow(50);
         private static final BigDecimal NOTHING = BigDecimal.ONE.negate();
 
         /** Whether one of several numbers fell, whatever their order; one more beside them takes nothing away. */
         private boolean fell(List<Value> before, List<Value> after) {
+            if (floor == 0 && before.stream().allMatch(Value::isEmpty)) {
+                return !after.stream().allMatch(Value::isEmpty);
+            }
             List<BigDecimal> old = before.stream()
                     .map(this::number)
                     .filter(number -> number.compareTo(BigDecimal.valueOf(floor)) >= 0)
@@ -53,10 +51,55 @@ public sealed interface SafeSide {
 
         private BigDecimal number(Value value) {
             Value known = open(value);
-            Optional<BigDecimal> number = known.plain().flatMap(SafeSide::number);
+            Optional<BigDecimal> number = known.plain().flatMap(Quantity::of);
             boolean unset =
                     known.isEmpty() || number.filter(n -> n.signum() == 0).isPresent();
             return endless && unset ? FOREVER : number.orElse(NOTHING);
+        }
+    }
+
+    /** Less is safer, as of the time between two backups; no value is zero. */
+    record Falling() implements SafeSide {
+        private static BigDecimal most(List<Value> values) {
+            return values.stream()
+                    .map(SafeSide::open)
+                    .map(value -> value.isEmpty()
+                            ? BigDecimal.ZERO
+                            : value.plain().flatMap(Quantity::of).orElse(Rising.FOREVER))
+                    .reduce(BigDecimal.ZERO, BigDecimal::max);
+        }
+    }
+
+    /**
+     * A side that only some things of a type have, or only some blocks of a list.
+     *
+     * @param when attribute of the thing → pattern, before or afterwards; {@link TypeFacts} drops the side of all other things
+     * @param of attribute of a block → pattern; the other blocks are not compared
+     */
+    record Partly(SafeSide side, Map<String, String> when, Map<String, String> of) implements SafeSide {
+        public Partly {
+            when = Frozen.map(when);
+            of = Frozen.map(of);
+        }
+
+        boolean isFor(Value before, Value after) {
+            // What it was is worth keeping only where it protected then.
+            boolean keeps = side instanceof Same || side instanceof Exact;
+            return meets(when, before.bare()) || (!keeps && meets(when, after.bare()));
+        }
+
+        private List<Value> among(List<Value> values) {
+            return of.isEmpty()
+                    ? values
+                    : List.of(new Value.Many(items(values).stream()
+                            .filter(block -> meets(of, block))
+                            .toList()));
+        }
+
+        private static boolean meets(Map<String, String> conditions, Value value) {
+            return conditions.entrySet().stream()
+                    .allMatch(one -> Exposed.words(value.at(one.getKey())).stream()
+                            .anyMatch(word -> Exposed.warns(Set.of(one.getValue()), word)));
         }
     }
 
@@ -77,6 +120,9 @@ public sealed interface SafeSide {
                     .orElse(-1);
         }
     }
+
+    /** What it was, and no more: a selector that is empty is for all, and for fewer with each word. */
+    record Exact() implements SafeSide {}
 
     /** Anything but nothing. */
     record Present() implements SafeSide {}
@@ -175,6 +221,9 @@ public sealed interface SafeSide {
             case Present p -> count(before, SafeSide::there) > count(after, SafeSide::there);
             case Ranked ranked -> ranked.least(after) < ranked.least(before);
             case Rising rising -> rising.fell(before, after);
+            case Exact e -> !Canonical.of(new Value.Many(before)).equals(Canonical.of(new Value.Many(after)));
+            case Falling f -> Falling.most(after).compareTo(Falling.most(before)) > 0;
+            case Partly partly -> partly.side().lowers(partly.among(before), partly.among(after));
         };
     }
 
@@ -186,6 +235,9 @@ public sealed interface SafeSide {
             case Present p -> false;
             case Same s -> false;
             case With w -> false;
+            case Exact e -> false;
+            case Falling f -> false;
+            case Partly partly -> partly.side().isOff(partly.among(List.of(value)));
             case Ranked ranked -> ranked.least(List.of(value)) <= 0;
             case Rising rising -> rising.number(value).compareTo(BigDecimal.valueOf(rising.floor())) < 0;
         });
@@ -207,50 +259,6 @@ public sealed interface SafeSide {
 
     private static long count(List<Value> values, Predicate<Value> which) {
         return values.stream().filter(which).count();
-    }
-
-    /** The number in a text, or the seconds in one like {@code 7d}, {@code 720h0m0s} or {@code P30D}; empty when it is neither. */
-    static Optional<BigDecimal> number(String text) {
-        // A first look: most texts are no numbers, and an exception for each takes long.
-        if (text.isEmpty() || !(Character.isDigit(text.charAt(0)) || "+-.P".indexOf(text.charAt(0)) >= 0)) {
-            return Optional.empty();
-        }
-        int end = Math.max(0, text.length() - 1);
-        int seconds = switch (text.substring(end)) {
-            case "s" -> 1;
-            case "m" -> 60;
-            case "h" -> 60 * 60;
-            case "d" -> 24 * 60 * 60;
-            default -> 0;
-        };
-        try {
-            return text.length() > 40
-                    ? Optional.empty()
-                    : Optional.of(
-                            seconds == 0
-                                    ? new BigDecimal(text)
-                                    : new BigDecimal(text.substring(0, end)).multiply(BigDecimal.valueOf(seconds)));
-        } catch (NumberFormatException e) {
-            return duration(text);
-        }
-    }
-
-    /** As Go and ISO 8601 write one. */
-    private static Optional<BigDecimal> duration(String text) {
-        if (!Rising.DURATION.matcher(text).matches()) {
-            return Optional.empty();
-        }
-        try {
-            String[] parts = (text.startsWith("P") ? text : "PT" + text).split("T", 2);
-            Period days = parts[0].equals("P") && parts.length > 1 ? Period.ZERO : Period.parse(parts[0]);
-            Duration hours = parts.length > 1 ? Duration.parse("PT" + parts[1]) : Duration.ZERO;
-            // A month is a twelfth of 365 days: enough to tell the longer of two.
-            long seconds = days.toTotalMonths() * (Duration.ofDays(365).toSeconds() / 12)
-                    + Duration.ofDays(days.get(ChronoUnit.DAYS)).toSeconds();
-            return Optional.of(BigDecimal.valueOf(seconds).add(BigDecimal.valueOf(hours.toSeconds())));
-        } catch (DateTimeParseException | ArithmeticException e) {
-            return Optional.empty();
-        }
     }
 
     /** What the engine hides from people is still compared; only the outcome is told. */

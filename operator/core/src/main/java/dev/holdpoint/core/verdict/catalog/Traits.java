@@ -19,6 +19,8 @@ import java.util.stream.Stream;
  * @param credential whether making one hands out a new credential
  * @param backups those of the protections by which lost data comes back
  * @param standards those of the protections whose end loses nothing by itself, as that of a second zone or of encryption on the way
+ * @param contents those of the protections whose end deletes data by itself, with the very update: columns, volumes
+ * @param settings attributes whose settings stand over defaults that no plan shows, as the values of a chart
  * @param acts attribute path → patterns of values with which it later deletes, changes or starts something by itself
  * @param holders attributes that name who gets a role or policy
  * @param serves attributes that name data from elsewhere which can be reached through it, as the source of a replica
@@ -34,6 +36,8 @@ public record Traits(
         boolean credential,
         Set<String> backups,
         Set<String> standards,
+        Set<String> contents,
+        List<String> settings,
         Map<String, Set<String>> acts,
         List<String> holders,
         List<String> serves,
@@ -42,8 +46,8 @@ public record Traits(
         boolean overwrites) {
     /** Nobody and nothing. */
     public static final Traits NONE = new Traits(
-            Map.of(), List.of(), Map.of(), List.of(), false, Set.of(), Set.of(), Map.of(), List.of(), List.of(),
-            Set.of(), false, false);
+            Map.of(), List.of(), Map.of(), List.of(), false, Set.of(), Set.of(), Set.of(), List.of(), Map.of(),
+            List.of(), List.of(), Set.of(), false, false);
 
     /** In lists of values: where the attribute is not set. */
     public static final String ABSENT = "absent";
@@ -58,6 +62,8 @@ public record Traits(
         policies = List.copyOf(policies);
         backups = Frozen.set(backups);
         standards = Frozen.set(standards);
+        contents = Frozen.set(contents);
+        settings = List.copyOf(settings);
         acts = new LinkedHashMap<>(acts);
         holders = List.copyOf(holders);
         serves = List.copyOf(serves);

@@ -94,10 +94,13 @@ public record TypeFacts(
                 .toList();
         Set<Holds> every = new HashSet<>(all);
         told.forEach(every::addAll);
+        // Less than its type only where it says so before and afterwards: a table that becomes a view was a table.
+        boolean says = !told.isEmpty() && told.stream().noneMatch(Set::isEmpty);
+        Holds heaviest = told.stream().flatMap(Set::stream).reduce(says ? Holds.NOTHING : holds, Holds::or);
         return new TypeFacts(
                 type,
-                known || (!told.isEmpty() && told.stream().noneMatch(Set::isEmpty)),
-                every.stream().reduce(holds, Holds::or),
+                known || says,
+                heaviest,
                 every,
                 protections,
                 // What a thing says by itself to be data nobody can write into it again; a certificate can be.
@@ -105,12 +108,13 @@ public record TypeFacts(
                 protects,
                 identity,
                 traits,
-                restore,
+                heaviest.or(holds) == heaviest ? restore : "",
                 where);
     }
 
     private TypeFacts byNames(Value before, Value after) {
         Map<String, SafeSide> sides = new LinkedHashMap<>(protections);
+        sides.values().removeIf(side -> side instanceof SafeSide.Partly partly && !partly.isFor(before, after));
         if (before.bare() instanceof Value.Fields(var fields)) {
             Value later = after.bare();
             fields.forEach((name, old) -> {

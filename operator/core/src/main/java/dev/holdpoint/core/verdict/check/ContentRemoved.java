@@ -4,6 +4,7 @@ import dev.holdpoint.core.plan.Value;
 import dev.holdpoint.core.verdict.Finding;
 import dev.holdpoint.core.verdict.Rule;
 import dev.holdpoint.core.verdict.Tier;
+import dev.holdpoint.core.verdict.catalog.Catalog;
 import dev.holdpoint.core.verdict.catalog.Traits;
 import dev.holdpoint.core.verdict.difference.Armed;
 import dev.holdpoint.core.verdict.difference.Insiders;
@@ -12,7 +13,9 @@ import dev.holdpoint.core.verdict.evidence.Case;
 import dev.holdpoint.core.verdict.evidence.Weighed;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /** The thing stays, and what made it work goes. */
 final class ContentRemoved implements Check {
@@ -34,14 +37,7 @@ final class ContentRemoved implements Check {
         for (Weighed one : seen.arriving()) {
             if (!one.lost()) {
                 stopped(one).ifPresent(found::add);
-                List<Traits.Door> doors = one.facts().traits().doors();
-                Losses.between(
-                                seen.terms().catalog(),
-                                Insiders.of(
-                                        doors,
-                                        one.action().before(),
-                                        one.action().after()),
-                                one.action().after())
+                losses(seen.terms().catalog(), one)
                         .forEach((path, what) -> found.add(RULE.ask(Tier.HIGH)
                                 .at(one.action())
                                 .saw("`" + path + "` loses " + what + ".")
@@ -52,6 +48,18 @@ final class ContentRemoved implements Check {
             }
         }
         return found;
+    }
+
+    private static Map<String, String> losses(Catalog catalog, Weighed one) {
+        Traits traits = one.facts().traits();
+        Value before = one.action().before();
+        Value after = one.action().after();
+        Map<String, String> lost =
+                new TreeMap<>(Losses.between(catalog, Insiders.of(traits.doors(), before, after), after));
+        if (!lost.containsValue(Losses.ALL)) {
+            Losses.stopped(catalog, traits.settings(), before, after).forEach(path -> lost.put(path, Losses.ALL));
+        }
+        return lost;
     }
 
     /** The thing as a whole is switched off; where the switch protects something, the rules for protections tell of it. */

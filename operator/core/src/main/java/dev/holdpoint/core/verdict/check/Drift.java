@@ -57,7 +57,8 @@ final class Drift implements Check {
         for (PlannedAction action : seen.plan().drift()) {
             Weighed one = new Weighed(action, seen.terms().catalog().facts(action, action.address()));
             List<Lowered> lowered = Lowered.in(one).stream()
-                    .filter(protection -> !drifted.isPutBack(protection))
+                    // An autoscaler sheds volumes as it was told to; no approval brings them back.
+                    .filter(protection -> !protection.isOfScaling() && !drifted.isPutBack(protection))
                     .toList();
             Optional<Finding> lost = lost(seen, one);
             lost.ifPresent(found::add);

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 final class Guarded implements Check {
     static final Rule RULE = new Rule(
             "guarded",
-            "a thing under a DeletionGuard is deleted, replaced, forgotten, moved, imported over, or loses a protection",
+            "a thing under a DeletionGuard is deleted, replaced, forgotten, moved, imported over, or loses a protection, or a column or volume by an update",
             "refuse; ask, critical, when people lifted the guard for exactly this address before the change was opened",
             "People signed that this thing stays; lifting a guard and destroying are never one change.");
 
@@ -119,6 +119,10 @@ final class Guarded implements Check {
         if (action.importing()) {
             return Optional.of("import it");
         }
-        return Lowered.in(one).isEmpty() ? Optional.empty() : Optional.of("lower a protection of it");
+        List<Lowered> lowered = Lowered.in(one);
+        if (lowered.stream().anyMatch(Lowered::ofContents)) {
+            return Optional.of("delete some of what it holds");
+        }
+        return lowered.isEmpty() ? Optional.empty() : Optional.of("lower a protection of it");
     }
 }

@@ -1,5 +1,6 @@
 package dev.holdpoint.core.verdict.check;
 
+import dev.holdpoint.core.plan.Address;
 import dev.holdpoint.core.plan.Effect;
 import dev.holdpoint.core.plan.Value;
 import dev.holdpoint.core.text.Frozen;
@@ -10,12 +11,15 @@ import dev.holdpoint.core.verdict.Tier;
 import dev.holdpoint.core.verdict.catalog.Catalog;
 import dev.holdpoint.core.verdict.catalog.Exposed;
 import dev.holdpoint.core.verdict.catalog.Traits;
+import dev.holdpoint.core.verdict.difference.ClusterRights;
 import dev.holdpoint.core.verdict.difference.Effort;
+import dev.holdpoint.core.verdict.difference.GoogleRights;
 import dev.holdpoint.core.verdict.difference.Masters;
 import dev.holdpoint.core.verdict.difference.NodeRights;
 import dev.holdpoint.core.verdict.difference.PolicyChange;
 import dev.holdpoint.core.verdict.difference.Unordered;
 import dev.holdpoint.core.verdict.evidence.Case;
+import dev.holdpoint.core.verdict.evidence.Names;
 import dev.holdpoint.core.verdict.evidence.PolicyTexts;
 import dev.holdpoint.core.verdict.evidence.Target;
 import dev.holdpoint.core.verdict.evidence.Weighed;
@@ -33,10 +37,11 @@ final class IdentityWidened implements Check {
             "a policy document allows what the old one did not, and that has a wildcard, changes identities, hands out data or"
                     + " secrets of everything, or is for an account, a person or everybody; or it denies less, or asks for less; or a"
                     + " role that permits nearly everything is given to somebody; or a credential is made"
-                    + "; or a container gets rights over the machine that it runs on",
+                    + "; or a container gets rights over the machine that it runs on; or a role of Kubernetes may delete namespaces or volumes, or change what the cluster admits; or an account of another project gets a right in Google Cloud",
             "ask, high",
             "Whoever takes over one thing then has whatever it may do.");
 
+    private static final Set<String> ACCOUNTS = Set.of("google_service_account", "google_project_service_identity");
     private static final String UNCHECKED = "bypass_policy_lockout_safety_check";
 
     @Override
@@ -100,10 +105,28 @@ final class IdentityWidened implements Check {
         for (PolicyTexts.Change change : PolicyTexts.changes(catalog, one, before, after)) {
             more.addAll(PolicyChange.of(catalog, effort, change.before(), change.after(), isNew(seen, one)));
         }
+        Set<String> rights = ClusterRights.more(before, after);
+        // A wildcard that is new says more than any list of what it covers.
+        if (roles.isEmpty() && !rights.isEmpty()) {
+            more.add("it may " + Sentences.list(rights));
+        }
+        if (!roles.containsKey("member") && !isOwnAccount(seen, one)) {
+            more.addAll(GoogleRights.more(one.action().type(), before, after));
+        }
         if (roles.isEmpty() && Masters.grow(catalog, before, after)) {
             more.add("somebody comes into a group that may do everything in a cluster (`system:masters`)");
         }
         return more;
+    }
+
+    /** The one member is an account that this configuration manages, by the name that Google gave it. */
+    private static boolean isOwnAccount(Case seen, Weighed one) {
+        return one.action().type().endsWith("_iam_member")
+                && Names.only(
+                        seen,
+                        one,
+                        "member",
+                        name -> ACCOUNTS.contains(Address.type(name.thing())) && Names.isGiven(seen, name));
     }
 
     /** Whether what the policy guards is made by this plan; where AWS is told not to check a key's policy, nothing speaks for it. */

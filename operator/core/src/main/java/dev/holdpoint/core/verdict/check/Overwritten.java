@@ -6,19 +6,16 @@ import dev.holdpoint.core.verdict.Finding;
 import dev.holdpoint.core.verdict.Rule;
 import dev.holdpoint.core.verdict.Sentences;
 import dev.holdpoint.core.verdict.Tier;
-import dev.holdpoint.core.verdict.catalog.Catalog;
 import dev.holdpoint.core.verdict.catalog.Holds;
-import dev.holdpoint.core.verdict.catalog.Phrase;
 import dev.holdpoint.core.verdict.catalog.TypeFacts;
-import dev.holdpoint.core.verdict.difference.Leaves;
+import dev.holdpoint.core.verdict.difference.Wipes;
 import dev.holdpoint.core.verdict.evidence.Case;
+import dev.holdpoint.core.verdict.evidence.Lowered;
 import dev.holdpoint.core.verdict.evidence.Manifests;
 import dev.holdpoint.core.verdict.evidence.Weighed;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.regex.Pattern;
 
 /** The thing stays, and what was in it is gone. By names, since each provider calls it otherwise and none calls it a deletion. */
@@ -26,7 +23,8 @@ final class Overwritten implements Check {
     static final Rule RULE = new Rule(
             "data-overwritten",
             "a backup is restored over something that is there: an update says from what, or a thing is made whose only work is"
-                    + " to restore; or a program that runs with the apply drops or empties tables, schemas or databases",
+                    + " to restore; or a program that runs with the apply drops or empties tables, schemas or databases, or deletes folders, disks or objects"
+                    + "; or an update deletes columns or volumes by itself",
             "ask, critical",
             "What was written since is gone as soon as this is applied, and the plan calls it an update or something new.");
 
@@ -38,15 +36,10 @@ final class Overwritten implements Check {
     private static final Pattern SOURCE = Pattern.compile(
             "(.+_)?restore_((to_|from_)?(point_in_time|backup|snapshot|time|date|source|latest)(_.+)?|context)|backupdr_backup");
 
-    /** Attributes whose text is run; not the one that is for taking it back. */
-    private static final Pattern RUN =
-            Pattern.compile("(?i)(^|\\.)((create_)?sql|execute|query(_list)?|queries|statements?|ddl|commands?"
-                    + "|args|arguments|(sql_)?script(_content)?|input)(\\.\\d+)*$");
+    /** Runs once, as a job does. */
+    private static final Pattern POD = Pattern.compile("Pod|kubernetes_pod(_v1)?");
 
     private static final Value OFF = new Value.Flag(false);
-
-    private static final List<String> ENDS =
-            List.of("*drop table *", "*drop schema *", "*drop database *", "*drop keyspace *", "*truncate table *");
 
     @Override
     public Rule rule() {
@@ -64,6 +57,9 @@ final class Overwritten implements Check {
                         .map(saw -> restored(one, saw))
                         .ifPresent(found::add);
                 ended(seen, one).ifPresent(found::add);
+                Lowered.in(one).stream()
+                        .filter(Lowered::ofContents)
+                        .forEach(lowered -> found.add(emptied(one, lowered.sentence())));
             }
         }
         return found;
@@ -103,30 +99,22 @@ final class Overwritten implements Check {
         if (!runsNow(one)) {
             return Optional.empty();
         }
-        Catalog catalog = seen.terms().catalog();
         // What is replaced runs again, whatever it says.
-        Set<Value> old = new HashSet<>(
-                one.action().effect() == Effect.UPDATE
-                        ? Leaves.of(one.action().before().bare(), catalog).values()
-                        : List.of());
-        return Leaves.of(one.action().after().bare(), catalog).entrySet().stream()
-                .filter(leaf -> RUN.matcher(leaf.getKey()).find() && !old.contains(leaf.getValue()))
-                .filter(leaf ->
-                        leaf.getValue().plain().filter(Overwritten::ends).isPresent())
-                .findFirst()
-                .map(leaf -> RULE.ask(Tier.CRITICAL)
-                        .at(one.action())
-                        .saw("`" + Sentences.place(leaf.getKey())
-                                + "` runs with the apply, and drops or empties what holds data.")
-                        .approvers(
-                                "Ask what reads these tables, and when they were last written to.",
-                                "Have a backup made first, and ask how it is brought back."));
+        Value before =
+                one.action().effect() == Effect.UPDATE ? one.action().before().bare() : Value.nothing();
+        return Wipes.first(seen.terms().catalog(), before, one.action().after().bare())
+                .map(path -> emptied(
+                        one,
+                        "`" + Sentences.place(path) + "` runs with the apply, and drops or empties what holds data."));
     }
 
-    private static boolean ends(String text) {
-        Phrase words = Phrase.of(text + " ");
-        return ENDS.stream().anyMatch(words::matches)
-                || (words.matches("*delete from *") && !words.matches("* where *"));
+    private static Finding emptied(Weighed one, String saw) {
+        return RULE.ask(Tier.CRITICAL)
+                .at(one.action())
+                .saw(saw)
+                .approvers(
+                        "Ask what reads this data, and when it was last written to.",
+                        "Have a backup made first, and ask how it is brought back.");
     }
 
     /** What acts by being made. Of a type that no catalog knows, nobody can say that it does not. */
@@ -134,6 +122,8 @@ final class Overwritten implements Check {
         TypeFacts facts = one.facts();
         return !facts.known()
                 || facts.traits().beyond()
+                || POD.matcher(Manifests.kind(one.action()).orElse(one.action().type()))
+                        .matches()
                 // A database that is there runs what is added to its statements.
                 || (one.action().effect() == Effect.UPDATE
                         && facts.traits().acts().containsKey("ddl"))

@@ -36,7 +36,7 @@ final class ProtectionLowered implements Check {
         List<Finding> found = new ArrayList<>();
         for (Weighed one : seen.weighed()) {
             for (Lowered lowered : Lowered.in(seen, one)) {
-                if (lowered.ofBackups()) {
+                if (lowered.ofBackups() || lowered.ofContents()) {
                     continue;
                 }
                 found.add(RULE.ask(lowered.tier())

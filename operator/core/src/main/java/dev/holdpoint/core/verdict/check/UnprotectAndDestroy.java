@@ -16,7 +16,7 @@ import java.util.List;
 final class UnprotectAndDestroy implements Check {
     static final Rule RULE = new Rule(
             "unprotect-and-destroy",
-            "one plan lowers a protection and deletes, replaces or forgets what it protected; where the link between the"
+            "one plan lowers a protection and deletes, replaces or forgets what it protected, or deletes some of what that holds; where the link between the"
                     + " two is not known yet, they are taken to belong together; not a firewall or the like that is deleted with"
                     + " what it stood before, where that holds no data, keys or secrets",
             "refuse",
@@ -32,9 +32,15 @@ final class UnprotectAndDestroy implements Check {
         List<Finding> found = new ArrayList<>();
         Gone gone = seen.made().gone();
         for (Weighed one : seen.weighed()) {
-            for (Lowered lowered : Lowered.in(seen, one)) {
-                if (lowered.keeps() && !endsWithTheThing(gone, lowered)) {
+            List<Lowered> all = Lowered.in(seen, one);
+            for (Lowered lowered : all) {
+                if (lowered.keeps() && !lowered.ofContents() && !endsWithTheThing(gone, lowered)) {
                     gone.without(lowered).ifPresent(lost -> found.add(finding(lowered, lost)));
+                    all.stream()
+                            .filter(Lowered::ofContents)
+                            .findFirst()
+                            .ifPresent(emptied -> found.add(
+                                    refuse(one, lowered.sentence() + " In the same plan " + emptied.sentence())));
                 }
             }
         }
@@ -79,10 +85,16 @@ final class UnprotectAndDestroy implements Check {
     }
 
     private static Finding refuse(Weighed at, String lowered, Weighed gone) {
+        return refuse(
+                at,
+                lowered + " In the same plan " + gone.action().address() + " (" + gone.what() + ") gets "
+                        + gone.action().effect().word() + ".");
+    }
+
+    private static Finding refuse(Weighed at, String saw) {
         return RULE.refuse(Tier.CRITICAL)
                 .at(at.action())
-                .saw(lowered + " In the same plan " + gone.action().address() + " (" + gone.what() + ") gets "
-                        + gone.action().effect().word() + ".")
+                .saw(saw)
                 .requester(
                         "Keep the protection, and take back what destroys the thing.",
                         "If both are really wanted they are two changes: first the one that lowers the protection, with its"

@@ -1,6 +1,6 @@
 package dev.holdpoint.core.verdict.difference;
 
-import dev.holdpoint.core.verdict.catalog.SafeSide;
+import dev.holdpoint.core.verdict.catalog.Quantity;
 import java.math.BigDecimal;
 import java.util.Comparator;
 import java.util.Map;
@@ -100,7 +100,7 @@ final class Conditions {
 
     private static Optional<BigDecimal> single(Set<String> values) {
         return values.size() == 1
-                ? values.stream().min(Comparator.naturalOrder()).flatMap(SafeSide::number)
+                ? values.stream().min(Comparator.naturalOrder()).flatMap(Quantity::of)
                 : Optional.empty();
     }
 }

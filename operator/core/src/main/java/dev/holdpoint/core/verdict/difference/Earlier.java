@@ -5,7 +5,8 @@ import dev.holdpoint.core.plan.Value;
 import dev.holdpoint.core.text.Frozen;
 import dev.holdpoint.core.verdict.catalog.Catalog;
 import dev.holdpoint.core.verdict.catalog.Exposed;
-import dev.holdpoint.core.verdict.catalog.SafeSide;
+import dev.holdpoint.core.verdict.catalog.Quantity;
+import dev.holdpoint.core.verdict.catalog.Traits;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -36,6 +37,9 @@ final class Earlier {
             "num_newer_versions",
             "newer_noncurrent_versions");
 
+    /** Whether a rule of Google's is for live objects, older versions or both. Its provider fills that in anew with each edit. */
+    private static final String STATE = "with_state";
+
     /** Of two rules that are compared. */
     private static final int STEPS = 200;
 
@@ -46,11 +50,17 @@ final class Earlier {
      * @param soonest of those that are numbers
      * @param about all that it says besides, but for how long it waits
      * @param waits in the order in which they stand in it
+     * @param states of the objects that it is for
      */
-    private record Rule(Set<String> words, Optional<BigDecimal> soonest, Value about, List<Value> waits) {
+    private record Rule(
+            Set<String> words, Optional<BigDecimal> soonest, Value about, List<Value> waits, List<String> states) {
+        boolean isForAllOf(Rule other) {
+            return states.equals(other.states) || states.stream().allMatch(Set.of("ANY", Traits.ABSENT)::contains);
+        }
+
         boolean acts(String word) {
             return words.contains(word)
-                    || SafeSide.number(word)
+                    || Quantity.of(word)
                             .filter(now -> soonest.filter(was -> was.compareTo(now) <= 0)
                                     .isPresent())
                             .isPresent();
@@ -93,6 +103,7 @@ final class Earlier {
                         .anyMatch(was ->
                                 effort.allows((double) STEPS * (1 + now.waits().size()))
                                         && was.acts(word)
+                                        && was.isForAllOf(now)
                                         && now.waitsAsLongAs(was))
                 || keepsAsMuch(word);
     }
@@ -100,12 +111,12 @@ final class Earlier {
     private Rule rule(Value block) {
         Set<String> words = new HashSet<>(Exposed.words(block.at(String.join(".", path))));
         Optional<BigDecimal> soonest = words.stream()
-                .flatMap(word -> SafeSide.number(word).stream())
+                .flatMap(word -> Quantity.of(word).stream())
                 .filter(number -> number.signum() > 0)
                 .min(Comparator.naturalOrder());
         List<Value> waits = new ArrayList<>();
         Value about = whole ? Value.nothing() : about(Canonical.of(Canonical.without(block, path)), waits);
-        return new Rule(words, soonest, about, waits);
+        return new Rule(words, soonest, about, waits, Exposed.words(block.at("condition." + STATE)));
     }
 
     private static Value about(Value value, List<Value> waits) {
@@ -117,7 +128,9 @@ final class Earlier {
                     if (wait) {
                         waits.add(one);
                     }
-                    rest.put(name, wait ? Value.nothing() : about(one, waits));
+                    if (!name.equals(STATE)) {
+                        rest.put(name, wait ? Value.nothing() : about(one, waits));
+                    }
                 });
                 yield new Value.Fields(rest);
             }
@@ -169,9 +182,9 @@ final class Earlier {
         return now.equals(was)
                 || (now instanceof Value.Digits(var more)
                         && was instanceof Value.Digits(var less)
-                        && SafeSide.number(less)
+                        && Quantity.of(less)
                                 .filter(number -> number.signum() > 0)
-                                .filter(number -> SafeSide.number(more)
+                                .filter(number -> Quantity.of(more)
                                         .filter(next -> number.compareTo(next) <= 0)
                                         .isPresent())
                                 .isPresent());

@@ -1,11 +1,13 @@
 package dev.holdpoint.core.verdict.difference;
 
+import dev.holdpoint.core.plan.Marks;
 import dev.holdpoint.core.plan.Unmatched;
 import dev.holdpoint.core.plan.Value;
 import dev.holdpoint.core.text.Frozen;
 import dev.holdpoint.core.verdict.Sentences;
 import dev.holdpoint.core.verdict.catalog.Catalog;
-import dev.holdpoint.core.verdict.catalog.SafeSide;
+import dev.holdpoint.core.verdict.catalog.Quantity;
+import dev.holdpoint.core.verdict.difference.Settings.Setting;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,6 +19,9 @@ import java.util.stream.Stream;
 
 /** What a thing had and the next version of it has no more. Keys that are hidden from people are counted, not named. */
 public final class Losses {
+    /** What is lost where none of something runs any more. */
+    public static final String ALL = "all of them";
+
     /** Words about a thing, which nothing depends on. */
     private static final Set<String> WORDS = Set.of(
             "tag",
@@ -87,6 +92,37 @@ public final class Losses {
     }
 
     /**
+     * Places of settings that let none of something run from now on, whatever the default was.
+     *
+     * @param settings attributes that stand over defaults
+     */
+    public static List<String> stopped(Catalog catalog, List<String> settings, Value before, Value after) {
+        if (settings.isEmpty() || before.isEmpty()) {
+            return List.of();
+        }
+        Map<String, Setting> was = Settings.of(catalog, settings, before.bare());
+        return Settings.of(catalog, settings, after.bare()).entrySet().stream()
+                .filter(one -> isCount(one.getKey())
+                        && nones(one.getValue().values())
+                                > (was.containsKey(one.getKey())
+                                        ? nones(was.get(one.getKey()).values())
+                                        : 0))
+                .map(Map.Entry::getValue)
+                .map(one -> Marks.hides(after.at(one.attribute()).getFirst())
+                        ? one.attribute()
+                        : Sentences.place(one.path()))
+                .toList();
+    }
+
+    private static boolean isCount(String path) {
+        return COUNTS.contains(path.substring(path.lastIndexOf('.') + 1));
+    }
+
+    private static long nones(List<Value> counts) {
+        return counts.stream().filter(Losses::isNone).count();
+    }
+
+    /**
      * A value, and the same one with its marks: to compare by, and to tell what may be named.
      *
      * @param marked a {@link Value.Secret} also for all that stands below one
@@ -124,10 +160,8 @@ public final class Losses {
             items(path, before, List.of(before.value()), after); // policies write one item without its list
             return;
         }
-        if (COUNTS.contains(path.substring(path.lastIndexOf('.') + 1))
-                && isNone(after.value())
-                && !before.value().isEmpty()) {
-            found.put(Sentences.place(path), "all of them");
+        if (isCount(path) && isNone(after.value()) && !before.value().isEmpty()) {
+            found.put(Sentences.place(path), ALL);
             return;
         }
         switch (before.value()) {
@@ -144,7 +178,7 @@ public final class Losses {
 
     private static boolean isNone(Value count) {
         return count.plain()
-                .flatMap(SafeSide::number)
+                .flatMap(Quantity::of)
                 .filter(number -> number.signum() == 0)
                 .isPresent();
     }

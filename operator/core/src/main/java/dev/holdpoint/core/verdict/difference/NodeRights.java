@@ -18,6 +18,8 @@ public final class NodeRights {
             Pattern.compile("true"),
             Pattern.compile("(.+\\.)?host_path\\.path"),
             Pattern.compile("(?s).+"),
+            Pattern.compile(".*pod_security\\.kubernetes\\.io/enforce"),
+            Pattern.compile("privileged"),
             Pattern.compile("(.+\\.)?capabilities\\.add"),
             Pattern.compile("ALL|(CAP_)?(SYS_ADMIN|SYS_MODULE|SYS_RAWIO|DAC_READ_SEARCH|BPF)"));
 

@@ -110,6 +110,15 @@ public final class Openings {
                     .toList();
         }
 
+        /** Whether an attribute is set, or a block is there. */
+        boolean has(String name) {
+            return !set(List.of(name)).isEmpty()
+                    || inside.at(name).stream()
+                            .anyMatch(value -> value instanceof Value.Many(var items)
+                                    && items.stream()
+                                            .anyMatch(item -> item instanceof Value.Fields && !item.isEmpty()));
+        }
+
         boolean meets(String name, Set<String> wanted) {
             return words(name).stream()
                     .anyMatch(word -> word.equals(UNKNOWN)
@@ -230,12 +239,19 @@ public final class Openings {
                 .allMatch(condition -> new Block(block, thing).meets(condition.getKey(), condition.getValue()));
     }
 
+    /** Whether a thing has such doors at all: of all manifests only a few kinds do. */
+    static boolean isOf(Traits.Door door, Value thing) {
+        return door.when().entrySet().stream()
+                .filter(condition -> condition.getKey().startsWith(OUTSIDE))
+                .allMatch(condition -> new Block(thing, thing).meets(condition.getKey(), condition.getValue()));
+    }
+
     private void read(Traits.Door door, Block block) {
         boolean lets = lets(door, block.inside(), block.thing());
         List<String> set = block.set(door.sources());
         boolean open = set.isEmpty()
                 && !door.unless().isEmpty()
-                && block.set(door.unless()).isEmpty();
+                && door.unless().stream().noneMatch(block::has);
         List<String> sources = open ? List.of(ANY) : set;
         if (!lets || sources.isEmpty()) {
             return;

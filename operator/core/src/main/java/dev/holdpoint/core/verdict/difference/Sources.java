@@ -50,7 +50,8 @@ public final class Sources {
         Map<String, Set<String>> old = of(before);
         List<String> opened = new ArrayList<>();
         // Of a firewall that the catalog knows it says what lets in.
-        boolean told = !facts.traits().doors().isEmpty() || (facts.known() && facts.holds() == Holds.NETWORK);
+        boolean told = facts.traits().doors().stream().anyMatch(door -> Openings.isOf(door, after))
+                || (facts.known() && facts.holds() == Holds.NETWORK);
         of(after).forEach((path, words) -> {
             Set<String> was = old.getOrDefault(path, Set.of());
             boolean named = facts.traits().exposures().containsKey(path)

@@ -2,6 +2,7 @@ package dev.holdpoint.core.verdict.difference;
 
 import dev.holdpoint.core.plan.Value;
 import dev.holdpoint.core.text.Frozen;
+import dev.holdpoint.core.verdict.catalog.Quantity;
 import dev.holdpoint.core.verdict.catalog.SafeSide;
 import java.util.List;
 import java.util.Locale;
@@ -19,11 +20,13 @@ public enum Telling {
     OPENS,
     /** More is better: {@code retention_days}. */
     KEEPS,
+    /** The same in Kafka's words, where -1 is for ever: {@code retention.ms}. Elsewhere it may mean none. */
+    KEEPS_MESSAGES,
     /** That it is there is good, as the address of a login is. */
     STAYS,
     /** Newer is better: {@code min_tls_version}. */
     MODERN,
-    /** Whoever stands there answers for all that is called by a name: {@code name_servers}. */
+    /** Any other word is news: whoever stands in {@code name_servers} answers for all that is called by a name. */
     LEADS,
     NOTHING;
 
@@ -57,11 +60,22 @@ public enum Telling {
     private static final Pattern NUMBERS = Pattern.compile("insights|metric|alive");
 
     /** Of these the name before says what is meant. */
-    private static final Pattern COUNTS = Pattern.compile("count|days|value|hours|weeks|months|duration|period");
+    private static final Pattern COUNTS =
+            Pattern.compile("count|days|value|hours|weeks|months|duration|period|minutes|seconds|ms|bytes");
 
     private static final Pattern HUMP = Pattern.compile("([a-z0-9])([A-Z])");
 
     private static final Pattern NAME_SERVERS = Pattern.compile("name_?servers?");
+
+    /** Whether Kafka keeps the newest message of each key, or those of the last days: each deletes what the other kept. */
+    private static final String CLEANUP = "cleanup_policy";
+
+    /** A chart that no longer brings the definition of a kind deletes it, and Kubernetes every object of that kind. */
+    private static final Pattern DEFINITIONS = Pattern.compile("_install_crds?$|^crds?_(install|create)$");
+
+    private static final Pattern KAFKA = Pattern.compile("retention\\.(ms|bytes|minutes|hours)$");
+
+    private static final Value ENDLESS = new Value.Text("-1");
 
     /** What lets more in, or past a check, when it is on. */
     private static final Pattern OPENING =
@@ -100,13 +114,20 @@ public enum Telling {
         boolean counts = COUNTS.matcher(name).matches();
         if ((KEPT.matcher(name).find() || (counts && KEPT.matcher(parent).find()))
                 && !NUMBERS.matcher(name).find()) {
-            return KEEPS;
+            return KAFKA.matcher(path).find() ? KEEPS_MESSAGES : KEEPS;
         }
         if (TlsVersion.isSetBy(name)) {
             return MODERN;
         }
         if (NAME_SERVERS.matcher(name).matches() || NAME_SERVERS.matcher(parent).matches()) {
             return LEADS;
+        }
+        String both = parent + "_" + name;
+        if (both.endsWith(CLEANUP)) {
+            return LEADS;
+        }
+        if (DEFINITIONS.matcher(both).find()) {
+            return GUARDS;
         }
         if (OPENING.matcher(name).find()) {
             return AGAINST.matcher(name).find() ? GUARDS : OPENS;
@@ -124,7 +145,8 @@ public enum Telling {
         return switch (this) {
             case GUARDS -> others(OFF, after) < others(OFF, before) && count(OFF, after) > count(OFF, before);
             case OPENS -> count(ON, after) > count(ON, before) && count(OFF, after) < count(OFF, before);
-            case KEEPS -> new SafeSide.Rising(1, false).lowers(before, after);
+            case KEEPS -> GUARDS.lowers(before, after) || new SafeSide.Rising(1, false).lowers(before, after);
+            case KEEPS_MESSAGES -> !isEndless(after) && (isEndless(before) || KEEPS.lowers(before, after));
             case STAYS -> others(OFF, after) < others(OFF, before);
             case MODERN -> TlsVersion.falls(before, after);
             case LEADS -> {
@@ -133,6 +155,26 @@ public enum Telling {
             }
             case NOTHING -> false;
         };
+    }
+
+    /** Whether it may let go of a default that nobody sees. */
+    public boolean mayLower(List<Value> set) {
+        return switch (this) {
+            case GUARDS, STAYS -> count(OFF, set) > 0;
+            case OPENS -> count(ON, set) > 0;
+            case KEEPS -> count(OFF, set) > 0 || set.stream().anyMatch(Telling::isNumber);
+            case KEEPS_MESSAGES -> !isEndless(set);
+            case LEADS -> true;
+            case MODERN, NOTHING -> false;
+        };
+    }
+
+    private static boolean isNumber(Value value) {
+        return value.plain().flatMap(Quantity::of).isPresent();
+    }
+
+    private static boolean isEndless(List<Value> values) {
+        return values.size() == 1 && values.getFirst().plain().equals(ENDLESS.plain());
     }
 
     private static long count(Set<String> words, List<Value> values) {

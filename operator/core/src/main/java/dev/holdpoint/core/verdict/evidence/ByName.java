@@ -8,19 +8,25 @@ import dev.holdpoint.core.verdict.catalog.Catalog;
 import dev.holdpoint.core.verdict.catalog.Holds;
 import dev.holdpoint.core.verdict.difference.Armed;
 import dev.holdpoint.core.verdict.difference.Grouped;
+import dev.holdpoint.core.verdict.difference.Settings;
+import dev.holdpoint.core.verdict.difference.Settings.Setting;
 import dev.holdpoint.core.verdict.difference.Telling;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * What an update gives up by the names of its attributes, at any depth: providers add attributes faster than any catalog learns
  * them, and of many types no catalog knows anything.
  *
  * @param path names joined by dots, without indices
- * @param before for people
+ * @param before for people; empty where it is secret
  * @param after for people
  * @param backup whether lost data came back by it
  */
@@ -49,6 +55,7 @@ public record ByName(String path, String before, String after, boolean backup) {
     /** Where a record says what it leads to. */
     private static final Pattern TARGETS = Pattern.compile("records|rrdatas|content|value|record\\.exchange");
 
+    private static final String UNSEEN = "whatever it was";
     private static final Value ON = new Value.Text("on");
     private static final Value OFF = new Value.Text("off");
 
@@ -78,7 +85,68 @@ public record ByName(String path, String before, String after, boolean backup) {
                 });
             }
         }
-        return found;
+        // The same setting is seen once in its file, and once as it comes out in the end.
+        Set<String> told = found.stream().map(ByName::path).collect(Collectors.toSet());
+        overDefaults(catalog, one).filter(hint -> !told.contains(hint.path())).forEach(found::add);
+        return shown(one, found);
+    }
+
+    /** What is written for the first time had a value all the same: the chart's, or the broker's. */
+    private static Stream<ByName> overDefaults(Catalog catalog, Weighed one) {
+        List<String> attributes = one.facts().traits().settings();
+        if (attributes.isEmpty()) {
+            return Stream.empty();
+        }
+        Map<String, Setting> before =
+                Settings.of(catalog, attributes, one.action().before().bare());
+        return Settings.of(catalog, attributes, one.action().after().bare()).entrySet().stream()
+                .flatMap(now ->
+                        lowered(
+                                one,
+                                now.getValue(),
+                                Optional.ofNullable(before.get(now.getKey())).map(Setting::values))
+                                .stream());
+    }
+
+    private static Optional<ByName> lowered(Weighed one, Setting now, Optional<List<Value>> before) {
+        if (before.equals(Optional.of(now.values()))) {
+            return Optional.empty();
+        }
+        if (now.path().equals(now.attribute()) && now.values().contains(Value.unknown())) {
+            return Optional.of(new ByName(now.path(), UNSEEN, "what is known only after apply", false));
+        }
+        Telling telling = Telling.of(now.path());
+        List<Value> was = before.orElse(List.of());
+        return (before.isEmpty() ? telling.mayLower(now.values()) : telling.lowers(was, now.values()))
+                ? Optional.of(new ByName(
+                        now.path(),
+                        before.isEmpty() ? UNSEEN : word(was, now.values()),
+                        word(now.values(), was),
+                        isOfBackups(one, now.path())))
+                : Optional.empty();
+    }
+
+    /** Of a document that is secret as a whole, neither names nor values are told: no redaction knows them one by one. */
+    private static List<ByName> shown(Weighed one, List<ByName> found) {
+        Map<String, Boolean> secret = new HashMap<>();
+        return found.stream()
+                .map(hint -> {
+                    String attribute = hint.path().split("\\.", 2)[0];
+                    return secret.computeIfAbsent(
+                                    attribute,
+                                    name -> isSecret(one.action().before(), name)
+                                            || isSecret(one.action().after(), name))
+                            ? new ByName(attribute, "", "", hint.backup())
+                            : hint;
+                })
+                .distinct()
+                .toList();
+    }
+
+    private static boolean isSecret(Value thing, String attribute) {
+        Value value = thing.at(attribute).getFirst();
+        return value instanceof Value.Secret
+                || (value instanceof Value.Many(var items) && items.stream().anyMatch(Value.Secret.class::isInstance));
     }
 
     /** Whoever answers for a part of a domain, or takes its mail in, is no target among others. */
@@ -108,7 +176,7 @@ public record ByName(String path, String before, String after, boolean backup) {
                 .filter(name -> Telling.of(name).lowers(List.of(ON), set)
                         || Telling.of(name).lowers(List.of(OFF), set))
                 .filter(name -> now.keySet().stream().noneMatch(attribute -> Target.isNew(seen, one, attribute)))
-                .map(name -> new ByName(name, "whatever it was", word(set, List.of()), isOfBackups(one, name)))
+                .map(name -> new ByName(name, UNSEEN, word(set, List.of()), isOfBackups(one, name)))
                 .toList();
     }
 
@@ -141,6 +209,8 @@ public record ByName(String path, String before, String after, boolean backup) {
 
     /** For people, in the middle of a sentence. */
     public String words() {
-        return "`" + Sentences.place(path) + "` goes from " + before + " to " + after;
+        return before.isEmpty()
+                ? "a setting inside `" + Sentences.place(path) + "`, which is marked as sensitive, is lowered"
+                : "`" + Sentences.place(path) + "` goes from " + before + " to " + after;
     }
 }

@@ -58,7 +58,7 @@ public record Case(
     public static Case of(Plan plan, Terms terms) {
         List<Weighed> weighed = plan.effective().stream()
                 .map(action -> Manifests.read(terms.catalog(), action))
-                .map(action -> new Weighed(action, terms.catalog().facts(action, action.address())))
+                .map(action -> Opened.weigh(terms.catalog(), action))
                 .toList();
         return new Case(
                 plan,

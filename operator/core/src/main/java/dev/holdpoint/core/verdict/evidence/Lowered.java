@@ -2,10 +2,12 @@ package dev.holdpoint.core.verdict.evidence;
 
 import dev.holdpoint.core.plan.Canonical;
 import dev.holdpoint.core.plan.Effect;
+import dev.holdpoint.core.plan.Unmatched;
 import dev.holdpoint.core.plan.Value;
 import dev.holdpoint.core.verdict.Sentences;
 import dev.holdpoint.core.verdict.Tier;
 import dev.holdpoint.core.verdict.catalog.Holds;
+import dev.holdpoint.core.verdict.catalog.Quantity;
 import dev.holdpoint.core.verdict.catalog.SafeSide;
 import dev.holdpoint.core.verdict.catalog.TypeFacts;
 import java.util.ArrayList;
@@ -101,7 +103,7 @@ public record Lowered(Weighed one, String path, String before, String after) {
         return side != null
                 && (!(side instanceof SafeSide.Rising)
                         || before.isEmpty()
-                        || before.plain().flatMap(SafeSide::number).isPresent());
+                        || before.plain().flatMap(Quantity::of).isPresent());
     }
 
     /** What an action gives up of what is known to be there. */
@@ -115,7 +117,11 @@ public record Lowered(Weighed one, String path, String before, String after) {
             Value before = one.action().before().bare();
             Value after = one.action().after().bare();
             one.facts().protections().forEach((path, side) -> {
-                if (side.lowers(before.at(path), after.at(path))) {
+                // What is made anew loses all that it held, and is judged for that; a view has columns, and holds
+                // nothing.
+                boolean moot = one.facts().traits().contents().contains(path)
+                        && (one.lost() || !one.facts().holds().stateful());
+                if (!moot && side.lowers(before.at(path), after.at(path))) {
                     found.add(new Lowered(
                             one,
                             path,
@@ -130,6 +136,16 @@ public record Lowered(Weighed one, String path, String before, String after) {
     /** Whether it is one of those by which lost data comes back: {@code BackupLowered} tells of it. */
     public boolean ofBackups() {
         return one.facts().traits().backups().contains(path);
+    }
+
+    /** Whether data is deleted by it at once: {@code Overwritten} tells of it. */
+    public boolean ofContents() {
+        return one.facts().traits().contents().contains(path);
+    }
+
+    /** Whether data goes because the thing was told beforehand to let it go. */
+    public boolean isOfScaling() {
+        return ofContents() && one.facts().protections().get(path) instanceof SafeSide.Partly;
     }
 
     /** Whether it keeps the thing, or what is in it: others only keep it in order, and nothing is lost without them. */
@@ -161,6 +177,9 @@ public record Lowered(Weighed one, String path, String before, String after) {
         if (path.isEmpty()) {
             return "the protection goes as a whole (" + one.action().effect().word() + ").";
         }
+        if (ofContents()) {
+            return "`" + path + "` " + lost() + ", and the data that goes with it is deleted.";
+        }
         if (before.isEmpty()) {
             return "`" + path + "` is set to " + after
                     + " on something that may be there already, whatever it was before.";
@@ -168,6 +187,26 @@ public record Lowered(Weighed one, String path, String before, String after) {
         return before.equals(after)
                 ? "`" + path + "` protects less than before; it had " + before + "."
                 : "`" + path + "` goes from " + before + " to " + after + ".";
+    }
+
+    /** Of names those that go, unless they are hidden from people; of a number both. */
+    private String lost() {
+        List<Value> old = one.action().before().at(path);
+        List<Value> now = one.action().after().at(path);
+        if (!(one.facts().protections().get(path) instanceof SafeSide.Same)) {
+            return "goes from " + before + " to " + after;
+        }
+        if (now.stream().anyMatch(Value.Unknown.class::isInstance)) {
+            return "is known only after apply, so any of them may go";
+        }
+        List<String> gone = Unmatched.places(old, now).stream()
+                .flatMap(place -> old.get(place).plain().stream())
+                .map(Sentences::quoted)
+                .toList();
+        return "loses "
+                + (gone.isEmpty() || now.stream().anyMatch(Value.Secret.class::isInstance)
+                        ? "some"
+                        : Sentences.first(gone));
     }
 
     private static String word(SafeSide side, List<Value> values) {

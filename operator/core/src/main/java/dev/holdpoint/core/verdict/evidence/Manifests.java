@@ -31,6 +31,7 @@ public final class Manifests {
         return switch (action.type()) {
             case "kubernetes_manifest", "kubectl_manifest" ->
                 action.of(once(catalog, action.before()), once(catalog, action.after()));
+            case "helm_release" -> action.of(rendered(action.before()), rendered(action.after()));
             default -> action;
         };
     }
@@ -39,6 +40,29 @@ public final class Manifests {
     public static Optional<String> kind(PlannedAction action) {
         Value thing = action.before().isEmpty() ? action.after() : action.before();
         return thing.bare().at(MANIFEST + ".kind").getFirst().plain();
+    }
+
+    /** Helm keeps what it made of a chart, and nobody marks the passwords that a chart prints in its notes or draws itself. */
+    private static Value rendered(Value release) {
+        if (!(release instanceof Value.Fields(var all))) {
+            return release;
+        }
+        Map<String, Value> found = new TreeMap<>(all);
+        found.computeIfPresent("metadata", (name, kept) -> withoutTexts(kept));
+        return Value.Fields.of(found);
+    }
+
+    /** A list of one in version 2 of the provider. */
+    private static Value withoutTexts(Value metadata) {
+        if (metadata instanceof Value.Many(var items)) {
+            return new Value.Many(items.stream().map(Manifests::withoutTexts).toList());
+        }
+        if (!(metadata instanceof Value.Fields(var all))) {
+            return metadata;
+        }
+        Map<String, Value> found = new TreeMap<>(all);
+        found.keySet().removeAll(Set.of("notes", "values"));
+        return Value.Fields.of(found);
     }
 
     private static Value once(Catalog catalog, Value thing) {

@@ -1,0 +1,73 @@
+package dev.holdpoint.core.verdict.difference;
+
+import dev.holdpoint.core.plan.Value;
+import dev.holdpoint.core.verdict.catalog.Catalog;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+
+/**
+ * Settings that stand over defaults which no plan shows, as they come out in the end: of the files of a chart the later one counts,
+ * and {@code set} goes before them all. Source: Helm, "Values Files".
+ */
+public final class Settings {
+    private static final Value OFF = new Value.Flag(false);
+    private static final Set<String> ON = Set.of("true", "yes", "on", "y");
+
+    /**
+     * One of them.
+     *
+     * @param attribute of the thing, in which it stands
+     * @param path with the attribute
+     * @param values of several blocks together; one that is unknown where a whole file is
+     */
+    public record Setting(String attribute, String path, List<Value> values) {}
+
+    private Settings() {}
+
+    /**
+     * By their names, without the attribute that they stand in.
+     *
+     * @param attributes the weakest first
+     * @param thing without marks of what is sensitive
+     */
+    public static Map<String, Setting> of(Catalog catalog, List<String> attributes, Value thing) {
+        Map<String, Setting> all = new TreeMap<>();
+        for (String attribute : attributes) {
+            Value written = thing.at(attribute).getFirst();
+            for (Value part : written instanceof Value.Many(var items) ? items : List.of(written)) {
+                Grouped.of(catalog, attribute, Map.of(attribute, switches("", read(catalog, part))))
+                        .forEach((path, values) ->
+                                all.put(path.substring(attribute.length()), new Setting(attribute, path, values)));
+            }
+        }
+        return all;
+    }
+
+    /** One line is a file, too; of a single setting only its name and value say something. */
+    private static Value read(Catalog catalog, Value part) {
+        if (part instanceof Value.Fields(var entries) && entries.containsKey(Grouped.SETTING)) {
+            return Value.Fields.of(
+                    Map.of(Grouped.setting(entries).orElse(Grouped.SETTING), entries.get(Grouped.SETTING)));
+        }
+        return part.plain().flatMap(text -> catalog.template(text + "\n")).orElse(part);
+    }
+
+    /** To a template null, 0 and an empty text are as false as false is, and an alias may stand for any of them. */
+    private static Value switches(String name, Value value) {
+        if (value instanceof Value.Fields(var entries)) {
+            Map<String, Value> all = new TreeMap<>();
+            entries.forEach((inner, item) -> all.put(inner, switches(inner, item)));
+            return Value.Fields.of(all);
+        }
+        boolean on = value.plain()
+                .filter(word -> ON.contains(word.toLowerCase(Locale.ROOT)))
+                .isPresent();
+        boolean off = value instanceof Value.Null
+                ? !name.isEmpty()
+                : !on && (name.equals("enabled") || name.endsWith(".enabled"));
+        return off ? OFF : value;
+    }
+}
