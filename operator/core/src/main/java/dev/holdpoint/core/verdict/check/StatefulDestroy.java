@@ -35,6 +35,9 @@ final class StatefulDestroy implements Check {
     private static final Set<String> DRAWN =
             Set.of("random_password", "random_bytes", "tls_private_key", "kubernetes_secret", "kubernetes_secret_v1");
 
+    /** So begins what the catalog says of a thing that has no way back. */
+    private static final String NOTHING = "nothing";
+
     @Override
     public Rule rule() {
         return RULE;
@@ -152,14 +155,18 @@ final class StatefulDestroy implements Check {
                         "If it leaked, approve first, and ask what was done with it afterwards.");
     }
 
+    private static String wayBack(String restore) {
+        if (restore.startsWith(NOTHING)) {
+            return " Nothing brings it back" + restore.substring(NOTHING.length()) + ".";
+        }
+        return restore.isEmpty() ? "" : " It could come back only by: " + restore + ".";
+    }
+
     private static Finding finding(Weighed one) {
         String because = one.action().effect().isReplace()
                         && !one.action().replacePaths().isEmpty()
                 ? " The cause is " + Sentences.list(one.action().replacePaths()) + ", which cannot be changed in place."
                 : "";
-        String restore = one.facts().restore().isEmpty()
-                ? ""
-                : " It could come back only by: " + one.facts().restore() + ".";
         String first = switch (one.action().effect()) {
             case REPLACE_DESTROY_FIRST, REPLACE_CREATE_FIRST ->
                 "Take back the edit that forces the replacement"
@@ -174,7 +181,7 @@ final class StatefulDestroy implements Check {
         };
         return RULE.refuse(Tier.CRITICAL)
                 .at(one.action())
-                .saw(effect(one) + because + restore)
+                .saw(effect(one) + because + wayBack(one.facts().restore()))
                 .requester(
                         first,
                         "If the contents must live elsewhere: create the new thing beside it in one change, copy, check,"
