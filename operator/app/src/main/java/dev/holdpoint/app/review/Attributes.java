@@ -7,14 +7,18 @@ import dev.holdpoint.core.plan.Value;
 import dev.holdpoint.core.text.Excerpt;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.NavigableSet;
+import java.util.TreeSet;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * What changes on one thing, as it may be shown.
  *
- * @param rows attribute by attribute
+ * @param all attribute by attribute; each is redacted when it is asked for, since of thousands a few are shown
  * @param computed how many more are known only after apply and were no cause of the change
  */
-record Attributes(List<Row> rows, int computed) {
+record Attributes(List<Supplier<Row>> all, int computed) {
     /** One attribute: old and new, redacted. */
     record Row(String path, String before, String after, boolean cause) {}
 
@@ -27,7 +31,8 @@ record Attributes(List<Row> rows, int computed) {
     static Attributes of(PlannedAction action, Redactor redactor) {
         Value before = redactor.masked(action.before());
         Value after = redactor.masked(action.after());
-        List<Row> rows = new ArrayList<>();
+        List<Supplier<Row>> rows = new ArrayList<>();
+        NavigableSet<String> causes = new TreeSet<>(action.replacePaths());
         int computed = 0;
         if (after instanceof Value.Null) {
             return new Attributes(List.of(), 0);
@@ -36,19 +41,23 @@ record Attributes(List<Row> rows, int computed) {
                 .flatMap(one -> TextChange.parts(one, redactor))
                 .toList();
         for (Difference one : all) {
-            boolean cause = action.replacePaths().stream().anyMatch(path -> covers(path, one.path()));
+            boolean cause = covers(causes, one.path());
             if (one.after() instanceof Value.Unknown && !cause && action.effect() != Effect.UPDATE) {
                 computed++;
                 continue;
             }
             boolean secret = one.before() instanceof Value.Secret || one.after() instanceof Value.Secret;
-            rows.add(new Row(
+            rows.add(() -> new Row(
                     redactor.string(one.path()),
                     show(one.path(), one.before(), one.after(), secret, redactor),
                     show(one.path(), one.after(), one.before(), secret, redactor),
                     cause));
         }
         return new Attributes(List.copyOf(rows), computed);
+    }
+
+    Stream<Row> rows() {
+        return all.stream().map(Supplier::get);
     }
 
     /** Where one side is secret, so is the other: the mark may be missing on one of them. */
@@ -61,7 +70,14 @@ record Attributes(List<Row> rows, int computed) {
                         .orElseGet(() -> redactor.show(value, LONGEST));
     }
 
-    private static boolean covers(String cause, String path) {
-        return path.equals(cause) || path.startsWith(cause + ".") || cause.startsWith(path + ".");
+    /** Whether one of the causes is this path, stands above it or below it. */
+    private static boolean covers(NavigableSet<String> causes, String path) {
+        for (int dot = path.indexOf('.'); dot >= 0; dot = path.indexOf('.', dot + 1)) {
+            if (causes.contains(path.substring(0, dot))) {
+                return true;
+            }
+        }
+        String next = causes.ceiling(path + ".");
+        return causes.contains(path) || (next != null && next.startsWith(path + "."));
     }
 }

@@ -10,6 +10,9 @@ final class ChangeTable {
     private static final int MOST_ROWS = 40;
     private static final int NEW_ATTRIBUTES = 5;
 
+    /** For those five. */
+    private static final int LOOKED_AT = 200;
+
     private ChangeTable() {}
 
     static void write(Page page, List<Weighed> touched, Redactor redactor, int share) {
@@ -24,12 +27,13 @@ final class ChangeTable {
                 case READ, OPEN, NOOP -> {}
             }
         }
+        int kept = page.left() - share;
         if (!changed.isEmpty()) {
             page.add("\n## What changes\n").items(changed, made.isEmpty() ? share : share * 2 / 3, "changed things");
         }
         if (!made.isEmpty()) {
             page.add("\n## What is created\n\n| address | holds | set to |\n|---|---|---|\n")
-                    .items(made, share / 2, "created things");
+                    .items(made, Math.min(share / 2, page.left() - kept), "created things");
         }
     }
 
@@ -38,9 +42,10 @@ final class ChangeTable {
         StringBuilder out = new StringBuilder(
                 "\n### " + SafeText.code(redactor.address(action.address())) + ": " + title(one, redactor) + "\n");
         Attributes attributes = Attributes.of(action, redactor);
-        if (!attributes.rows().isEmpty()) {
+        if (!attributes.all().isEmpty()) {
             out.append("\n| attribute | before | after |\n|---|---|---|\n");
-            attributes.rows().stream()
+            attributes
+                    .rows()
                     .limit(MOST_ROWS)
                     .forEach(row -> out.append("| ")
                             .append(SafeText.cell(row.path()))
@@ -51,11 +56,11 @@ final class ChangeTable {
                             .append(SafeText.cell(row.after()))
                             .append(" |\n"));
         }
-        if (attributes.rows().size() > MOST_ROWS) {
+        if (attributes.all().size() > MOST_ROWS) {
             out.append("\n**")
                     .append(MOST_ROWS)
                     .append(" of ")
-                    .append(attributes.rows().size())
+                    .append(attributes.all().size())
                     .append(" attributes shown**; the rest stands in `plan.json`.\n");
         }
         if (attributes.computed() > 0) {
@@ -90,14 +95,15 @@ final class ChangeTable {
 
     private static String created(Weighed one, Redactor redactor) {
         Attributes attributes = Attributes.of(one.action(), redactor);
-        List<String> set = new ArrayList<>();
-        for (Attributes.Row row : attributes.rows()) {
-            boolean shows = row.after().length() <= 60 && !row.after().equals("none");
-            if (set.size() < NEW_ATTRIBUTES && shows && !row.path().startsWith("tags")) {
-                set.add(SafeText.cell(row.path() + " = " + row.after()));
-            }
-        }
-        int more = attributes.rows().size() - set.size();
+        List<String> set = attributes
+                .rows()
+                .limit(LOOKED_AT)
+                .filter(row -> row.after().length() <= 60 && !row.after().equals("none"))
+                .filter(row -> !row.path().startsWith("tags"))
+                .limit(NEW_ATTRIBUTES)
+                .map(row -> SafeText.cell(row.path() + " = " + row.after()))
+                .toList();
+        int more = attributes.all().size() - set.size();
         String rest = more > 0 ? (set.isEmpty() ? "" : ", ") + more + " more" : "";
         String holds = one.facts().known() ? one.facts().holds().word() : "unknown type";
         return "| " + SafeText.cell(redactor.address(one.action().address())) + " | " + holds + " | "

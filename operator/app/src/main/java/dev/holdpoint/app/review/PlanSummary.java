@@ -119,9 +119,9 @@ public final class PlanSummary {
         json.writeStringField("type", safe(action.type(), dossier));
         json.writeStringField("effect", action.effect().word());
         json.writeStringField("holds", one.facts().known() ? one.facts().holds().word() : "unknown");
-        List<Attributes.Row> rows = Attributes.of(action, redactor).rows();
+        Attributes attributes = Attributes.of(action, redactor);
         json.writeArrayFieldStart("attributes");
-        for (Attributes.Row row : rows.subList(0, Math.min(MOST_ATTRIBUTES, rows.size()))) {
+        for (Attributes.Row row : attributes.rows().limit(MOST_ATTRIBUTES).toList()) {
             json.writeStartObject();
             json.writeStringField("path", SafeText.line(row.path()));
             json.writeStringField("before", SafeText.line(row.before()));
@@ -129,8 +129,8 @@ public final class PlanSummary {
             json.writeEndObject();
         }
         json.writeEndArray();
-        if (rows.size() > MOST_ATTRIBUTES) {
-            json.writeNumberField("attributesOmitted", rows.size() - MOST_ATTRIBUTES);
+        if (attributes.all().size() > MOST_ATTRIBUTES) {
+            json.writeNumberField("attributesOmitted", attributes.all().size() - MOST_ATTRIBUTES);
         }
         json.writeEndObject();
     }

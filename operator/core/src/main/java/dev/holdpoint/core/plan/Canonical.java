@@ -4,7 +4,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
@@ -27,7 +26,7 @@ public final class Canonical {
                 new Value.Many(items.stream().map(Canonical::of).toList());
             case Value.Fields(var entries) when isTyped(entries) -> of(entries.get("value"));
             case Value.Fields(var entries) -> {
-                SortedMap<String, Value> kept = new TreeMap<>();
+                Map<String, Value> kept = new TreeMap<>();
                 entries.forEach((name, member) -> {
                     Value one = of(member);
                     if (!one.isEmpty()) {
@@ -84,7 +83,7 @@ public final class Canonical {
             case Value.Many(var items) ->
                 new Value.Many(items.stream().map(item -> without(item, path)).toList());
             case Value.Fields(var entries) -> {
-                SortedMap<String, Value> rest = new TreeMap<>(entries);
+                Map<String, Value> rest = new TreeMap<>(entries);
                 rest.computeIfPresent(path.getFirst(), (name, member) -> without(member, path.subList(1, path.size())));
                 yield new Value.Fields(rest);
             }

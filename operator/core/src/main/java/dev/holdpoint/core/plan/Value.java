@@ -1,11 +1,8 @@
 package dev.holdpoint.core.plan;
 
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
 
 /**
  * One attribute value of a plan: a small immutable tree. What the engine marks as unknown or sensitive stands in the tree
@@ -52,7 +49,7 @@ public sealed interface Value {
     /** A list or set. */
     record Many(List<Value> items) implements Value, Comparable<Many> {
         public Many {
-            items = List.copyOf(items);
+            items = Items.of(items);
         }
 
         @Override
@@ -61,10 +58,10 @@ public sealed interface Value {
         }
     }
 
-    /** An object or map, by key. */
-    record Fields(SortedMap<String, Value> entries) implements Value, Comparable<Fields> {
+    /** An object or map; its entries stand in the order of their keys. */
+    record Fields(Map<String, Value> entries) implements Value, Comparable<Fields> {
         public Fields {
-            entries = Collections.unmodifiableSortedMap(new TreeMap<>(entries));
+            entries = Entries.of(entries);
         }
 
         @Override
@@ -74,7 +71,7 @@ public sealed interface Value {
 
         /** From any map. */
         public static Fields of(Map<String, Value> entries) {
-            return new Fields(new TreeMap<>(entries));
+            return new Fields(entries);
         }
     }
 
@@ -105,18 +102,21 @@ public sealed interface Value {
      * stands there is one {@link Null}; below something unknown or secret stands that very thing.
      */
     default List<Value> at(String path) {
-        return ValuePath.find(this, List.of(path.split("\\.", -1)));
+        return ValuePath.find(this, path.indexOf('.') < 0 ? List.of(path) : List.of(path.split("\\.", -1)));
     }
 
-    /** Without the marks of what is sensitive: to compare, never to show. */
+    /** Without the marks of what is sensitive: to compare, never to show. Asked for a second time it costs nothing. */
+    @SuppressWarnings("ReferenceEquality") // what has no marks is shared, not copied
     default Value bare() {
         return switch (this) {
             case Secret(var inside) -> inside.bare();
-            case Many(var items) -> new Many(items.stream().map(Value::bare).toList());
+            case Many(var items) -> {
+                Items plain = Items.of(items).bare();
+                yield plain == items ? this : new Many(plain);
+            }
             case Fields(var entries) -> {
-                SortedMap<String, Value> plain = new TreeMap<>();
-                entries.forEach((name, value) -> plain.put(name, value.bare()));
-                yield new Fields(plain);
+                Entries plain = Entries.of(entries).bare();
+                yield plain == entries ? this : new Fields(plain);
             }
             case Null n -> n;
             case Unknown u -> u;

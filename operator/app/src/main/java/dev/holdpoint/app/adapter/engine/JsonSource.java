@@ -14,8 +14,8 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
@@ -178,7 +178,7 @@ final class JsonSource {
                 yield new Value.Many(list);
             }
             case START_OBJECT -> {
-                SortedMap<String, Value> map = new TreeMap<>();
+                Map<String, Value> map = new TreeMap<>();
                 fields(json, name -> map.put(name, value(json)));
                 yield new Value.Fields(map);
             }

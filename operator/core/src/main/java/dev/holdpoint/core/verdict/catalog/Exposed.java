@@ -59,11 +59,16 @@ public final class Exposed {
         if (word.equals(UNKNOWN)) return true;
         if (word.equals(Traits.ABSENT) || word.equals(Traits.BARE)) return patterns.contains(word);
         String lower = word.toLowerCase(Locale.ROOT);
-        return patterns.stream()
-                .map(pattern -> pattern.toLowerCase(Locale.ROOT))
-                .anyMatch(pattern -> pattern.indexOf(' ') < 0
-                        ? Glob.matches(pattern, lower)
-                        : Phrase.of(word).matches(pattern));
+        Phrase phrase = null;
+        for (String written : patterns) {
+            String pattern = written.toLowerCase(Locale.ROOT);
+            boolean words = pattern.indexOf(' ') >= 0;
+            phrase = words && phrase == null ? Phrase.of(word) : phrase;
+            if (words ? phrase.matches(pattern) : Glob.matches(pattern, lower)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Each value as the catalog writes it, the items of a list one by one. */

@@ -26,7 +26,12 @@ public final class Glob {
                 t++;
             } else if (star >= 0) {
                 p = star + 1;
-                t = ++after;
+                boolean letter = p < wanted.length && wanted[p] != ANY && wanted[p] != ONE;
+                after = letter ? text.indexOf(wanted[p], after + 1) : after + 1;
+                if (after < 0) {
+                    return false;
+                }
+                t = after;
             } else {
                 return false;
             }

@@ -17,7 +17,7 @@ public record Phrase(String all, String spoken) {
 
     /** @param pattern in small letters; {@code *} stands for any characters */
     public boolean matches(String pattern) {
-        return Glob.matches(pattern, all) || Glob.matches(pattern, spoken);
+        return Glob.matches(pattern, all) || (!spoken.equals(all) && Glob.matches(pattern, spoken));
     }
 
     private static String words(String text, boolean comments) {

@@ -1,9 +1,9 @@
 package dev.holdpoint.core.verdict.catalog;
 
 import dev.holdpoint.core.plan.Value;
-import java.util.HashMap;
-import java.util.Map;
+import java.util.LinkedHashMap;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.function.Function;
 
 /**
@@ -17,9 +17,12 @@ final class ReadOnce implements Function<String, Optional<Value>> {
     /** Characters of all that is remembered; what was read of them takes some twenty bytes for each. */
     private static final int MOST = 1 << 19;
 
+    /** However long they are: a rule holds both sides of a change anyway, and the next one asks for the same. */
+    private static final int AT_LEAST = 4;
+
     private final Function<String, Optional<Value>> reader;
-    private final Map<String, Optional<Value>> known = new HashMap<>();
-    private int characters;
+    private final SequencedMap<String, Optional<Value>> known = new LinkedHashMap<>();
+    private long characters;
 
     ReadOnce(Function<String, Optional<Value>> reader) {
         this.reader = reader;
@@ -27,17 +30,15 @@ final class ReadOnce implements Function<String, Optional<Value>> {
 
     @Override
     public Optional<Value> apply(String text) {
-        return text.length() < SHORT || text.length() > MOST ? reader.apply(text) : remembered(text);
+        return text.length() < SHORT ? reader.apply(text) : remembered(text);
     }
 
     private synchronized Optional<Value> remembered(String text) {
         if (!known.containsKey(text)) {
-            if (characters + text.length() > MOST) {
-                known.clear(); // each rule goes through all things, so the next ones are asked for sooner than the
-                // first
-                characters = 0;
-            }
             characters += text.length();
+            while (characters > MOST && known.size() >= AT_LEAST) {
+                characters -= known.pollFirstEntry().getKey().length();
+            }
             known.put(text, reader.apply(text));
         }
         return known.get(text);

@@ -16,7 +16,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
@@ -122,7 +121,7 @@ final class Earlier {
     private static Value about(Value value, List<Value> waits) {
         return switch (value) {
             case Value.Fields(var all) -> {
-                SortedMap<String, Value> rest = new TreeMap<>();
+                Map<String, Value> rest = new TreeMap<>();
                 all.forEach((name, one) -> {
                     boolean wait = WAITS.contains(name);
                     if (wait) {

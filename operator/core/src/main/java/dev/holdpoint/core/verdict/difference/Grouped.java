@@ -65,7 +65,7 @@ public final class Grouped {
     /** Of words that people choose, those that say something to a cluster. */
     private void telling(String path, Map<String, Value> words) {
         words.keySet().stream()
-                .filter(word -> Telling.of(word) == Telling.STAYS || Outward.isAnnotation(word))
+                .filter(word -> Telling.isActing(word) || Outward.isAnnotation(word))
                 .forEach(word -> add(Way.below(path, word), words.get(word)));
     }
 

@@ -6,7 +6,6 @@ import dev.holdpoint.core.verdict.catalog.Traits;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** What a thing had, without those whom its doors let in from anywhere and do not any more: that is no loss. */
@@ -29,7 +28,7 @@ public final class Insiders {
                     // Nobody comes in any more: a site that was meant for everybody is closed.
                     continue;
                 }
-                SortedMap<String, Value> others = new TreeMap<>(entries);
+                Map<String, Value> others = new TreeMap<>(entries);
                 others.put(
                         door.in(),
                         new Value.Many(blocks.stream()
@@ -47,7 +46,7 @@ public final class Insiders {
         if (!(block instanceof Value.Fields(var entries)) || !Openings.lets(door, block, thing)) {
             return block;
         }
-        SortedMap<String, Value> rest = new TreeMap<>(entries);
+        Map<String, Value> rest = new TreeMap<>(entries);
         door.sources().forEach(name -> rest.computeIfPresent(name, (source, value) -> withoutWorld(value)));
         boolean others = rest.entrySet().stream()
                 .filter(one -> !door.ports().contains(one.getKey()))

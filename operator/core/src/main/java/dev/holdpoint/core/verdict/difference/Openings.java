@@ -4,6 +4,7 @@ import dev.holdpoint.core.plan.Value;
 import dev.holdpoint.core.text.Frozen;
 import dev.holdpoint.core.verdict.catalog.Traits;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -13,6 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Who may come in where, as a thing's {@link Traits.Door}s say before or after a change. */
 public final class Openings {
@@ -23,20 +25,17 @@ public final class Openings {
     /** Protocols that people are told. Whatever else stands there may be anything, and small letters hide a secret from redaction. */
     private static final Pattern KNOWN = Pattern.compile("tcp|udp|icmp(v6)?|sctp|esp|ah|gre|\\d{1,3}");
 
-    /** No prefix and no port, so it counts as all of them. */
-    private static final String UNKNOWN = "known only after apply";
-
     /** AWS and Google for any protocol. */
-    private static final Set<String> EVERY_PROTOCOL = Set.of("", "-1", ANY, "all", UNKNOWN);
+    private static final Set<String> EVERY_PROTOCOL = Set.of("", "-1", ANY, "all", DoorBlock.UNKNOWN);
 
     /** Azure's word for all that a firewall of a network can be for. */
     private static final String WHOLE_NETWORK = "VirtualNetwork";
 
-    /** In names of attributes: beside the blocks, in the thing itself. */
-    private static final String OUTSIDE = "^";
-
     /** For each source: its addresses are read. */
     private static final int STEPS = 500;
+
+    /** Words that cost nothing to speak of, and the steps for each where there are more. */
+    private static final int FEW = 32;
 
     private final Effort effort;
     private final List<Opening> all = new ArrayList<>();
@@ -76,7 +75,7 @@ public final class Openings {
 
         /** Whether it is known who comes in; who is not may be the world. */
         public boolean isKnown() {
-            return !sources.contains(UNKNOWN);
+            return !sources.contains(DoorBlock.UNKNOWN);
         }
 
         /** For people. */
@@ -85,45 +84,6 @@ public final class Openings {
                     ? "every port"
                     : from == to ? "port " + from : "ports " + from + " to " + to;
             return KNOWN.matcher(protocol).matches() ? protocol + " " + ports : ports;
-        }
-    }
-
-    /** One block of a door, and the thing that it stands in. */
-    private record Block(Value inside, Value thing) {
-        List<String> words(String name) {
-            int dash = name.indexOf('-');
-            if (dash >= 0) {
-                return List.of(words(name.substring(0, dash)).getFirst() + "-"
-                        + words(name.substring(dash + 1)).getFirst());
-            }
-            List<String> words = new ArrayList<>();
-            (name.startsWith(OUTSIDE) ? thing.at(name.substring(1)) : inside.at(name))
-                    .forEach(value -> collect(value, words));
-            return words.isEmpty() ? List.of(Traits.ABSENT) : words;
-        }
-
-        /** What is set of some attributes. */
-        List<String> set(List<String> names) {
-            return names.stream()
-                    .flatMap(name -> words(name).stream())
-                    .filter(word -> !word.contains(Traits.ABSENT))
-                    .toList();
-        }
-
-        /** Whether an attribute is set, or a block is there. */
-        boolean has(String name) {
-            return !set(List.of(name)).isEmpty()
-                    || inside.at(name).stream()
-                            .anyMatch(value -> value instanceof Value.Many(var items)
-                                    && items.stream()
-                                            .anyMatch(item -> item instanceof Value.Fields && !item.isEmpty()));
-        }
-
-        boolean meets(String name, Set<String> wanted) {
-            return words(name).stream()
-                    .anyMatch(word -> word.equals(UNKNOWN)
-                            || wanted.contains(word)
-                            || (wanted.contains(ANY) && !word.equals(Traits.ABSENT)));
         }
     }
 
@@ -154,7 +114,7 @@ public final class Openings {
 
     /** None where a door is for all. */
     private static List<String> things(List<String> to, Value thing) {
-        List<String> things = new Block(thing, thing).set(to);
+        List<String> things = new DoorBlock(thing, thing).set(to);
         return things.contains(ANY) || things.contains(WHOLE_NETWORK) ? List.of() : things;
     }
 
@@ -213,16 +173,16 @@ public final class Openings {
         });
     }
 
-    private static List<Block> blocks(Traits.Door door, Value thing) {
+    private static List<DoorBlock> blocks(Traits.Door door, Value thing) {
         if (door.in().isEmpty()) {
-            return List.of(new Block(thing, thing));
+            return List.of(new DoorBlock(thing, thing));
         }
-        List<Block> blocks = new ArrayList<>();
+        List<DoorBlock> blocks = new ArrayList<>();
         for (Value value : thing.at(door.in())) {
             switch (value) {
-                case Value.Many(var items) -> items.forEach(item -> blocks.add(new Block(item, thing)));
-                case Value.Fields f -> blocks.add(new Block(f, thing));
-                case Value.Unknown u -> blocks.add(new Block(u, thing));
+                case Value.Many(var items) -> items.forEach(item -> blocks.add(new DoorBlock(item, thing)));
+                case Value.Fields f -> blocks.add(new DoorBlock(f, thing));
+                case Value.Unknown u -> blocks.add(new DoorBlock(u, thing));
                 case Value.Null n -> {}
                 case Value.Flag f -> {}
                 case Value.Digits d -> {}
@@ -236,17 +196,21 @@ public final class Openings {
     /** Whether a block of a thing lets anybody in at all: others deny, or are about the way out. */
     static boolean lets(Traits.Door door, Value block, Value thing) {
         return door.when().entrySet().stream()
-                .allMatch(condition -> new Block(block, thing).meets(condition.getKey(), condition.getValue()));
+                .allMatch(condition -> new DoorBlock(block, thing).meets(condition.getKey(), condition.getValue()));
     }
 
     /** Whether a thing has such doors at all: of all manifests only a few kinds do. */
     static boolean isOf(Traits.Door door, Value thing) {
         return door.when().entrySet().stream()
-                .filter(condition -> condition.getKey().startsWith(OUTSIDE))
-                .allMatch(condition -> new Block(thing, thing).meets(condition.getKey(), condition.getValue()));
+                .filter(condition -> condition.getKey().startsWith(DoorBlock.OUTSIDE))
+                .allMatch(condition -> new DoorBlock(thing, thing).meets(condition.getKey(), condition.getValue()));
     }
 
-    private void read(Traits.Door door, Block block) {
+    private void read(Traits.Door door, DoorBlock block) {
+        if (cut || !affords(door, block)) {
+            cut = true;
+            return;
+        }
         boolean lets = lets(door, block.inside(), block.thing());
         List<String> set = block.set(door.sources());
         boolean open = set.isEmpty()
@@ -271,6 +235,16 @@ public final class Openings {
         }
     }
 
+    /** What stands beside the blocks is read once for each of them. */
+    private boolean affords(Traits.Door door, DoorBlock block) {
+        int words = Stream.of(door.sources(), door.ports(), door.when().keySet())
+                .flatMap(Collection::stream)
+                .filter(name -> name.startsWith(DoorBlock.OUTSIDE))
+                .mapToInt(name -> block.words(name).size())
+                .sum();
+        return words <= FEW || effort.allows((double) FEW * words);
+    }
+
     private static Opening opening(String protocol, String ports, List<String> sources) {
         Matcher range = RANGE.matcher(ports);
         if (!range.matches() || Integer.parseInt(range.group(1)) < 0) {
@@ -278,18 +252,5 @@ public final class Openings {
         }
         int from = Integer.parseInt(range.group(1));
         return new Opening(protocol, from, range.group(2) == null ? from : Integer.parseInt(range.group(2)), sources);
-    }
-
-    private static void collect(Value value, List<String> words) {
-        switch (value) {
-            case Value.Many(var items) -> items.forEach(item -> collect(item, words));
-            case Value.Text(var text) -> words.add(text);
-            case Value.Digits(var text) -> words.add(text);
-            case Value.Flag(var set) -> words.add(Boolean.toString(set));
-            case Value.Null n -> words.add(Traits.ABSENT);
-            case Value.Fields f -> words.add(Traits.ABSENT);
-            case Value.Unknown u -> words.add(UNKNOWN);
-            case Value.Secret s -> words.add(Traits.ABSENT);
-        }
     }
 }

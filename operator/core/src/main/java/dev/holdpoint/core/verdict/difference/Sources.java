@@ -57,7 +57,11 @@ public final class Sources {
             boolean named = facts.traits().exposures().containsKey(path)
                     || facts.traits().privileges().containsKey(path);
             boolean everybody = words.stream().anyMatch(word -> isEverybody(word) && !was.contains(word));
-            if (!named && (everybody || (!told && reach(path, words).compareTo(reach(path, was)) > 0))) {
+            if (!named
+                    && (everybody
+                            || (!told
+                                    && !was.containsAll(words)
+                                    && reach(path, words).compareTo(reach(path, was)) > 0))) {
                 opened.add(path);
             }
         });
@@ -70,7 +74,9 @@ public final class Sources {
 
     private static Cidrs.Reach reach(String path, Set<String> words) {
         // The path first: there is one, and there may be a hundred thousand words.
-        if (!SOURCE.matcher(path).find() || ELSEWHERE.matcher(path).find()) {
+        if (words.isEmpty()
+                || !SOURCE.matcher(path).find()
+                || ELSEWHERE.matcher(path).find()) {
             return Cidrs.Reach.LITTLE;
         }
         List<String> prefixes =

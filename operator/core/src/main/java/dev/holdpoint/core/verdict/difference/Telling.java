@@ -106,7 +106,7 @@ public enum Telling {
 
     /** By the last of the names in a path; where that one says little, by the one before it as well. */
     public static Telling of(String path) {
-        if (ACTING.matcher(path).find()) {
+        if (isActing(path)) {
             return STAYS;
         }
         String name = name(path);
@@ -138,6 +138,11 @@ public enum Telling {
         boolean comfort = COMFORT.matcher(name).find()
                 || (name.equals("enabled") && COMFORT.matcher(parent).find());
         return SWITCH.matcher(name).find() && !comfort ? GUARDS : NOTHING;
+    }
+
+    /** Whether it is one of those that {@link #STAYS} is for. */
+    static boolean isActing(String path) {
+        return path.indexOf('/') >= 0 && ACTING.matcher(path).find();
     }
 
     /** Whether what stands there lets go of what stood there. */
@@ -195,6 +200,10 @@ public enum Telling {
     }
 
     static String snake(String words) {
-        return HUMP.matcher(words).replaceAll("$1_$2").replace('-', '_').toLowerCase(Locale.ROOT);
+        String small = words.toLowerCase(Locale.ROOT);
+        return (small.equals(words)
+                        ? small
+                        : HUMP.matcher(words).replaceAll("$1_$2").toLowerCase(Locale.ROOT))
+                .replace('-', '_');
     }
 }

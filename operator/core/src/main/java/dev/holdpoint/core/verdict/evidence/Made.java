@@ -7,10 +7,12 @@ import dev.holdpoint.core.plan.PlannedAction;
 import dev.holdpoint.core.plan.Value;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /** The things of a plan by their places, and those that it makes by what others call them: each is asked for by many others. */
@@ -35,6 +37,8 @@ public final class Made {
 
     /** Place and one of {@link #WHERE} → what the things that are made there say. */
     private final Map<String, Set<String>> where = new HashMap<>();
+
+    private final IdentityHashMap<Weighed, List<ByName>> byName = new IdentityHashMap<>();
 
     private final Gone gone;
     private final boolean forgets;
@@ -79,6 +83,11 @@ public final class Made {
     /** What it takes away. */
     public Gone gone() {
         return gone;
+    }
+
+    /** Worked out once for the rules that share it: it takes a dozen patterns for each value that changes. */
+    synchronized List<ByName> byName(Weighed one, Supplier<List<ByName>> first) {
+        return byName.computeIfAbsent(one, any -> first.get());
     }
 
     /** Whether something of it lives on, and no state knows it any more. */

@@ -38,12 +38,9 @@ class ReadOnceTest {
 
     /** Whoever writes a plan does not choose how much memory that takes. */
     @Test
-    void when_much_is_remembered_it_begins_anew() {
+    void of_long_ones_the_last_four_are_remembered() {
         Catalog once = catalog.readingOnce();
-        List.of("a", "b", "b", "a", "c", "c", "a").forEach(letter -> once.template(letter.repeat(1 << 18)));
-        assertThat(read).containsExactly("a", "b", "c", "a");
-        read.clear();
-        List.of("d", "d").forEach(letter -> once.template(letter.repeat(1 << 20)));
-        assertThat(read).containsExactly("d", "d");
+        List.of("a", "b", "a", "c", "d", "a", "e", "b", "a").forEach(letter -> once.template(letter.repeat(1 << 20)));
+        assertThat(read).containsExactly("a", "b", "c", "d", "e", "a");
     }
 }
