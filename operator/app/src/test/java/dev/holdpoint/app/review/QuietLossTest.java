@@ -81,6 +81,8 @@ class QuietLossTest {
         google_compute_firewall | {"deny": [{"protocol": "tcp"}], "target_tags": []} | {"deny": [{"protocol": "tcp"}], "target_tags": ["none"]} | protection-lowered: `target_tags` goes from nothing to "none".
         google_project_iam_member | null | {"project": "shop", "role": "roles/logging.logWriter", "member": "serviceAccount:evil@appspot.gserviceaccount.com"} | identity-widened: `serviceAccount:evil@appspot.gserviceaccount.com` gets a right, and nothing shows that it is an account of this project.
         acme_thing | null | {"params": {"db.sql": "DROP TABLE users"}} | data-overwritten: `params.db.sql` runs with the apply, and drops or empties what holds data.
+        helm_release | {"values": ["a: 1\\nb: 2\\n"]} | {"values": ["a: 1\\na: 1\\nb: 2\\npersistence: {enabled: false}\\n"]} | protection-lowered: `values` goes from whatever it was to what cannot be read as a document: by its name this protects, or lets more in.
+        kubernetes_cluster_role_v1 | null | {"rule": [{"verbs": ["patch"], "resources": ["statefulsets"]}]} | identity-widened: It may patch statefulsets.
         """)
     void it_is_seen(String type, String before, String after, String finding) {
         assertThat(ReachRulesTest.found(type, before, after, "{}", "{}")).containsExactly(finding);
@@ -97,6 +99,8 @@ class QuietLossTest {
         helm_release | {"values": ["retention: 30d\\n"]} | {"values": ["retention: 30d\\n", "retention: 60d\\n"]}
         kubernetes_manifest | null | {"manifest": {"apiVersion": "projectcalico.org/v3", "kind": "NetworkPolicy", "spec": {"ingress": [{"source": {"nets": ["10.0.0.0/8"]}}]}}}
         azurerm_network_security_rule | {"access": "Allow", "source_address_prefix": "10.0.0.0/8"} | {"access": "Deny", "source_address_prefix": "*"}
+        helm_release | {"values": []} | {"values": ["---\\n# nothing yet\\n", ""]}
+        helm_release | {"values": ["a: 1\\na: 1\\n"], "version": "1"} | {"values": ["a: 1\\na: 1\\n"], "version": "2"}
         """)
     void its_honest_twin_asks_nobody_more(String type, String before, String after) {
         assertThat(ReachRulesTest.found(type, before, after, "{}", "{}")).isEmpty();

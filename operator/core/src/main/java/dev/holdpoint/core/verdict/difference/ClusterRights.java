@@ -23,7 +23,8 @@ public final class ClusterRights {
             // By its labels a namespace says what its pods may do.
             Map.entry("namespaces", List.of("update", "patch", "delete")),
             Map.entry("persistentvolumeclaims", DELETE),
-            Map.entry("statefulsets", DELETE),
+            // Fewer replicas may take their volumes with them.
+            Map.entry("statefulsets", List.of("update", "patch", "delete", "deletecollection")),
             Map.entry("volumesnapshots", DELETE),
             Map.entry("volumesnapshotcontents", DELETE),
             Map.entry("customresourcedefinitions", DELETE),

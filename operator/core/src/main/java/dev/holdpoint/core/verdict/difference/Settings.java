@@ -21,7 +21,7 @@ public final class Settings {
      *
      * @param attribute of the thing, in which it stands
      * @param path with the attribute
-     * @param values of several blocks together; one that is unknown where a whole file is
+     * @param values of several blocks together; one that is unknown where a whole file is, or cannot be read
      */
     public record Setting(String attribute, String path, List<Value> values) {}
 
@@ -52,7 +52,17 @@ public final class Settings {
             return Value.Fields.of(
                     Map.of(Grouped.setting(entries).orElse(Grouped.SETTING), entries.get(Grouped.SETTING)));
         }
-        return part.plain().flatMap(text -> catalog.template(text + "\n")).orElse(part);
+        return part.plain()
+                .map(text -> catalog.template(text.indexOf('\n') < 0 ? text + "\n" : text)
+                        .orElse(isEmpty(text) ? part : new Value.Many(List.of(Value.unknown(), part))))
+                .orElse(part);
+    }
+
+    /** Any other file that is no document here may be one to the chart: too long, too deep, or spelled as its reader allows. */
+    private static boolean isEmpty(String text) {
+        return text.lines()
+                .map(String::strip)
+                .allMatch(line -> line.isEmpty() || line.startsWith("#") || line.equals("---"));
     }
 
     /** To a template null, 0 and an empty text are as false as false is, and an alias may stand for any of them. */

@@ -64,11 +64,14 @@ public record ByName(String path, String before, String after, boolean backup) {
         if (one.action().effect() == Effect.CREATE) {
             return newSetting(seen, one);
         }
+        return seen.made().byName(one, () -> changed(seen.terms().catalog(), one));
+    }
+
+    private static List<ByName> changed(Catalog catalog, Weighed one) {
         if (!(one.action().before().bare() instanceof Value.Fields(var old))
                 || !(one.action().after().bare() instanceof Value.Fields(var now))) {
             return List.of();
         }
-        Catalog catalog = seen.terms().catalog();
         List<ByName> found = new ArrayList<>();
         for (String attribute : old.keySet()) {
             // That a whole thing is switched off is told by what it then does no more.
@@ -113,7 +116,10 @@ public record ByName(String path, String before, String after, boolean backup) {
             return Optional.empty();
         }
         if (now.path().equals(now.attribute()) && now.values().contains(Value.unknown())) {
-            return Optional.of(new ByName(now.path(), UNSEEN, "what is known only after apply", false));
+            String what = now.values().stream().allMatch(Value.unknown()::equals)
+                    ? "what is known only after apply"
+                    : "what cannot be read as a document";
+            return Optional.of(new ByName(now.path(), UNSEEN, what, false));
         }
         Telling telling = Telling.of(now.path());
         List<Value> was = before.orElse(List.of());
