@@ -4,8 +4,10 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.StreamReadFeature;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.exc.MismatchedInputException;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import dev.holdpoint.api.Holdpoint;
+import dev.holdpoint.app.settings.KindSchema;
 import dev.holdpoint.app.settings.WholeItems;
 import dev.holdpoint.app.settings.WrongField;
 import dev.holdpoint.core.approval.Parsed;
@@ -28,6 +30,9 @@ record SpecFile<T>(String namespace, String name, T spec) {
         JsonNode object;
         try {
             object = YAML.readTree(yaml);
+        } catch (MismatchedInputException e) {
+            return new Parsed.Bad<>(
+                    "line " + line(e) + ": another document follows; give each object in a file of its own");
         } catch (JsonProcessingException e) {
             return new Parsed.Bad<>(WrongField.words("line " + line(e), e));
         }
@@ -42,6 +47,7 @@ record SpecFile<T>(String namespace, String name, T spec) {
         try {
             T spec = YAML.treeToValue(object.path("spec"), type);
             return WholeItems.problem(spec)
+                    .or(() -> KindSchema.of(kind).problem(object.path("spec")))
                     .<Parsed<SpecFile<T>>>map(Parsed.Bad::new)
                     .orElseGet(() -> new Parsed.Ok<>(new SpecFile<>(
                             object.path("metadata").path("namespace").asText(),

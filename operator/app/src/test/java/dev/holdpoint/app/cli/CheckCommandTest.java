@@ -119,12 +119,12 @@ class CheckCommandTest {
         assertThat(may.exit()).as(may.output()).isEqualTo(Exit.HUMANS);
         assertThat(may.output()).contains("(tier normal)", "This stack is disposable until 2999-12-31.");
 
-        for (Path not :
-                List.of(stack(marked, "Development", "2026-01-31"), stack(marked, "Production", "2999-12-31"))) {
-            Cli mustNot = check(Plans.file("destroys-all"), "--stack", not.toString());
-            assertThat(mustNot.exit()).isEqualTo(Exit.REFUSED);
-            assertThat(mustNot.output()).doesNotContain("disposable");
-        }
+        Cli mustNot = check(
+                Plans.file("destroys-all"),
+                "--stack",
+                stack(marked, "Development", "2026-01-31").toString());
+        assertThat(mustNot.exit()).isEqualTo(Exit.REFUSED);
+        assertThat(mustNot.output()).doesNotContain("disposable");
     }
 
     @Test

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import dev.holdpoint.app.cli.CheckCommand;
 import dev.holdpoint.app.cli.Cli;
+import dev.holdpoint.app.cli.Exit;
 import dev.holdpoint.app.cli.SettingsVerifyCommand;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -83,6 +84,9 @@ class SettingsFuzzTest {
                             "${cleo}",
                             "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIB8WnIntWbmTuvuq36TdXoZjKgDITmQsfikR1UU4+eFO")
                     .replace("${engineName}", "OpenTofu")
+                    .replace("${engineVersion}", "1.11.4")
+                    .replace("${engineImage}", "engine@sha256:" + "a".repeat(64))
+                    .replace("${engineSha256}", "a".repeat(64))
                     .replace("${added}", "2026-11-20T12:00:00Z");
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -116,6 +120,11 @@ class SettingsFuzzTest {
             if (!option.equals("--roster")) {
                 Cli checked = Patience.within(() -> Cli.run(new CheckCommand(), PLAN, option, file.toString()));
                 assertThat(checked.exit()).as(text + "\n" + checked.output()).isIn(0, 2, 3, 4);
+                if (checked.exit() != Exit.BAD_INPUT) {
+                    assertThat(CrdOracle.objections(new YAMLMapper().readTree(text)))
+                            .as("a verdict by what no cluster would take:\n" + text)
+                            .isEmpty();
+                }
             }
         } finally {
             Files.delete(file);

@@ -24,7 +24,7 @@ final class ScanCommandTest {
               version: 1
               repository: infra
               path: stacks/shop
-              engine: {name: OpenTofu, version: 1.11.14, image: x, sha256: y}
+              engine: {name: OpenTofu, version: 1.11.14}
               stage: Production
               requesters: [a]
               accounts: {plan: a, apply: b}
@@ -92,7 +92,7 @@ final class ScanCommandTest {
     void a_module_that_the_stack_lists_is_scanned_where_it_lies_and_nothing_is_judged_without_it() throws IOException {
         Path stack = Files.writeString(temp.resolve("stack.yaml"), STACK + """
               modules:
-              - {name: net, source: "github.com/shop/net//subnets?ref=v1", commit: x}
+              - {name: net, source: "github.com/shop/net//subnets?ref=v1", commit: aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa}
             """);
         Path folder = folder("main.tf", "module \"net\" {\n source = \"github.com/shop/net//subnets?ref=v1\"\n}\n");
         Path module = Files.createDirectories(temp.resolve("net/subnets"));
