@@ -10,7 +10,8 @@ import java.util.List;
 
 /**
  * How many people a tier asks for: of each policy its rule, else the table of 04; of all policies the strictest in every
- * respect. High and critical keep one signed tag at least, whatever a policy says (04, "Rules around it").
+ * respect. High and critical keep one signed tag at least, whatever a policy says (04, "Rules around it"), and no tier asks
+ * for less than a policy has written for a lower one (ADR 0051).
  */
 public final class Quorums {
     /**
@@ -56,7 +57,23 @@ public final class Quorums {
                 strictest = strictest == null ? one : strictest.and(one);
             }
         }
-        return strictest == null ? table(tier) : strictest;
+        Quorum needed = strictest == null ? table(tier) : strictest;
+        // Else whoever adds something dangerous to a change would need fewer people for it.
+        for (TierRule rule : rules) {
+            Tier lower = tier(rule.tier);
+            if (lower != null && lower.compareTo(tier) < 0) {
+                needed = needed.and(written(rule));
+            }
+        }
+        return needed;
+    }
+
+    /** What a rule says itself, without what the table has for its tier. */
+    private static Quorum written(TierRule rule) {
+        int tags = rule.signedTags == null ? 0 : rule.signedTags;
+        boolean touch = rule.touch == TouchNeed.Required;
+        int people = rule.approvals == null ? 0 : rule.approvals;
+        return new Quorum(Math.max(Math.max(people, tags), touch ? 1 : 0), tags, touch);
     }
 
     private static Quorum rule(TierRule rule, Tier tier) {

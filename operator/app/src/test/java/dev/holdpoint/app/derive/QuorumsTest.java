@@ -122,4 +122,12 @@ class QuorumsTest {
 
         assertThat(Quorums.of(Tier.NORMAL, List.of(policy(nameless)))).isEqualTo(new Quorum(1, 0, false));
     }
+
+    @Test
+    void nobody_needs_fewer_people_by_adding_something_dangerous() {
+        List<PolicySpec> policies = List.of(policy(rule(TierName.Normal, 5)));
+        assertThat(Quorums.of(Tier.LOW, policies)).isEqualTo(new Quorum(1, 0, false));
+        assertThat(Quorums.of(Tier.HIGH, policies)).isEqualTo(new Quorum(5, 1, false));
+        assertThat(Quorums.of(Tier.CRITICAL, policies)).isEqualTo(new Quorum(5, 1, true));
+    }
 }
