@@ -21,6 +21,8 @@ import net.jqwik.api.lifecycle.AddLifecycleHook;
 import net.jqwik.api.lifecycle.LifecycleContext;
 import net.jqwik.api.lifecycle.SkipExecutionHook;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A plan that is not as an engine wrote it, through the door of {@code check}. */
 class PlanFuzzTest {
@@ -88,5 +90,19 @@ class PlanFuzzTest {
         Cli said = check(plan.getBytes(StandardCharsets.UTF_8), "text");
         assertThat(said.exit()).isEqualTo(Exit.HUMANS);
         assertThat(said.output()).contains("plan-incomplete", "something to apply, and the plan lists nothing");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "\"output_changes\": {\"a\": {\"actions\": [\"zap\"]}}",
+                "\"resource_drift\": [{\"address\": \"t.n\", \"mode\": \"managed\", \"type\": \"t\", \"change\": {\"actions\": [\"zap\"]}}]"
+            })
+    void an_action_that_nobody_knows_is_refused_wherever_it_stands(String part) throws IOException {
+        String plan =
+                "{\"format_version\": \"1.2\", \"terraform_version\": \"1.11.4\", \"errored\": false, " + part + "}";
+        Cli said = check(plan.getBytes(StandardCharsets.UTF_8), "text");
+        assertThat(said.exit()).isEqualTo(Exit.REFUSED);
+        assertThat(said.output()).contains("engine-unsupported");
     }
 }

@@ -1,6 +1,8 @@
 package dev.holdpoint.app.adapter.engine;
 
 import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonToken;
+import dev.holdpoint.core.plan.Address;
 import dev.holdpoint.core.plan.Effect;
 import dev.holdpoint.core.plan.Marks;
 import dev.holdpoint.core.plan.PlannedAction;
@@ -41,19 +43,36 @@ final class ChangeJson {
                 case "provider_name" -> provider = JsonSource.text(json);
                 case "action_reason" -> reason = JsonSource.text(json);
                 case "deposed" -> deposed = !JsonSource.text(json).isEmpty();
-                case "change" -> JsonSource.fields(json, field -> body.read(json, field));
+                case "change" -> JsonSource.fields(json, field -> field(json, field));
                 default -> json.skipChildren();
             }
         });
         JsonSource.demand(!address.isEmpty(), "a change has no address");
         JsonSource.demand(!type.isEmpty(), "a change has no type");
         JsonSource.demand(!body.actions.isEmpty(), "a change has no actions");
+        // Rules know a thing by its type, and people by its address.
+        JsonSource.demand(
+                !mode.equals("managed") || Address.type(address).equals(type),
+                "a change has another type than its address says");
         body.tell(secrets);
         JsonSource.demand(
                 secrets.size() <= MOST_SECRETS,
                 "with this change the plan holds more than " + MOST_SECRETS + " sensitive texts, and each is looked for"
                         + " everywhere; split the stack");
         return action();
+    }
+
+    /** An output may be anything; a thing has attributes, and marks are for some of them or for all. */
+    private void field(JsonParser json, String name) throws IOException {
+        JsonToken token = json.currentToken();
+        boolean object = token == JsonToken.START_OBJECT || token == JsonToken.VALUE_NULL;
+        switch (name) {
+            case "before", "after", "importing" -> JsonSource.demand(object, "an object is expected here");
+            case "after_unknown", "before_sensitive", "after_sensitive" ->
+                JsonSource.demand(object || token.isBoolean(), "an object, true or false is expected here");
+            default -> {}
+        }
+        body.read(json, name);
     }
 
     private PlannedAction action() throws IOException {

@@ -1,6 +1,7 @@
 package dev.holdpoint.app.adapter.engine;
 
 import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonToken;
 import dev.holdpoint.core.plan.FailedCheck;
 import dev.holdpoint.core.plan.Value;
 import java.io.IOException;
@@ -11,23 +12,30 @@ import java.util.Set;
 /** The {@code checks} of a plan, as far as they fail. What is unknown before the apply is tried by the engine then. */
 final class ChecksJson {
     private static final Set<String> FAILED = Set.of("fail", "error");
+    private static final Set<String> OTHERS = Set.of("pass", "unknown");
 
     private ChecksJson() {}
 
     static List<FailedCheck> read(JsonParser json) throws IOException {
         List<FailedCheck> found = new ArrayList<>();
-        if (JsonSource.value(json) instanceof Value.Many(var all)) {
-            for (Value one : all) {
-                if (FAILED.contains(word(one, "status"))) {
-                    found.add(new FailedCheck(
-                            word(one, "address.to_display"),
-                            one.at("instances.problems.message").stream()
-                                    .flatMap(message -> message.plain().stream())
-                                    .distinct()
-                                    .toList()));
-                }
-            }
+        if (json.currentToken() == JsonToken.VALUE_NULL) {
+            return found;
         }
+        JsonSource.items(json, item -> {
+            Value one = JsonSource.value(item);
+            String status = word(one, "status");
+            JsonSource.demand(
+                    FAILED.contains(status) || OTHERS.contains(status),
+                    "the status of a check is none of pass, unknown, fail and error");
+            if (FAILED.contains(status)) {
+                found.add(new FailedCheck(
+                        word(one, "address.to_display"),
+                        one.at("instances.problems.message").stream()
+                                .flatMap(message -> message.plain().stream())
+                                .distinct()
+                                .toList()));
+            }
+        });
         return found;
     }
 

@@ -15,6 +15,7 @@ import java.util.Arrays;
  */
 final class DocumentBytes extends InputStream {
     private static final int PIECE = 8192;
+    private static final String NOT_UTF8 = "it is not valid UTF-8";
 
     private final InputStream in;
     private final CharsetDecoder utf8 = StandardCharsets.UTF_8.newDecoder();
@@ -27,6 +28,7 @@ final class DocumentBytes extends InputStream {
     private int length;
     private long start;
     private boolean keeping;
+    private boolean valid = true;
 
     DocumentBytes(InputStream in) {
         this.in = in;
@@ -40,12 +42,13 @@ final class DocumentBytes extends InputStream {
 
     @Override
     public int read(byte[] to, int at, int most) throws IOException {
+        JsonSource.demand(valid, NOT_UTF8);
         int count = in.read(to, at, Math.min(most, PIECE));
         if (count > 0) {
             remember(to, at, count);
         }
         if (unchecked.position() > 0 || !isAscii(to, at, count)) {
-            check(to, at, count);
+            count = check(to, at, count);
         }
         if (start + length > JsonSource.MAX_BYTES) {
             throw new JsonSource.Unexpected("it is larger than " + JsonSource.MAX_BYTES + " bytes");
@@ -62,17 +65,26 @@ final class DocumentBytes extends InputStream {
         return all >= 0;
     }
 
-    /** A character that a piece ends in the middle of waits for the next piece. */
-    private void check(byte[] piece, int at, int count) throws IOException {
+    /**
+     * A character that a piece ends in the middle of waits for the next piece.
+     *
+     * @return how much of it the parser gets: all before a bad byte, so that it stands there when it is told
+     */
+    private int check(byte[] piece, int at, int count) throws IOException {
+        int waiting = unchecked.position();
         if (count > 0) {
             unchecked.put(piece, at, count);
         }
         unchecked.flip();
         nowhere.clear();
         if (utf8.decode(unchecked, nowhere, count < 0).isError()) {
-            throw new JsonSource.Unexpected("it is not valid UTF-8");
+            valid = false;
+            int good = unchecked.position() - waiting;
+            JsonSource.demand(good > 0, NOT_UTF8);
+            return good;
         }
         unchecked.compact();
+        return count;
     }
 
     private void remember(byte[] piece, int at, int count) throws IOException {

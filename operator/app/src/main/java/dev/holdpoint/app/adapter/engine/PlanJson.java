@@ -102,6 +102,7 @@ public final class PlanJson {
                         item.skipChildren();
                     });
                 case "output_changes" -> JsonSource.fields(json, output -> output(json, output));
+                case "planned_values" -> JsonSource.fields(json, any -> json.skipChildren());
                 case "prior_state" -> prior.read(json);
                 case "checks" -> failed.addAll(ChecksJson.read(json));
                 case "configuration" -> configuration.read(json);

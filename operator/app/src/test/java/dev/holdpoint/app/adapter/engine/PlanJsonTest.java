@@ -36,6 +36,14 @@ class PlanJsonTest {
                 "{} {}| something follows the end of the document",
                 "{\"resource_changes\": [{\"type\": \"x\"}]}| a change has no address",
                 "{\"resource_changes\": {}}| a list is expected here",
+                "{\"planned_values\": 7}| an object is expected here",
+                "{\"checks\": \"x\"}| a list is expected here",
+                "{\"checks\": [{\"status\": \"zap\"}]}| the status of a check is none of",
+                "{\"resource_changes\": [{\"change\": {\"before\": 7}}]}| an object is expected here",
+                "{\"resource_changes\": [{\"change\": {\"importing\": \"a\"}}]}| an object is expected here",
+                "{\"resource_changes\": [{\"change\": {\"after_sensitive\": 1}}]}| an object, true or false is expected here",
+                "{\"resource_changes\": [{\"address\": \"a.n\", \"mode\": \"managed\", \"type\": \"b\", \"change\": {\"actions\": [\"delete\"]}}]}"
+                        + "| a change has another type than its address says",
                 "{}| format_version or terraform_version is missing",
             })
     void bad_input_is_a_value_with_a_reason(String json, String reason) {
@@ -74,6 +82,7 @@ class PlanJsonTest {
         byte[] broken = (HEAD + ", \"x\": \"?\"}").getBytes(StandardCharsets.UTF_8);
         broken[broken.length - 3] = (byte) 0xff;
         assertThat(unreadable(broken).reason()).isEqualTo("it is not valid UTF-8");
+        assertThat(unreadable(broken).place()).startsWith("line 1, column ").endsWith("/x");
     }
 
     @Test
@@ -93,11 +102,11 @@ class PlanJsonTest {
     void what_no_rule_needs_takes_no_memory() {
         byte[] item = (",\"" + "x".repeat(1 << 16) + "\"").getBytes(StandardCharsets.UTF_8);
         InputStream plan =
-                new ByteArrayInputStream((HEAD + ", \"planned_values\": [0").getBytes(StandardCharsets.UTF_8));
+                new ByteArrayInputStream((HEAD + ", \"planned_values\": {\"a\": [0").getBytes(StandardCharsets.UTF_8));
         for (int i = 0; i < 1000; i++) {
             plan = new SequenceInputStream(plan, new ByteArrayInputStream(item));
         }
-        plan = new SequenceInputStream(plan, new ByteArrayInputStream("]}".getBytes(StandardCharsets.UTF_8)));
+        plan = new SequenceInputStream(plan, new ByteArrayInputStream("]}}".getBytes(StandardCharsets.UTF_8)));
         ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
         long before = threads.getCurrentThreadAllocatedBytes();
         assertThat(PlanJson.read(plan)).isInstanceOf(PlanReading.Sound.class);

@@ -2,6 +2,7 @@ package dev.holdpoint.core.verdict.check;
 
 import dev.holdpoint.core.plan.Effect;
 import dev.holdpoint.core.verdict.Finding;
+import dev.holdpoint.core.verdict.FindingDraft;
 import dev.holdpoint.core.verdict.Rule;
 import dev.holdpoint.core.verdict.Tier;
 import dev.holdpoint.core.verdict.evidence.Case;
@@ -9,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** What was never measured is not guessed. */
 final class EngineUnsupported implements Check {
@@ -46,15 +48,20 @@ final class EngineUnsupported implements Check {
                             + "; 1.5.1 up to, but without, 2 is understood.")
                     .platform("Name a supported version in the stack's `engine`, and plan with it."));
         }
-        seen.plan().actions().stream()
+        Stream.concat(seen.plan().actions().stream(), seen.plan().drift().stream())
                 .filter(action -> action.effect() == Effect.UNKNOWN)
-                .forEach(action -> found.add(RULE.refuse(Tier.CRITICAL)
-                        .at(action)
-                        .saw("the plan's actions for it are none that this version knows.")
-                        .requester(
-                                "Write the change without the language feature that makes this action.",
-                                "Else ask the platform team for a Holdpoint that knows it.")));
+                .forEach(action -> found.add(unknown(RULE.refuse(Tier.CRITICAL).at(action))));
+        seen.plan().outputs().stream()
+                .filter(output -> output.effect() == Effect.UNKNOWN)
+                .forEach(output -> found.add(unknown(RULE.refuse(Tier.CRITICAL).at("output." + output.name()))));
         return found;
+    }
+
+    private static Finding unknown(FindingDraft draft) {
+        return draft.saw("the plan's actions for it are none that this version knows.")
+                .requester(
+                        "Write the change without the language feature that makes this action.",
+                        "Else ask the platform team for a Holdpoint that knows it.");
     }
 
     private static boolean supported(String version) {
