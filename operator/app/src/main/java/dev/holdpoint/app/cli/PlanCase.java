@@ -33,6 +33,7 @@ import java.io.InputStream;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -40,6 +41,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
@@ -169,7 +171,10 @@ final class PlanCase {
                 Optional.empty(),
                 redactor,
                 changed.map(PlanCase::subject),
-                place(stackFile, terms),
+                place(stackFile, terms)
+                        + stackFile
+                                .map(file -> missing(file.spec(), policyFiles))
+                                .orElse(""),
                 remarks);
     }
 
@@ -177,6 +182,15 @@ final class PlanCase {
         return stack.map(file ->
                         "Stack " + file.name() + " (" + (terms.production() ? "production" : "not production") + "). ")
                 .orElse("No stack was given, so production is assumed. ");
+    }
+
+    /** The operator judges by all that a stack lists. */
+    private static String missing(StackSpec stack, List<SpecFile<PolicySpec>> given) {
+        List<String> names = new ArrayList<>(Objects.requireNonNullElse(stack.policies, List.of()));
+        names.removeAll(given.stream().map(SpecFile::name).toList());
+        return names.isEmpty()
+                ? ""
+                : "Not judged by policies that it lists and no --policy gives: " + String.join(", ", names) + ". ";
     }
 
     private SpecFile<ChangeSpec> changeFile() throws BadInput {
@@ -256,8 +270,10 @@ final class PlanCase {
 
     private static BadInput unreadable(String file, IOException problem) {
         return new BadInput(
-                problem instanceof NoSuchFileException
-                        ? "there is no file " + file
-                        : "cannot read " + file + ": " + problem.getClass().getSimpleName());
+                switch (problem) {
+                    case NoSuchFileException none -> "there is no file " + file;
+                    case AccessDeniedException denied -> "you may not read " + file;
+                    case IOException other -> "cannot read " + file + ": " + other.getMessage();
+                });
     }
 }

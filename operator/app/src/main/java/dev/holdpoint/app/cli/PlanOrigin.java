@@ -27,8 +27,8 @@ final class PlanOrigin {
             names = "--plan-file",
             paramLabel = "FILE",
             description =
-                    "the plan as it will be applied, from which you rendered PLAN.json yourself; without it nobody looks whether it"
-                            + " holds another state or configuration than its JSON shows")
+                    "the plan as it will be applied, from which you rendered PLAN.json yourself; with --state and --head it is"
+                            + " compared with both, for it may hold another state or configuration than its JSON shows")
     private Path planFile;
 
     @Option(
@@ -70,8 +70,11 @@ final class PlanOrigin {
             engine(stack, after.get().files().keySet().stream().map(RepoPath::text));
             now = now.written(StaticScan.source(after.get(), stack));
         }
-        if (given.isPresent() && after.isPresent()) {
-            now = now.scanned(StaticScan.of(after.get(), stack).toJudge());
+        if (after.isPresent()) {
+            now = now.scanned(
+                    given.isPresent()
+                            ? StaticScan.of(after.get(), stack).toJudge()
+                            : StaticScan.unseenPrograms(after.get(), stack));
         }
         return base == null ? now : now.after(StaticScan.quiet(tree(base, stack), after.orElseThrow(), stack));
     }

@@ -13,6 +13,7 @@ import dev.holdpoint.core.scan.ConfigurationScan;
 import dev.holdpoint.core.scan.Loading;
 import dev.holdpoint.core.scan.QuietChange;
 import dev.holdpoint.core.scan.QuietChanges;
+import dev.holdpoint.core.scan.ScanFinding;
 import dev.holdpoint.core.scan.ScanLaw;
 import dev.holdpoint.core.scan.ScanReport;
 import dev.holdpoint.core.scan.SensitiveLiterals;
@@ -43,6 +44,31 @@ public final class StaticScan {
     /** Scans a tree whose root is the root module, for a stack that nobody named: strict, but no provider is compared. */
     public static ScanReport withoutStack(Tree tree) {
         return ConfigurationScan.of(tree, ScanLaw.strict(), JsonConfiguration.AS_LOADED);
+    }
+
+    /**
+     * Programs that run with the apply and stand in no plan, as provisioners of {@code removed} blocks; refused, as production
+     * does. For a stack that nobody named: its backend, providers and modules are nobody's business then.
+     */
+    public static List<ScanFinding> unseenPrograms(Tree tree, StackSpec stack) {
+        ScanLaw asking = new ScanLaw(
+                Objects.requireNonNullElse(stack.path, ""),
+                Optional.empty(),
+                ScanLaw.Permit.ASK,
+                ScanLaw.Permit.ASK,
+                Set.of(),
+                modules(stack));
+        return ConfigurationScan.of(tree, asking, JsonConfiguration.AS_LOADED).permitted().stream()
+                .filter(found -> found.weight() == ScanFinding.Weight.ASK)
+                .map(found -> new ScanFinding(
+                        found.rule(),
+                        found.file(),
+                        found.line(),
+                        found.column(),
+                        found.saw(),
+                        "Remove it, or give a stack that permits it (`--stack FILE`).",
+                        ScanFinding.Weight.REFUSE))
+                .toList();
     }
 
     /**

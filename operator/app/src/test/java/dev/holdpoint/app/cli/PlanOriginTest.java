@@ -116,8 +116,8 @@ class PlanOriginTest {
                 apiVersion: holdpoint.dev/v1alpha1
                 kind: InfrastructureStack
                 metadata: {name: shop}
-                spec: {modules: [{name: net, source: "%s", commit: x}]}
-                """.formatted(source));
+                spec: {modules: [{name: net, source: "%s", commit: %s}]}
+                """.formatted(source, "a".repeat(40)));
         Path module = Files.createDirectories(work.resolve("net"));
         Files.writeString(module.resolve("main.tf"), "locals {}\n");
         Files.writeString(head.resolve("net.tf"), "module \"net\" {\n  source = \"" + source + "\"\n}\n");
@@ -170,5 +170,39 @@ class PlanOriginTest {
         Cli none = check(Plans.file("one-update"), "--plan-file", planFile.toString());
         assertThat(none.exit()).isEqualTo(Exit.BAD_INPUT);
         assertThat(none.output()).contains("the plan file " + planFile + " cannot be read");
+    }
+
+    @Test
+    void what_a_removed_block_runs_is_refused_without_a_stack_as_well() throws IOException {
+        Files.writeString(head.resolve("old.tf"), """
+                removed {
+                  from = terraform_data.old
+                  provisioner "local-exec" {
+                    when    = destroy
+                    command = "id"
+                  }
+                }
+                """);
+        Cli said = check(Plans.file("one-update"), "--head", head.toString());
+        assertThat(said.exit()).isEqualTo(Exit.REFUSED);
+        assertThat(said.output()).contains("refuse  scan-provisioner [high]  old.tf:3");
+    }
+
+    @Test
+    void a_plan_file_alone_proves_nothing_of_its_configuration() {
+        assertThat(check(rendering(), "--plan-file", planFile.toString()).output())
+                .contains("note  plan-forged", "(`--head DIR`)");
+    }
+
+    @Test
+    void policies_of_the_stack_that_are_not_given_are_named() throws IOException {
+        Path stack = Files.writeString(work.resolve("stack.yaml"), """
+                apiVersion: holdpoint.dev/v1alpha1
+                kind: InfrastructureStack
+                metadata: {name: shop}
+                spec: {policies: [house]}
+                """);
+        assertThat(check(Plans.file("one-update"), "--stack", stack.toString()).output())
+                .contains("Not judged by policies that it lists and no --policy gives: house.");
     }
 }

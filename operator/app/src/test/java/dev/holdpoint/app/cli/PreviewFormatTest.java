@@ -15,7 +15,7 @@ import picocli.CommandLine;
 
 /** Rounds that an older version opened must end at an upgrade that would review them in other words. */
 class PreviewFormatTest {
-    private static final String KNOWN = "format 7 2f7a1a57df152d6c4c07295a702da9f211ee1ad851529999be8d95eee04c7daa";
+    private static final String KNOWN = "format 8 090c34d358470802a5ee34baebc2baac78e321224237e179184f3c2252c98f87";
 
     private static Dossier judged(String plan) {
         ReviewCommand command = new ReviewCommand();

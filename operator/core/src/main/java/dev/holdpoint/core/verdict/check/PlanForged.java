@@ -46,7 +46,13 @@ final class PlanForged implements Check {
         made.outline()
                 .contradictedBy(Outline.of(seen.plan()))
                 .ifPresent(why -> found.add(forged("", "the plan file is not what was rendered: " + why + ".")));
-        seen.source().ifPresent(source -> source(source, made, seen, found));
+        seen.source()
+                .ifPresentOrElse(
+                        source -> source(source, made, seen, found),
+                        () -> found.add(RULE.note(Tier.NONE)
+                                .saw(
+                                        "not judged: the plan file may hold another configuration than the one that people read.")
+                                .requester("Give the configuration as well (`--head DIR`).")));
         Map<String, Held> registered =
                 seen.registered() instanceof Registered.At(var state, var established) ? state.held() : Map.of();
         boolean known = !(seen.registered() instanceof Registered.Unproven);

@@ -39,7 +39,7 @@ final class ProviderRetargeted implements Check {
         if (seen.quiet().isEmpty()) {
             found.add(RULE.note(Tier.NONE)
                     .saw(
-                            "not judged: no plan shows what a provider points at, that `prevent_destroy` is gone, or what an"
+                            "not judged: no plan shows what a provider points at, that `prevent_destroy` is gone, what a `removed` block runs, or what an"
                                     + " expression makes of a name that is known only after apply.")
                     .because("That stands in the configuration alone.")
                     .requester(
