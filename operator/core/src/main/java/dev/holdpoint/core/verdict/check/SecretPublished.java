@@ -20,6 +20,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** A secret that comes to stand where it is read by people, logs and everybody who may describe the thing. */
 final class SecretPublished implements Check {
@@ -52,7 +54,7 @@ final class SecretPublished implements Check {
             Set<String> told = new HashSet<>(); // providers repeat tags and labels under other names
             Map<String, Readers> known = new HashMap<>();
             Leaves.of(one.action().after(), seen.terms().catalog()).forEach((path, value) -> {
-                Readers readers = known.computeIfAbsent(Readers.place(path), place -> Readers.of(one.action(), place));
+                Readers readers = known.computeIfAbsent(Readers.place(path), place -> Readers.of(one, place));
                 boolean people = readers == Readers.PEOPLE;
                 boolean marked = people || readers == Readers.COLLEAGUES;
                 Value old = before.getOrDefault(path, Value.nothing());
@@ -74,6 +76,7 @@ final class SecretPublished implements Check {
                                             "If it was applied anywhere already, have the secret changed.")));
                 }
             });
+            inKeys(hidden, one, told).ifPresent(found::add);
         }
         for (OutputChange output : seen.plan().outputs()) {
             worst(seen, hidden, output.after())
@@ -87,6 +90,31 @@ final class SecretPublished implements Check {
                             .requester("Declare the output `sensitive = true`, or leave it out.")));
         }
         return found;
+    }
+
+    /** The key of a tag is read as its value is. */
+    private static Optional<Finding> inKeys(Hidden hidden, Weighed one, Set<String> told) {
+        for (String labels : Readers.LABELS_AT) {
+            Set<String> old = keys(one.action().before(), labels).collect(Collectors.toSet());
+            Optional<String> secret = keys(one.action().after(), labels)
+                    .filter(key -> !old.contains(key))
+                    .flatMap(key -> hidden.in(new Value.Text(key), false).stream())
+                    .filter(word -> !told.contains(Readers.PEOPLE + word))
+                    .min(Comparator.comparing(hidden::isName));
+            if (secret.isPresent()) {
+                return Optional.of(judged(hidden, true, Optional.empty(), secret.get(), "a key of `" + labels + "`")
+                        .at(one.action())
+                        .requester(
+                                "Take it out, and name the thing by something that is no secret.",
+                                "If it was applied anywhere already, have the secret changed."));
+            }
+        }
+        return Optional.empty();
+    }
+
+    private static Stream<String> keys(Value thing, String path) {
+        return thing.bare().at(path).stream()
+                .flatMap(map -> map instanceof Value.Fields(var entries) ? entries.keySet().stream() : Stream.empty());
     }
 
     /** An output may hold many values, and beside the number of an account a password. */

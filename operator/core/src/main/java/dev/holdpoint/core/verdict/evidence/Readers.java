@@ -17,6 +17,10 @@ public enum Readers {
     COLLEAGUES,
     NOBODY_ELSE;
 
+    /** Where a thing has words about itself, under keys that somebody chose. */
+    public static final List<String> LABELS_AT =
+            List.of("tags", "tags_all", "labels", "user_labels", "metadata.labels", "metadata.annotations");
+
     /** Of words about a thing, by keys that somebody chose. */
     private static final Set<String> LABELS = Set.of(
             "tags",
@@ -29,6 +33,12 @@ public enum Readers {
             "annotations");
 
     private static final Set<String> WORDS = Set.of("name", "description", "comment", "display_name", "title");
+
+    private static final String PREFIX = "_prefix";
+
+    /** What a thing is called, where the catalog knows it by that; a user's name is half of a login. */
+    private static final Pattern NAMES =
+            Pattern.compile("bucket|(\\w+_)?identifier|(?!.*user)\\w+_name|(name|bucket|identifier)" + PREFIX);
 
     private static final Set<String> SCRIPTS =
             Set.of("user_data", "user_data_base64", "custom_data", "metadata_startup_script");
@@ -66,7 +76,12 @@ public enum Readers {
     private static final Pattern PROOF = Pattern.compile("(asuid|_dnsauth)(\\..*)?");
 
     /** @param path names, keys and indices joined by dots */
-    public static Readers of(PlannedAction action, String path) {
+    public static Readers of(Weighed one, String path) {
+        if (NAMES.matcher(path).matches()
+                && (path.endsWith(PREFIX) || one.facts().identity().contains(path))) {
+            return PEOPLE;
+        }
+        PlannedAction action = one.action();
         String attribute = path.split("\\.", 2)[0];
         return PAGES.stream()
                 .filter(page -> page.attributes().contains(attribute)
