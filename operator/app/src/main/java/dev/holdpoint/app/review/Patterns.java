@@ -32,7 +32,9 @@ final class Patterns {
             Pattern.compile("-----BEGIN [A-Z ]*PRIVATE KEY-----[\\s\\S]*"),
             Pattern.compile("://[^/\\s:@]*:([^/\\s@]+)@"),
             Pattern.compile(
-                    "(?i)(?:password|passwd|passphrase|(?<!by|com)pass(?![a-z])|pwd|secret|token|api[_-]?key|access[_-]?key|credential)[A-Za-z0-9_-]{0,64}"
+                    // Not AWS's own words, as in secretsmanager:GetSecretValue and in the ARN of a secret.
+                    "(?i)(?!secretsmanager:\\S|(?<=\\d{12}:|\\*:)secret:\\S)"
+                            + "(?:password|passwd|passphrase|(?<!by|com)pass(?![a-z])|pwd|secret|token|api[_-]?key|access[_-]?key|credential)[A-Za-z0-9_-]{0,64}"
                             + "[\"']?\\s*+[=:]\\s*+[\"']?([^\\s\"',;&}]{3,})"),
             Pattern.compile(
                     "(?i)authorization[\"']?\\s*+[:=]\\s*+[\"']?\\s*+((?:(?:bearer|basic)\\s++)?[^\\s\"']{3,})"));

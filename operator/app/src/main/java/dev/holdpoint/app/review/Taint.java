@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Finds known secrets wherever they turn up: as they are, inside longer strings, escaped as JSON or URL, in base64 at each
+ * Finds known secrets wherever they turn up: as they are, in capitals, backwards, inside longer strings, escaped as JSON or URL, in base64 at each
  * of its three alignments, and in hexadecimal. Values under {@link #SHORTEST} characters would turn up by chance; they are
  * masked by place only.
  */
@@ -83,6 +83,8 @@ final class Taint {
                 NestedJson.escape(NestedJson.escape(secret)),
                 asQuoted(secret),
                 asQuoted(secret).toLowerCase(Locale.ROOT), // as what a policy allows is told
+                secret.toUpperCase(Locale.ROOT),
+                new StringBuilder(secret).reverse().toString(),
                 url,
                 url.replace("+", "%20")));
         plain.stream().toList().forEach(text -> {

@@ -34,6 +34,8 @@ class TaintTest {
         assertThat(taint.scrub("a<b \\\"c\\\"/d+e")).isEqualTo(Taint.MASK);
         assertThat(taint.scrub("a\\u003cb \\\"c\\\"/d+e")).isEqualTo(Taint.MASK);
         assertThat(taint.scrub("a%3Cb%20%22c%22%2Fd%2Be")).isEqualTo(Taint.MASK);
+        assertThat(taint.scrub("A<B \"C\"/D+E")).isEqualTo(Taint.MASK);
+        assertThat(taint.scrub("e+d/\"c\" b<a")).isEqualTo(Taint.MASK);
         assertThat(taint.scrub("a%3cb+%22c%22%2fd%2be")).isEqualTo(Taint.MASK);
         assertThat(taint.scrub(HexFormat.of().formatHex(SECRET.getBytes(StandardCharsets.UTF_8))))
                 .isEqualTo(Taint.MASK);
@@ -78,5 +80,9 @@ class TaintTest {
         assertThat(Patterns.scrub("x9Kq2vT7mZp4Lw8RbN3sYc6d")).isEqualTo("(masked)");
         String plain = "arn:aws:ecs:eu-west-1:123456789012:service/courses-production/web subnet-1c43b9e1b41b6b9bc";
         assertThat(Patterns.scrub(plain)).isEqualTo(plain);
+        String right =
+                "`secretsmanager:getsecretvalue` on `arn:aws:secretsmanager:eu-west-1:123456789012:secret:prod/*`";
+        assertThat(Patterns.scrub(right)).isEqualTo(right);
+        assertThat(Patterns.scrub("app:secret:plum3")).isEqualTo("app:secret:(sensitive)");
     }
 }
