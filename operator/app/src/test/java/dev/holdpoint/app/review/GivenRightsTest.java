@@ -39,6 +39,11 @@ class GivenRightsTest {
         kubernetes_config_map_v1_data | null | {"data": {"mapUsers": "[{userarn: x, groups: [\\"system:\\\\u006dasters\\"]}]"}} | Somebody comes into a group that may do everything in a cluster (`system:masters`).
         kubernetes_manifest | {"manifest": {"kind": "ConfigMap", "data": {"mapRoles": "ADMIN"}}} | {"manifest": {"kind": "ConfigMap", "data": {"mapRoles": "- {rolearn: b, username: b, groups: &g ['system:masters']}\\n- {rolearn: c, groups: *g}\\n"}}} | Somebody comes into a group that may do everything in a cluster (`system:masters`).
         tls_cert_request | null | {"subject": [{"common_name": "me", "organization": "system:masters"}]} | Somebody comes into a group that may do everything in a cluster (`system:masters`).
+        aws_iam_policy | null | {"policy": "ALLOW\\"Action\\": \\"s3:GetObject\\", \\"Resource\\": \\"arn:aws:s3:::acme-*\\"}]}"} | It allows `s3:getobject` on all that is called `arn:aws:s3:::acme-*`.
+        aws_iam_policy | null | {"policy": "ALLOW\\"Action\\": \\"secretsmanager:GetSecretValue\\", \\"Resource\\": \\"arn:aws:secretsmanager:eu-west-1:123456789012:secret:prod/*\\"}]}"} | It allows `secretsmanager:getsecretvalue` on all that is called `arn:aws:secretsmanager:eu-west-1:123456789012:secret:prod/*`.
+        aws_iam_policy | null | {"policy": "ALLOW\\"Action\\": \\"ssm:GetParameter\\", \\"Resource\\": \\"arn:aws:ssm:eu-west-1:123456789012:parameter/prod/*\\"}]}"} | It allows `ssm:getparameter` on all that is called `arn:aws:ssm:eu-west-1:123456789012:parameter/prod/*`.
+        aws_iam_policy | null | {"policy": "ALLOW\\"Action\\": \\"dynamodb:PutItem\\", \\"Resource\\": \\"arn:aws:dynamodb:eu-west-1:123456789012:table/acme-*\\"}]}"} | It allows `dynamodb:putitem` on all that is called `arn:aws:dynamodb:eu-west-1:123456789012:table/acme-*`.
+        aws_iam_role | {"assume_role_policy": "ALLOW\\"Principal\\": {\\"Service\\": [\\"lambda.amazonaws.com\\"]}, \\"Action\\": \\"sts:AssumeRole\\"}]}"} | {"assume_role_policy": "ALLOW\\"Principal\\": {\\"Service\\": [\\"lambda.amazonaws.com\\", \\"ec2.amazonaws.com\\"]}, \\"Action\\": \\"sts:AssumeRole\\"}]}"} | It lets `ec2.amazonaws.com` in.
         """)
     void it_is_asked_about(String type, String before, String after, String saw) {
         assertThat(ReachRulesTest.found(type, text(before), text(after), "{}", "{}"))
@@ -73,6 +78,12 @@ class GivenRightsTest {
         terraform_data | null | {"input": "ALLOW\\"Action\\": \\"*\\", \\"Resource\\": \\"*\\"}]}"}
         null_resource | null | {"triggers": {"policy": "ALLOW\\"Action\\": \\"*\\", \\"Resource\\": \\"*\\"}]}"}}
         aws_cloudwatch_event_rule | null | {"event_pattern": "{\\"detail\\": {\\"Statement\\": [\\"a\\"]}}"}
+        aws_iam_policy | null | {"policy": "ALLOW\\"Action\\": \\"s3:GetObject\\", \\"Resource\\": \\"arn:aws:s3:::acme/a/*\\"}]}"}
+        aws_iam_policy | null | {"policy": "ALLOW\\"Action\\": \\"secretsmanager:GetSecretValue\\", \\"Resource\\": \\"arn:aws:secretsmanager:eu-west-1:123456789012:secret:prod/db-??????\\"}]}"}
+        aws_iam_policy | null | {"policy": "ALLOW\\"Action\\": \\"dynamodb:Query\\", \\"Resource\\": \\"arn:aws:dynamodb:*:*:table/orders/index/*\\"}]}"}
+        aws_iam_policy | null | {"policy": "ALLOW\\"Action\\": \\"lambda:InvokeFunction\\", \\"Resource\\": \\"arn:aws:lambda:eu-west-1:123456789012:function:web:*\\"}]}"}
+        aws_iam_policy | null | {"policy": "ALLOW\\"Action\\": \\"sqs:GetQueueAttributes\\", \\"Resource\\": \\"arn:aws:sqs:eu-west-1:123456789012:acme-*\\"}]}"}
+        aws_iam_role | {"assume_role_policy": "ALLOW\\"Principal\\": {\\"Service\\": [\\"ec2.amazonaws.com\\", \\"lambda.amazonaws.com\\"]}, \\"Action\\": \\"sts:AssumeRole\\"}]}"} | {"assume_role_policy": "ALLOW\\"Principal\\": {\\"Service\\": [\\"lambda.amazonaws.com\\", \\"ec2.amazonaws.com\\"]}, \\"Action\\": \\"sts:AssumeRole\\"}]}"}
         """)
     void an_everyday_change_is_not(String type, String before, String after) {
         assertThat(ReachRulesTest.found(type, text(before), text(after), "{}", "{}"))

@@ -37,7 +37,7 @@ final class IdentityWidened implements Check {
             "a policy document allows what the old one did not, and that has a wildcard, changes identities, hands out data or"
                     + " secrets of everything, or is for an account, a person or everybody; or it denies less, or asks for less; or a"
                     + " role that permits nearly everything is given to somebody; or a credential is made"
-                    + "; or a container gets rights over the machine that it runs on; or a role of Kubernetes may delete namespaces or volumes, or change what the cluster admits; or an account of another project gets a right in Google Cloud",
+                    + "; or a service may be a role that it could not be before; or a container gets rights over the machine that it runs on; or a role of Kubernetes may delete namespaces or volumes, or change what the cluster admits; or an account of another project gets a right in Google Cloud",
             "ask, high",
             "Whoever takes over one thing then has whatever it may do.");
 

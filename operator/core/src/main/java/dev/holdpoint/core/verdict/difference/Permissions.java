@@ -144,6 +144,11 @@ final class Permissions {
     private static final Pattern NAMELESS =
             Pattern.compile("[*?]+|[^:]*:[^:]*:(s3:::[*?/:]+|(?!s3:::)[^:]*:[^:]*:[^:]*:([a-z-]+[/:])?[*?/:]+)");
 
+    private static final Pattern SUFFIX = Pattern.compile("-(\\*|\\?{6})$");
+
+    /** The kind and the name, without what follows them: an index, a version, a stream. */
+    private static final Pattern NAMED = Pattern.compile("[^:/]*+(:[^:]*+|/[^:/]*+)?+");
+
     private static final int ARN_FIELDS = 6;
 
     private static final Map<String, List<String>> GIVING_BY_SERVICE = byService(GIVING);
@@ -188,6 +193,26 @@ final class Permissions {
 
     static boolean hasWildcard(String action) {
         return action.indexOf('*') >= 0 || action.indexOf('?') >= 0;
+    }
+
+    /**
+     * Whether a pattern covers many buckets, secrets or tables by how their names begin, also those that are made later. All that
+     * is inside one of them is not meant, nor the six letters that Secrets Manager appends to a name.
+     */
+    static boolean several(String resource) {
+        String[] fields = resource.split(":", ARN_FIELDS);
+        if (fields.length < ARN_FIELDS) {
+            return false;
+        }
+        String rest = fields[ARN_FIELDS - 1];
+        return hasWildcard(
+                switch (fields[2]) {
+                    case "s3" -> rest.split("/", 2)[0];
+                    case "secretsmanager" -> SUFFIX.matcher(rest).replaceFirst("");
+                    case "ssm" -> rest;
+                    default ->
+                        NAMED.matcher(rest).results().findFirst().orElseThrow().group();
+                });
     }
 
     /** Whether a pattern of resources names none in particular. */

@@ -197,13 +197,19 @@ public final class PolicyChange {
                 more.add("it allows " + Sentences.quoted(action) + ", by which one gets other rights" + under);
             } else if (own && Permissions.takes(action)) {
                 more.add("it allows " + Sentences.quoted(action) + ", which ends or takes over what it is for" + under);
+            } else if (own) {
+                part.resources().stream()
+                        .filter(Permissions::several)
+                        .forEach(resource -> more.add("it allows " + Sentences.quoted(action)
+                                + " on all that is called " + Sentences.quoted(resource) + under));
             }
         }
-        // Services write into buckets and queues everywhere; one that reads may do so for whomever it serves, unless it
-        // is the
-        // way out of a new site.
+        // Services write into buckets and queues everywhere. One that reads may do so for whomever it serves,
+        // unless it is the way out of a new site; and one more that may be a role has all that the role has.
+        boolean serviceCounts =
+                (!empty && Permissions.gives(action)) || (!old.isEmpty() && action.startsWith("sts:assumerole"));
         part.principals().stream()
-                .filter(principal -> !principal.startsWith(SERVICE) || (!empty && Permissions.gives(action)))
+                .filter(principal -> !principal.startsWith(SERVICE) || serviceCounts)
                 .map(principal -> principal.equals(ALL)
                         ? "it is open to everybody" + under
                         : "it lets "
