@@ -1,10 +1,8 @@
 package dev.holdpoint.app.review;
 
 import dev.holdpoint.core.plan.Effect;
-import dev.holdpoint.core.text.Excerpt;
 import dev.holdpoint.core.verdict.Finding;
 import dev.holdpoint.core.verdict.Severity;
-import dev.holdpoint.core.verdict.Verdict;
 import dev.holdpoint.core.verdict.evidence.Weighed;
 import java.util.Comparator;
 import java.util.List;
@@ -27,14 +25,12 @@ public final class Review {
     /** What a section of findings has at least, whatever stands before it: their words, and headlines of the rest. */
     private static final int LEAST = FINDINGS_SHARE * 3 / 2;
 
-    /** Kept free for outputs, picture, words and the way to approve, so that a long table cannot push them out. */
-    private static final int TAIL = 24_000;
+    /** Kept free for the titles of sections that follow, and for their "N of M shown". */
+    private static final int TITLES = 2_000;
 
     /** In the first line; all of them stand below. */
     private static final int NAMED = 3;
 
-    private static final int LONGEST_CLAIM = 6_000;
-    private static final int LONGEST_FENCE = 8_000;
     private static final int LONGEST_SAW = 700;
     private static final int LONGEST_STEP = 500;
 
@@ -50,8 +46,15 @@ public final class Review {
     private final Dossier dossier;
     private final Page page = new Page(LIMIT);
 
+    private final List<Weighed> touched;
+
+    /** Written first, so that no long list can push it out, and each knows what is left. */
+    private final String closing;
+
     private Review(Dossier dossier) {
         this.dossier = dossier;
+        this.touched = touched();
+        this.closing = ReviewClosing.of(dossier, touched);
     }
 
     /** The whole page. */
@@ -69,19 +72,12 @@ public final class Review {
         section("What becomes less protected", weaker, List.of(exposed, others));
         section("Exposure and identity", exposed, List.of(others));
         section("Look at this as well", others, List.of());
-        List<Weighed> touched = touched();
-        ChangeTable.write(page, touched, dossier.redactor(), page.left() - TAIL);
-        outputs();
-        if (!touched.isEmpty()) {
-            page.add("\n## The plan as a picture\n\n").add(Graph.of(touched, dossier.redactor()));
-        }
-        dossier.subject().ifPresent(this::words);
-        dossier.subject().ifPresent(this::approve);
-        return page.toString();
+        ChangeTable.write(page, touched, dossier.redactor(), free());
+        return page.add(closing).toString();
     }
 
-    private boolean refused() {
-        return dossier.verdict() instanceof Verdict.Refused;
+    private int free() {
+        return Math.max(0, page.left() - closing.length() - TITLES);
     }
 
     private void head() {
@@ -162,7 +158,7 @@ public final class Review {
                         entries(findings).stream().mapToInt(String::length).reduce(0, Integer::sum))
                 .map(length -> Math.min(LEAST, length))
                 .sum();
-        int free = Math.max(0, page.left() - TAIL);
+        int free = free();
         int sections = 1 + (int) later.stream().filter(it -> !it.isEmpty()).count();
         return Math.max(Math.min(least, free / sections), free - kept);
     }
@@ -315,63 +311,5 @@ public final class Review {
                         .thenComparing(one -> one.facts().holds())
                         .thenComparing(one -> one.action().address()))
                 .toList();
-    }
-
-    private void outputs() {
-        if (!dossier.plan().outputs().isEmpty()) {
-            List<String> items = dossier.plan().outputs().stream()
-                    .map(output -> "- " + SafeText.code(dossier.redactor().string(output.name())) + ": "
-                            + output.effect().word() + "\n")
-                    .toList();
-            page.add("\n**Outputs** (values are never shown)\n\n").items(items, 2_000, "outputs");
-        }
-    }
-
-    private void words(Subject subject) {
-        page.add("\n## What the requester says\n\n");
-        page.add("A claim by " + SafeText.code(subject.requester())
-                + ", not checked by anybody; what the plan does stands above.\n\n");
-        String claim = dossier.redactor().string(subject.title() + "\n\n" + subject.reasoning());
-        String shown = claim.length() <= LONGEST_CLAIM
-                ? claim
-                : Excerpt.marked(claim, LONGEST_CLAIM) + "\n(" + LONGEST_CLAIM + " of " + claim.length()
-                        + " characters shown)";
-        String fenced = SafeText.fenced(shown);
-        page.add(
-                fenced.length() <= LONGEST_FENCE
-                        ? fenced
-                        : SafeText.fenced("(" + claim.length()
-                                + " characters, most of which cannot be seen; read them in the change itself)"));
-    }
-
-    private void approve(Subject subject) {
-        boolean covered = dossier.standing().isPresent();
-        if (refused() || (dossier.quorum().required() == 0 && !covered)) {
-            return;
-        }
-        String id = subject.namespace() + "/" + subject.name();
-        String tag = "holdpoint/" + id + "/r" + subject.round() + "/<you>/1";
-        page.add("\n## How to approve\n\n")
-                .add(
-                        covered
-                                ? "People are needed only where the standing rule ends, or is used up, before this is applied."
-                                        + " Who says no in time is heard all the same.\n\n"
-                                : "")
-                .add("In a clone of this repository, with your name on the roster in place of `<you>`:\n\n")
-                .add("```sh\nholdpoint approve " + id + " --as <you>\n```\n\n")
-                .add("or with git alone, which is told once that you sign with an SSH key, and with which:\n\n")
-                .add("```sh\n")
-                .add("git config gpg.format ssh\n")
-                .add("git config user.signingkey ~/.ssh/id_ed25519.pub\n")
-                .add("```\n\n")
-                .add("```sh\n")
-                .add("git fetch origin " + subject.branch() + "\n")
-                .add("git show FETCH_HEAD:.holdpoint/changes/" + id + "/APPROVE.txt > vote.txt\n")
-                .add(
-                        "# in vote.txt, change the line \"Decision:\" to \"Decision: approve\" (or reject) and nothing else\n")
-                .add("git tag -s --cleanup=verbatim -F vote.txt '" + tag + "' FETCH_HEAD\n")
-                .add("git push origin 'refs/tags/" + tag + "'\n")
-                .add("```\n\n")
-                .add("To say no: `holdpoint reject " + id + " --as <you>`. A new round voids every vote.\n");
     }
 }

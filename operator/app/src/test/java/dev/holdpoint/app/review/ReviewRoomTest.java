@@ -100,4 +100,12 @@ class ReviewRoomTest {
         assertThat(review.length()).isLessThanOrEqualTo(Review.LIMIT);
         assertThat(review).contains("of 3000 ", "## The plan as a picture", "## What the requester says");
     }
+
+    @Test
+    void no_room_stays_free_while_something_that_goes_is_not_named() {
+        assertThat(review(things(850, "aws_db_instance", "gone", GOES)))
+                .contains(IntStream.range(0, 850)
+                        .mapToObj(i -> "`aws_db_instance.gone-" + i + "`")
+                        .toList());
+    }
 }
