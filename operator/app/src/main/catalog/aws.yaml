@@ -30,7 +30,7 @@ aws_rds_cluster:
     replication_source_identifier: {safe: present}
   identity: [cluster_identifier]
   restore: a cluster snapshot or a point in time, into a new cluster
-aws_rds_global_cluster: {holds: data, protections: {deletion_protection: {safe: "true"}}, identity: [global_cluster_identifier]}
+aws_rds_global_cluster: {holds: data, protections: {deletion_protection: {safe: "true"}}, identity: [global_cluster_identifier], restore: a cluster snapshot}
 aws_rds_cluster_instance: {holds: compute, exposures: {publicly_accessible: {unsafe: "true"}}, identity: [identifier]}
 aws_rds_shard_group: {holds: compute, exposures: {publicly_accessible: {unsafe: "true"}}, identity: [db_shard_group_identifier]}
 aws_rds_instance_state: {holds: nothing, acts: {state: {unsafe: stopped}}, beyond: "true", identity: [identifier]}
@@ -54,7 +54,7 @@ aws_docdb_cluster:
   identity: [cluster_identifier]
   restore: a cluster snapshot
 aws_docdb_cluster_snapshot: {holds: data, identity: [db_cluster_snapshot_identifier], restore: "nothing; a copy that is deleted is gone"}
-aws_docdb_global_cluster: {holds: data, protections: {deletion_protection: {safe: "true"}}, identity: [global_cluster_identifier]}
+aws_docdb_global_cluster: {holds: data, protections: {deletion_protection: {safe: "true"}}, identity: [global_cluster_identifier], restore: a cluster snapshot}
 aws_docdb_cluster_instance: {holds: compute, identity: [identifier]}
 aws_docdbelastic_cluster: {holds: data, backups: {backup_retention_period: {safe: increasing, floor: 1}}, identity: [name], restore: a snapshot}
 aws_neptune_cluster:
@@ -65,8 +65,8 @@ aws_neptune_cluster:
   identity: [cluster_identifier]
   restore: a cluster snapshot
 aws_neptune_cluster_snapshot: {holds: data, identity: [db_cluster_snapshot_identifier], restore: "nothing; a copy that is deleted is gone"}
-aws_neptune_global_cluster: {holds: data, protections: {deletion_protection: {safe: "true"}}, identity: [global_cluster_identifier]}
-aws_neptunegraph_graph: {holds: data, protections: {deletion_protection: {safe: "true"}}, identity: [graph_name]}
+aws_neptune_global_cluster: {holds: data, protections: {deletion_protection: {safe: "true"}}, identity: [global_cluster_identifier], restore: a cluster snapshot}
+aws_neptunegraph_graph: {holds: data, protections: {deletion_protection: {safe: "true"}}, identity: [graph_name], restore: a snapshot}
 aws_neptune_cluster_instance: {holds: compute, exposures: {publicly_accessible: {unsafe: "true"}}, identity: [identifier]}
 aws_redshift_cluster:
   holds: data
@@ -94,9 +94,9 @@ aws_dynamodb_table:
   filled: [ttl, point_in_time_recovery, server_side_encryption]
   identity: [name]
   restore: point in time recovery or an on-demand backup, into a new table
-aws_dynamodb_global_table: {holds: data, identity: [name]}
-aws_dynamodb_table_replica: {holds: data, protections: {deletion_protection_enabled: {safe: "true"}}, backups: {point_in_time_recovery: {safe: "true"}}}
-aws_dynamodb_table_item: {holds: data}
+aws_dynamodb_global_table: {holds: data, identity: [name], restore: "another replica, or a backup"}
+aws_dynamodb_table_replica: {holds: data, protections: {deletion_protection_enabled: {safe: "true"}}, backups: {point_in_time_recovery: {safe: "true"}}, restore: "another replica, or a backup"}
+aws_dynamodb_table_item: {holds: data, restore: "a point in time or a backup of its table, into a new table"}
 aws_dynamodb_table_export: {holds: nothing, exposures: {s3_bucket: {unsafe: "*"}}}
 aws_dynamodb_resource_policy: {holds: identity, policies: [policy]}
 aws_elasticache_replication_group: {holds: data, serves: [global_replication_group_id, snapshot_name, snapshot_arns], protections: {at_rest_encryption_enabled: {safe: "true"}}, standards: {transit_encryption_enabled: {safe: "true"}, transit_encryption_mode: {safe: required}, automatic_failover_enabled: {safe: "true"}, auth_token: {safe: present}}, backups: {snapshot_retention_limit: {safe: increasing, floor: 1}, final_snapshot_identifier: {safe: present}}, identity: [replication_group_id], restore: a snapshot}
@@ -109,26 +109,26 @@ aws_memorydb_snapshot: {holds: data, identity: [name], restore: "nothing; a copy
 aws_opensearch_vpc_endpoint: {holds: routing, serves: [domain_arn]}
 aws_opensearch_domain: {holds: data, standards: {domain_endpoint_options.enforce_https: {safe: "true"}}, policies: [access_policies], identity: [domain_name], restore: a manual snapshot}
 aws_opensearch_domain_policy: {holds: identity, policies: [access_policies], identity: [domain_name]}
-aws_opensearchserverless_collection: {holds: data, identity: [name]}
+aws_opensearchserverless_collection: {holds: data, identity: [name], restore: "indexing its documents again, from where they came"}
 aws_opensearchserverless_lifecycle_policy: {holds: nothing, acts: {policy: {unsafe: "*"}}, identity: [name]}
-aws_cloudsearch_domain: {holds: data, identity: [name]}
+aws_cloudsearch_domain: {holds: data, identity: [name], restore: "indexing its documents again, from where they came"}
 aws_elasticsearch_domain: {holds: data, standards: {domain_endpoint_options.enforce_https: {safe: "true"}}, policies: [access_policies], identity: [domain_name], restore: a manual snapshot}
 aws_elasticsearch_domain_policy: {holds: identity, policies: [access_policies], identity: [domain_name]}
 aws_keyspaces_keyspace: {holds: data, identity: [name]}
 aws_keyspaces_table: {holds: data, acts: {default_time_to_live: {unsafe: ["1*", "2*", "3*", "4*", "5*", "6*", "7*", "8*", "9*"]}}, backups: {point_in_time_recovery.status: {safe: ENABLED}}, identity: [keyspace_name, table_name], restore: "a point in time within 35 days, where that was on"}
-aws_timestreamwrite_database: {holds: data, identity: [database_name]}
+aws_timestreamwrite_database: {holds: data, identity: [database_name], restore: a backup that lies outside of it}
 aws_timestreamwrite_table: {holds: data, backups: {retention_properties.magnetic_store_retention_period_in_days: {safe: increasing, floor: 1}}, identity: [database_name, table_name], restore: "a backup that lies outside of it"}
-aws_timestreaminfluxdb_db_instance: {holds: data, exposures: {publicly_accessible: {unsafe: "true"}}, identity: [name]}
-aws_timestreaminfluxdb_db_cluster: {holds: data, exposures: {publicly_accessible: {unsafe: "true"}}, identity: [name]}
-aws_odb_cloud_vm_cluster: {holds: data, identity: [display_name]}
-aws_odb_cloud_autonomous_vm_cluster: {holds: data, identity: [display_name]}
-aws_odb_cloud_exadata_infrastructure: {holds: data, identity: [display_name]}
+aws_timestreaminfluxdb_db_instance: {holds: data, exposures: {publicly_accessible: {unsafe: "true"}}, identity: [name], restore: a backup that lies outside of it}
+aws_timestreaminfluxdb_db_cluster: {holds: data, exposures: {publicly_accessible: {unsafe: "true"}}, identity: [name], restore: a backup that lies outside of it}
+aws_odb_cloud_vm_cluster: {holds: data, identity: [display_name], restore: a backup that lies outside of it}
+aws_odb_cloud_autonomous_vm_cluster: {holds: data, identity: [display_name], restore: a backup that lies outside of it}
+aws_odb_cloud_exadata_infrastructure: {holds: data, identity: [display_name], restore: a backup that lies outside of it}
 aws_finspace_kx_environment: {holds: data, identity: [name]}
 aws_finspace_kx_database: {holds: data, identity: [environment_id, name]}
 aws_finspace_kx_volume: {holds: data, identity: [environment_id, name]}
 aws_dsql_cluster: {holds: data, protections: {deletion_protection_enabled: {safe: "true"}}, restore: "a backup that lies outside of it"}
-aws_simpledb_domain: {holds: data, identity: [name]}
-aws_qldb_ledger: {holds: data, protections: {deletion_protection: {safe: "true"}}, identity: [name]}
+aws_simpledb_domain: {holds: data, identity: [name], restore: an export that was made before}
+aws_qldb_ledger: {holds: data, protections: {deletion_protection: {safe: "true"}}, identity: [name], restore: an export that was made before}
 aws_dms_replication_instance: {holds: compute, exposures: {publicly_accessible: {unsafe: "true"}}, identity: [replication_instance_id]}
 aws_dms_replication_task: {holds: actor, identity: [replication_task_id]}
 # It says where a database is and how to log in there; both stay.
@@ -145,19 +145,19 @@ aws_s3_bucket:
   identity: [bucket]
   restore: nothing but a replica or a backup; a bucket's name may be taken by others
 aws_s3_directory_bucket: {holds: data, protections: {force_destroy: {safe: "false"}}, identity: [bucket], restore: "a copy of its objects elsewhere"}
-aws_s3tables_table_bucket: {holds: data, identity: [name]}
-aws_s3tables_namespace: {holds: data, identity: [namespace]}
-aws_s3tables_table: {holds: data, identity: [name]}
+aws_s3tables_table_bucket: {holds: data, identity: [name], restore: a copy of its objects elsewhere}
+aws_s3tables_namespace: {holds: data, identity: [namespace], restore: a copy of its objects elsewhere}
+aws_s3tables_table: {holds: data, identity: [name], restore: a copy of its objects elsewhere}
 aws_s3tables_table_bucket_replication: {holds: nothing, protects: {holds: data, by: table_bucket_arn}, exposures: {rule.destination.destination_table_bucket_arn: {unsafe: "*"}}}
 aws_s3tables_table_replication: {holds: nothing, protects: {holds: data, by: table_arn}, exposures: {rule.destination.destination_table_bucket_arn: {unsafe: "*"}}}
-aws_s3vectors_vector_bucket: {holds: data, protections: {force_destroy: {safe: "false"}}, identity: [vector_bucket_name]}
+aws_s3vectors_vector_bucket: {holds: data, protections: {force_destroy: {safe: "false"}}, identity: [vector_bucket_name], restore: "writing its vectors again, from what they were made of"}
 aws_s3vectors_index: {holds: data, identity: [vector_bucket_name, index_name], restore: "writing its vectors again, from what they were made of"}
-aws_s3control_bucket: {holds: data, identity: [bucket]}
+aws_s3control_bucket: {holds: data, identity: [bucket], restore: a copy of its objects elsewhere}
 aws_s3control_bucket_lifecycle_configuration: {holds: nothing, acts: {rule.expiration.days: {unsafe: "*"}, rule.expiration.date: {unsafe: "*"}}, identity: [bucket]}
-aws_media_store_container: {holds: data, identity: [name]}
+aws_media_store_container: {holds: data, identity: [name], restore: a copy of its objects elsewhere}
 # The next release under a new name is an everyday change, and one that is deleted is a loss.
 aws_s3_object: {holds: data, replace: new-version, overwrites: "true", exposures: {acl: {unsafe: [public-read, public-read-write, authenticated-read]}}, identity: [bucket, key], restore: "a copy elsewhere; the provider deletes its earlier versions with it"}
-aws_s3_bucket_object: {holds: data, replace: new-version, overwrites: "true", exposures: {acl: {unsafe: [public-read, public-read-write, authenticated-read]}}, identity: [bucket, key]}
+aws_s3_bucket_object: {holds: data, replace: new-version, overwrites: "true", exposures: {acl: {unsafe: [public-read, public-read-write, authenticated-read]}}, identity: [bucket, key], restore: "an earlier version, where its bucket keeps versions"}
 aws_s3_object_copy: {holds: data, replace: new-version, overwrites: "true", exposures: {acl: {unsafe: [public-read, public-read-write, authenticated-read]}}, identity: [bucket, key], restore: "copying its source again, where that is still there"}
 aws_s3_bucket_acl:
   holds: nothing
@@ -234,20 +234,20 @@ aws_fsx_windows_file_system: {holds: data, serves: [backup_id], backups: {skip_f
 aws_ebs_volume: {holds: data, protections: {encrypted: {safe: "true"}}, backups: {final_snapshot: {safe: "true"}}, restore: a snapshot of the volume}
 aws_ebs_volume_copy: {holds: data, restore: a snapshot of the volume}
 aws_ebs_snapshot: {holds: data, restore: "the Recycle Bin, where a rule of it covers the snapshot, or a copy"}
-aws_ebs_snapshot_copy: {holds: data}
-aws_ebs_snapshot_import: {holds: data}
+aws_ebs_snapshot_copy: {holds: data, restore: "the Recycle Bin, where a rule covered it"}
+aws_ebs_snapshot_import: {holds: data, restore: "the Recycle Bin, where a rule covered it"}
 aws_ebs_encryption_by_default: {holds: nothing, protections: {enabled: {safe: "true"}}}
 aws_ebs_snapshot_block_public_access: {holds: nothing, protects: {holds: data, by: id, resets: "true"}, standards: {state: {safe: not unblocked}}}
 aws_volume_attachment: {holds: nothing}
 aws_ami: {holds: data, identity: [name], restore: "the Recycle Bin, where a rule of it covers the image, or a copy"}
 aws_ami_copy: {holds: compute, identity: [name], restore: copying its source again}
-aws_ami_from_instance: {holds: data, identity: [name]}
+aws_ami_from_instance: {holds: data, identity: [name], restore: "the Recycle Bin, where a rule covered it"}
 aws_ami_launch_permission: {holds: nothing, exposures: {group: {unsafe: all}, account_id: {unsafe: "*"}}}
 aws_snapshot_create_volume_permission: {holds: nothing, exposures: {account_id: {unsafe: "*"}}}
-aws_glacier_vault: {holds: data, policies: [access_policy], identity: [name]}
+aws_glacier_vault: {holds: data, policies: [access_policy], identity: [name], restore: a copy of its objects elsewhere}
 aws_glacier_vault_lock: {holds: nothing, protects: {holds: data, by: vault_name}, policies: [policy]}
-aws_storagegateway_cached_iscsi_volume: {holds: data, identity: [target_name]}
-aws_storagegateway_stored_iscsi_volume: {holds: data, identity: [target_name]}
+aws_storagegateway_cached_iscsi_volume: {holds: data, identity: [target_name], restore: a snapshot}
+aws_storagegateway_stored_iscsi_volume: {holds: data, identity: [target_name], restore: a snapshot}
 aws_storagegateway_gateway: {holds: data, identity: [gateway_name]}
 aws_ecr_repository: {holds: data, protections: {force_delete: {safe: "false"}}, standards: {image_tag_mutability: {safe: IMMUTABLE}}, identity: [name], restore: "pushing the images again, from a replica or from their builds"}
 aws_ecr_replication_configuration: {holds: nothing, exposures: {replication_configuration.rule.destination.registry_id: {unsafe: "*"}}}
@@ -257,22 +257,22 @@ aws_ecrpublic_repository: {holds: data, protections: {force_destroy: {safe: "fal
 aws_codecommit_repository: {holds: data, identity: [repository_name], restore: "a clone"}
 aws_codecatalyst_project: {holds: data, identity: [space_name, display_name]}
 aws_codecatalyst_source_repository: {holds: data, identity: [project_name, name], restore: "a clone"}
-aws_codeartifact_domain: {holds: data, identity: [domain]}
-aws_codeartifact_repository: {holds: data, identity: [repository]}
+aws_codeartifact_domain: {holds: data, identity: [domain], restore: "publishing its packages again, where somebody still has them"}
+aws_codeartifact_repository: {holds: data, identity: [repository], restore: "publishing its packages again, where somebody still has them"}
 aws_transfer_server: {holds: routing, exposures: {endpoint_type: {unsafe: PUBLIC}}}
 aws_transfer_ssh_key: {holds: identity, credential: "true"}
 
 # streams, queues and logs
 aws_kinesis_stream: {holds: data, protections: {enforce_consumer_deletion: {safe: "false"}}, standards: {encryption_type: {safe: KMS}}, backups: {retention_period: {safe: increasing, floor: 24}}, identity: [name], restore: "nothing; only those who sent the messages can send them again"}
-aws_kinesis_video_stream: {holds: data, backups: {data_retention_in_hours: {safe: increasing, floor: 1}}, identity: [name]}
+aws_kinesis_video_stream: {holds: data, backups: {data_retention_in_hours: {safe: increasing, floor: 1}}, identity: [name], restore: "nothing; only those who sent the messages can send them again"}
 aws_kinesis_firehose_delivery_stream: {holds: actor, identity: [name]}
 aws_msk_cluster: {holds: data, standards: {encryption_info.encryption_in_transit.client_broker: {safe: TLS}}, exposures: {client_authentication.unauthenticated: {unsafe: "true"}, broker_node_group_info.connectivity_info.public_access.type: {unsafe: SERVICE_PROVIDED_EIPS}}, identity: [cluster_name], restore: "nothing; only those who sent the messages can send them again"}
 aws_msk_serverless_cluster: {holds: data, identity: [cluster_name], restore: "nothing; only those who sent the messages can send them again"}
 aws_msk_topic: {holds: data, settings: [configs], identity: [cluster_arn, name], restore: "nothing; only those who sent the messages can send them again"}
 aws_kinesisanalyticsv2_application: {holds: data, identity: [name], restore: nothing; an application takes its snapshots along}
-aws_kinesisanalyticsv2_application_snapshot: {holds: data, identity: [application_name, snapshot_name]}
-aws_cloudwatch_event_archive: {holds: data, acts: {retention_days: {unsafe: ["1*", "2*", "3*", "4*", "5*", "6*", "7*", "8*", "9*"]}}, identity: [name]}
-aws_mq_broker: {holds: data, exposures: {publicly_accessible: {unsafe: "true"}}, identity: [broker_name]}
+aws_kinesisanalyticsv2_application_snapshot: {holds: data, identity: [application_name, snapshot_name], restore: "nothing; a copy that is deleted is gone"}
+aws_cloudwatch_event_archive: {holds: data, acts: {retention_days: {unsafe: ["1*", "2*", "3*", "4*", "5*", "6*", "7*", "8*", "9*"]}}, identity: [name], restore: "nothing; only those who sent the messages can send them again"}
+aws_mq_broker: {holds: data, exposures: {publicly_accessible: {unsafe: "true"}}, identity: [broker_name], restore: "nothing; only those who sent the messages can send them again"}
 aws_sqs_queue: {holds: data, standards: {kms_master_key_id: {safe: present}}, backups: {message_retention_seconds: {safe: increasing, floor: 60}}, policies: [policy], acts: {kms_master_key_id: {unsafe: "arn:*"}}, identity: [name], restore: "nothing; only those who sent the messages can send them again"}
 aws_sqs_queue_policy: {holds: identity, policies: [policy]}
 aws_sns_topic: {holds: actor, standards: {kms_master_key_id: {safe: present}}, policies: [policy], identity: [name]}
@@ -309,8 +309,8 @@ aws_securitylake_data_lake: {holds: nothing, acts: {configuration.lifecycle_conf
 aws_securityhub_standards_control: {holds: nothing, standards: {control_status: {safe: ENABLED}}}
 
 # backups
-aws_backup_vault: {holds: data, protections: {force_destroy: {safe: "false"}}, identity: [name]}
-aws_backup_logically_air_gapped_vault: {holds: data, identity: [name]}
+aws_backup_vault: {holds: data, protections: {force_destroy: {safe: "false"}}, identity: [name], restore: copies of its backups in another vault}
+aws_backup_logically_air_gapped_vault: {holds: data, identity: [name], restore: copies of its backups in another vault}
 aws_backup_vault_lock_configuration: {holds: nothing, protects: {holds: data, by: backup_vault_name}, backups: {min_retention_days: {safe: increasing, floor: 1}, max_retention_days: {safe: increasing, floor: 1, absent: forever}}}
 aws_backup_vault_policy: {holds: identity, policies: [policy]}
 aws_backup_plan: {holds: nothing, protects: {holds: data, by: name}, backups: {rule.lifecycle.delete_after: {safe: increasing, floor: 1, absent: forever}, rule.enable_continuous_backup: {safe: "true"}, rule.copy_action: {safe: present}, rule.schedule: {safe: unchanged}}}
@@ -326,19 +326,19 @@ aws_kms_key:
   policies: [policy]
   restore: cancelling the deletion within its window; after it, all that was encrypted with it is lost
 # On the day of valid_to, KMS deletes what the key is made of.
-aws_kms_external_key: {holds: keys, protections: {enabled: {safe: "true"}, valid_to: {safe: "not ?*"}}, acts: {valid_to: {unsafe: "?*"}}, policies: [policy]}
-aws_kms_replica_external_key: {holds: keys, protections: {enabled: {safe: "true"}, valid_to: {safe: "not ?*"}}, acts: {valid_to: {unsafe: "?*"}}, policies: [policy]}
+aws_kms_external_key: {holds: keys, protections: {enabled: {safe: "true"}, valid_to: {safe: "not ?*"}}, acts: {valid_to: {unsafe: "?*"}}, policies: [policy], restore: cancelling its deletion within the waiting period}
+aws_kms_replica_external_key: {holds: keys, protections: {enabled: {safe: "true"}, valid_to: {safe: "not ?*"}}, acts: {valid_to: {unsafe: "?*"}}, policies: [policy], restore: cancelling its deletion within the waiting period}
 aws_kms_custom_key_store: {holds: keys, identity: [custom_key_store_name]}
-aws_paymentcryptography_key: {holds: keys}
-aws_kms_replica_key: {holds: keys, protections: {enabled: {safe: "true"}}, policies: [policy]}
+aws_paymentcryptography_key: {holds: keys, restore: cancelling its deletion within the waiting period}
+aws_kms_replica_key: {holds: keys, protections: {enabled: {safe: "true"}}, policies: [policy], restore: cancelling its deletion within the waiting period}
 aws_kms_key_policy: {holds: identity, policies: [policy], identity: [key_id]}
 aws_kms_grant: {holds: identity, privileges: {operations: {unsafe: [Decrypt, "ReEncrypt*", CreateGrant]}}}
 aws_kms_alias: {holds: routing, standards: {target_key_id: {safe: unchanged}}, identity: [name]}
-aws_cloudhsm_v2_cluster: {holds: keys}
-aws_transfer_host_key: {holds: keys}
+aws_cloudhsm_v2_cluster: {holds: keys, restore: "a backup of the cluster, while that is kept"}
+aws_transfer_host_key: {holds: keys, restore: "the key, where somebody still has it"}
 # Amazon issues another one at any time; the key of one that somebody brought may be here alone.
 aws_acm_certificate: {holds: routing, where: {type: {IMPORTED: keys, PRIVATE: keys}}, replace: new-version, identity: [domain_name]}
-aws_iam_server_certificate: {holds: keys, identity: [name]}
+aws_iam_server_certificate: {holds: keys, identity: [name], restore: "the key, where somebody still has it"}
 aws_acm_certificate_validation: {holds: nothing, replace: new-version}
 aws_acmpca_certificate_authority: {holds: keys, protections: {enabled: {safe: "true"}, permanent_deletion_time_in_days: {safe: increasing, floor: 7}}, restore: restoring it within its window}
 aws_secretsmanager_secret:
@@ -347,15 +347,15 @@ aws_secretsmanager_secret:
   policies: [policy]
   identity: [name]
   restore: restoring it within its recovery window
-aws_secretsmanager_secret_version: {holds: secrets, replace: new-version, identity: [secret_id]}
+aws_secretsmanager_secret_version: {holds: secrets, replace: new-version, identity: [secret_id], restore: "its value, where somebody still has it"}
 aws_secretsmanager_secret_policy: {holds: identity, policies: [policy]}
 aws_secretsmanager_secret_rotation: {holds: actor}
 aws_ssm_parameter: {holds: unknown, where: {type: {SecureString: secrets, String: nothing, StringList: nothing}}, protections: {type: {safe: SecureString}}, identity: [name]}
 # Only the public half is there; whoever has the other one may come in.
 aws_key_pair: {holds: identity, replace: new-version, standards: {public_key: {safe: unchanged}}, identity: [key_name]}
 aws_signer_signing_profile: {holds: keys, identity: [name]}
-aws_bedrockagentcore_api_key_credential_provider: {holds: secrets, identity: [name]}
-aws_bedrockagentcore_oauth2_credential_provider: {holds: secrets, identity: [name]}
+aws_bedrockagentcore_api_key_credential_provider: {holds: secrets, identity: [name], restore: "its value, where somebody still has it"}
+aws_bedrockagentcore_oauth2_credential_provider: {holds: secrets, identity: [name], restore: "its value, where somebody still has it"}
 
 # identity
 aws_iam_role:
@@ -388,14 +388,14 @@ aws_iam_user_policy_attachment: {holds: identity, privileges: {policy_arn: {unsa
 aws_iam_group_policy_attachment: {holds: identity, privileges: {policy_arn: {unsafe: ["*:policy/*admin*", "*/PowerUserAccess", "*ServicePowerUser", "*FullAccess", "*/job-function/DataScientist", "*/SecretsManagerReadWrite", "*/ReadOnlyAccess", "*/AmazonS3ReadOnlyAccess", "*/AmazonDynamoDBReadOnlyAccess", "*/AmazonSSMReadOnlyAccess"]}}, identity: [group, policy_arn]}
 # Whoever else has the policy loses it, also who is in no plan.
 aws_iam_policy_attachment: {holds: identity, overwrites: "true", holders: [users, roles, groups], privileges: {policy_arn: {unsafe: ["*:policy/*admin*", "*/PowerUserAccess", "*ServicePowerUser", "*FullAccess", "*/job-function/DataScientist", "*/SecretsManagerReadWrite", "*/ReadOnlyAccess", "*/AmazonS3ReadOnlyAccess", "*/AmazonDynamoDBReadOnlyAccess", "*/AmazonSSMReadOnlyAccess"]}}, identity: [policy_arn, name]}
-aws_iam_access_key: {holds: secrets, replace: new-version, credential: "true"}
-aws_iam_user_login_profile: {holds: secrets, credential: "true", identity: [user]}
-aws_iam_user_ssh_key: {holds: keys, credential: "true"}
-aws_iam_service_specific_credential: {holds: secrets, credential: "true"}
-aws_lightsail_bucket_access_key: {holds: secrets, credential: "true"}
-aws_appsync_api_key: {holds: secrets, credential: "true"}
-aws_grafana_workspace_api_key: {holds: secrets, replace: new-version, credential: "true", identity: [workspace_id, key_name]}
-aws_grafana_workspace_service_account_token: {holds: secrets, replace: new-version, credential: "true", identity: [workspace_id, name]}
+aws_iam_access_key: {holds: secrets, replace: new-version, credential: "true", restore: "nothing; a new one is another credential, and each client has to get it"}
+aws_iam_user_login_profile: {holds: secrets, credential: "true", identity: [user], restore: "nothing; a new one is another credential, and each client has to get it"}
+aws_iam_user_ssh_key: {holds: keys, credential: "true", restore: "the key, where somebody still has it"}
+aws_iam_service_specific_credential: {holds: secrets, credential: "true", restore: "nothing; a new one is another credential, and each client has to get it"}
+aws_lightsail_bucket_access_key: {holds: secrets, credential: "true", restore: "nothing; a new one is another credential, and each client has to get it"}
+aws_appsync_api_key: {holds: secrets, credential: "true", restore: "nothing; a new one is another credential, and each client has to get it"}
+aws_grafana_workspace_api_key: {holds: secrets, replace: new-version, credential: "true", identity: [workspace_id, key_name], restore: "nothing; a new one is another credential, and each client has to get it"}
+aws_grafana_workspace_service_account_token: {holds: secrets, replace: new-version, credential: "true", identity: [workspace_id, name], restore: "nothing; a new one is another credential, and each client has to get it"}
 aws_iam_account_password_policy: {holds: nothing, standards: {minimum_password_length: {safe: increasing, floor: 8}, password_reuse_prevention: {safe: increasing, floor: 1}, require_symbols: {safe: "true"}, require_numbers: {safe: "true"}}}
 aws_iam_instance_profile: {holds: identity, standards: {role: {safe: unchanged}}, identity: [name]}
 aws_iam_openid_connect_provider: {holds: identity, privileges: {client_id_list: {unsafe: "*"}}, identity: [url]}
@@ -505,7 +505,7 @@ aws_lb_listener_rule: {holds: routing}
 aws_lb_target_group: {holds: routing, identity: [name]}
 aws_lb_target_group_attachment: {holds: routing}
 aws_cloudfront_distribution: {holds: routing, protections: {retain_on_delete: {safe: "true"}}, standards: {web_acl_id: {safe: present}, default_cache_behavior.viewer_protocol_policy: {safe: not allow-all}}}
-aws_cloudfront_key_value_store: {holds: data, identity: [name]}
+aws_cloudfront_key_value_store: {holds: data, identity: [name], restore: an export that was made before}
 aws_cloudfront_origin_access_control: {holds: routing, identity: [name]}
 aws_cloudfront_function: {holds: actor, identity: [name]}
 aws_globalaccelerator_accelerator: {holds: routing, identity: [name]}
@@ -513,7 +513,7 @@ aws_api_gateway_rest_api: {holds: routing, standards: {endpoint_configuration.ty
 aws_api_gateway_deployment: {holds: nothing, replace: new-version}
 aws_api_gateway_stage: {holds: routing, identity: [stage_name]}
 aws_api_gateway_domain_name: {holds: routing, identity: [domain_name]}
-aws_api_gateway_api_key: {holds: secrets, credential: "true", identity: [name]}
+aws_api_gateway_api_key: {holds: secrets, credential: "true", identity: [name], restore: "its value, where somebody still has it"}
 aws_apigatewayv2_api: {holds: routing, identity: [name]}
 aws_apigatewayv2_stage: {holds: routing, identity: [name]}
 aws_apigatewayv2_route: {holds: routing, standards: {authorization_type: {safe: not NONE}}}
@@ -577,15 +577,15 @@ aws_apprunner_service: {holds: compute, identity: [service_name]}
 aws_elastic_beanstalk_application: {holds: compute, identity: [name]}
 aws_elastic_beanstalk_environment: {holds: data, identity: [name], restore: nothing; an environment takes a database along that was made in it}
 aws_lightsail_disk: {holds: data, identity: [name], restore: "a manual snapshot"}
-aws_lightsail_bucket: {holds: data, protections: {force_delete: {safe: "false"}}, identity: [name]}
+aws_lightsail_bucket: {holds: data, protections: {force_delete: {safe: "false"}}, identity: [name], restore: a copy of its objects elsewhere}
 aws_lightsail_instance: {holds: data, identity: [name], restore: "a manual snapshot"}
 aws_lightsail_database: {holds: data, backups: {skip_final_snapshot: {safe: "false"}, backup_retention_enabled: {safe: "true"}}, exposures: {publicly_accessible: {unsafe: "true"}}, identity: [relational_database_name], restore: "a snapshot"}
 aws_lightsail_instance_public_ports: {holds: network, doors: [{in: port_info, sources: [cidrs, ipv6_cidrs], ports: from_port-to_port, protocol: protocol}]}
-aws_emr_cluster: {holds: data, acts: {auto_termination_policy.idle_timeout: {unsafe: "*"}}, protections: {termination_protection: {safe: "true"}}, identity: [name]}
-aws_sagemaker_notebook_instance: {holds: data, exposures: {direct_internet_access: {unsafe: Enabled}}, identity: [name]}
+aws_emr_cluster: {holds: data, acts: {auto_termination_policy.idle_timeout: {unsafe: "*"}}, protections: {termination_protection: {safe: "true"}}, identity: [name], restore: what its jobs wrote to storage outside of it}
+aws_sagemaker_notebook_instance: {holds: data, exposures: {direct_internet_access: {unsafe: Enabled}}, identity: [name], restore: a copy of its files elsewhere}
 aws_sagemaker_domain: {holds: data, protections: {retention_policy.home_efs_file_system: {safe: Retain}}, identity: [domain_name]}
 aws_sagemaker_user_profile: {holds: data, identity: [user_profile_name]}
-aws_sagemaker_space: {holds: data, identity: [domain_id, space_name]}
+aws_sagemaker_space: {holds: data, identity: [domain_id, space_name], restore: a copy of its files elsewhere}
 aws_sagemaker_feature_group: {holds: data, identity: [feature_group_name], restore: "its offline store in S3, where it has one"}
 aws_sagemaker_mlflow_tracking_server: {holds: data, identity: [tracking_server_name]}
 aws_sagemaker_mlflow_app: {holds: data, identity: [name]}
@@ -596,38 +596,38 @@ aws_glue_catalog: {holds: data, identity: [name]}
 aws_glue_registry: {holds: data, identity: [registry_name], restore: nothing; a registry takes its schemas along}
 aws_glue_schema: {holds: data, identity: [registry_arn, schema_name]}
 aws_sagemaker_endpoint: {holds: compute, identity: [name]}
-aws_glue_catalog_database: {holds: data, identity: [name]}
+aws_glue_catalog_database: {holds: data, identity: [name], restore: "defining its tables again; their files stay where they are"}
 # It says where files are, and these stay in their bucket; where no type says so, nobody knows.
 aws_glue_catalog_table: {holds: routing, where: {table_type: {MANAGED_TABLE: data, absent: data}}, identity: [database_name, name], restore: "writing it again, and reading its partitions in anew"}
 aws_glue_job: {holds: actor, identity: [name]}
 aws_glue_trigger: {holds: actor, acts: {schedule: {unsafe: "*"}}, identity: [name]}
-aws_athena_database: {holds: data, protections: {force_destroy: {safe: "false"}}, identity: [name]}
+aws_athena_database: {holds: data, protections: {force_destroy: {safe: "false"}}, identity: [name], restore: "defining its tables again; their files stay where they are"}
 aws_athena_workgroup: {holds: data, protections: {force_destroy: {safe: "false"}}, identity: [name]}
 aws_lakeformation_permissions: {holds: identity}
 
-aws_workspaces_workspace: {holds: data}
-aws_cloud9_environment_ec2: {holds: data, identity: [name]}
-aws_prometheus_workspace: {holds: data, identity: [alias]}
+aws_workspaces_workspace: {holds: data, restore: a copy of its files elsewhere}
+aws_cloud9_environment_ec2: {holds: data, identity: [name], restore: a backup or snapshot of its disks}
+aws_prometheus_workspace: {holds: data, identity: [alias], restore: "nothing; what it measured is not measured again"}
 aws_prometheus_workspace_configuration: {holds: nothing, acts: {retention_period_in_days: {unsafe: ["1*", "2*", "3*", "4*", "5*", "6*", "7*", "8*", "9*"]}}, filled: [retention_period_in_days], identity: [workspace_id]}
-aws_grafana_workspace: {holds: data, identity: [name]}
-aws_kendra_index: {holds: data, identity: [name]}
+aws_grafana_workspace: {holds: data, identity: [name], restore: an export that was made before}
+aws_kendra_index: {holds: data, identity: [name], restore: "indexing its documents again, from where they came"}
 aws_connect_instance: {holds: data, identity: [instance_alias]}
 aws_customerprofiles_domain: {holds: data, backups: {default_expiration_days: {safe: increasing, floor: 1}}, identity: [domain_name], restore: nothing; a domain takes its profiles along}
-aws_qbusiness_application: {holds: data, identity: [display_name]}
+aws_qbusiness_application: {holds: data, identity: [display_name], restore: "indexing its documents again, from where they came"}
 aws_quicksight_account_subscription: {holds: data, identity: [account_name], restore: nothing; an account takes its dashboards and data sets along}
 aws_datazone_domain: {holds: data, protections: {skip_deletion_check: {safe: "false"}}, identity: [name]}
 aws_datazone_project: {holds: data, protections: {skip_deletion_check: {safe: "false"}}, identity: [domain_identifier, name]}
 aws_dataexchange_data_set: {holds: data, identity: [name]}
 aws_dataexchange_revision: {holds: data}
 aws_dataexchange_revision_assets: {holds: data}
-aws_location_tracker: {holds: data, identity: [tracker_name]}
-aws_location_geofence_collection: {holds: data, identity: [collection_name]}
+aws_location_tracker: {holds: data, identity: [tracker_name], restore: "nothing; what it measured is not measured again"}
+aws_location_geofence_collection: {holds: data, identity: [collection_name], restore: an export that was made before}
 aws_sesv2_contact_list: {holds: data, identity: [contact_list_name], restore: nothing; a list takes its contacts along}
-aws_pinpointsmsvoicev2_opt_out_list: {holds: data, identity: [name]}
+aws_pinpointsmsvoicev2_opt_out_list: {holds: data, identity: [name], restore: an export that was made before}
 aws_pinpoint_app: {holds: data, identity: [name]}
 aws_workmail_organization: {holds: data, identity: [organization_alias]}
 aws_workmail_user: {holds: data, identity: [organization_id, name]}
-aws_codecatalyst_dev_environment: {holds: data}
+aws_codecatalyst_dev_environment: {holds: data, restore: a copy of its files elsewhere}
 aws_ssmincidents_replication_set: {holds: data}
 
 # what acts by itself

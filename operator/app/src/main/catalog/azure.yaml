@@ -6,7 +6,7 @@
 azurerm_resource_group: {holds: data, identity: [name], restore: nothing; a group takes its resources along}
 azurerm_management_lock: {holds: nothing, protects: {holds: data, by: scope}}
 azurerm_subscription: {holds: data, identity: [subscription_name]}
-azurerm_managed_application: {holds: data, identity: [name]}
+azurerm_managed_application: {holds: data, identity: [name], restore: "nothing; a deployment takes its resources along"}
 azurerm_dev_test_lab: {holds: data, identity: [name]}
 azurerm_aadb2c_directory: {holds: data, identity: [domain_name]}
 azurerm_active_directory_domain_service: {holds: data, identity: [domain_name]}
@@ -28,7 +28,7 @@ azurerm_blueprint_assignment: {holds: actor, acts: {version_id: {unsafe: "*"}, p
 # databases
 azurerm_mssql_server: {holds: data, standards: {azuread_administrator.azuread_authentication_only: {safe: "true"}, azuread_administrator.object_id: {safe: unchanged}, azuread_administrator.login_username: {safe: "not ?*"}}, exposures: {public_network_access_enabled: {unsafe: "true"}}, identity: [name], restore: nothing; a server takes its databases and their backups along}
 azurerm_mssql_database: {holds: data, protections: {transparent_data_encryption_enabled: {safe: "true"}}, backups: {short_term_retention_policy.retention_days: {safe: increasing, floor: 1}, long_term_retention_policy: {safe: present}, geo_backup_enabled: {safe: "true"}, storage_account_type: {safe: Local < Zone < Geo < GeoZone}, long_term_retention_policy.weekly_retention: {safe: increasing, floor: 1}, long_term_retention_policy.monthly_retention: {safe: increasing, floor: 1}, long_term_retention_policy.yearly_retention: {safe: increasing, floor: 1}}, standards: {threat_detection_policy.state: {safe: Enabled}}, identity: [name], restore: "a point in time, while its server is there"}
-azurerm_mssql_managed_instance: {holds: data, exposures: {public_data_endpoint_enabled: {unsafe: "true"}}, backups: {storage_account_type: {safe: LRS < ZRS < GRS < GZRS}}, standards: {azure_active_directory_administrator.object_id: {safe: unchanged}}, identity: [name]}
+azurerm_mssql_managed_instance: {holds: data, exposures: {public_data_endpoint_enabled: {unsafe: "true"}}, backups: {storage_account_type: {safe: LRS < ZRS < GRS < GZRS}}, standards: {azure_active_directory_administrator.object_id: {safe: unchanged}}, identity: [name], restore: "a long-term backup of each database, where one was kept"}
 azurerm_mssql_server_extended_auditing_policy: {holds: nothing, backups: {retention_in_days: {safe: increasing, floor: 1, absent: forever}}}
 azurerm_mssql_database_extended_auditing_policy: {holds: nothing, backups: {retention_in_days: {safe: increasing, floor: 1, absent: forever}}}
 azurerm_mssql_firewall_rule: {holds: network, doors: [{sources: start_ip_address-end_ip_address}], identity: [name]}
@@ -36,34 +36,34 @@ azurerm_mssql_job_step: {holds: actor, acts: {sql_script: {unsafe: "*"}, job_tar
 azurerm_mssql_job_schedule: {holds: actor, acts: {type: {unsafe: "*"}}}
 azurerm_postgresql_flexible_server: {holds: data, backups: {backup_retention_days: {safe: increasing, floor: 7}, geo_redundant_backup_enabled: {safe: "true"}}, standards: {high_availability.mode: {safe: present}}, exposures: {public_network_access_enabled: {unsafe: "true"}}, identity: [name], restore: "its backups, which Azure keeps for five days after the server is gone"}
 azurerm_postgresql_flexible_server_database: {holds: data, identity: [name], restore: "a point in time of its server, into a new server"}
-azurerm_postgresql_flexible_server_backup: {holds: data, identity: [name]}
+azurerm_postgresql_flexible_server_backup: {holds: data, identity: [name], restore: "nothing; a copy that is deleted is gone"}
 azurerm_postgresql_flexible_server_firewall_rule: {holds: network, doors: [{sources: start_ip_address-end_ip_address}], identity: [name]}
-azurerm_postgresql_server: {holds: data, backups: {backup_retention_days: {safe: increasing, floor: 7}}, exposures: {public_network_access_enabled: {unsafe: "true"}}, identity: [name]}
+azurerm_postgresql_server: {holds: data, backups: {backup_retention_days: {safe: increasing, floor: 7}}, exposures: {public_network_access_enabled: {unsafe: "true"}}, identity: [name], restore: "its backups, which Azure keeps for five days after the server is gone"}
 azurerm_postgresql_database: {holds: data, identity: [name], restore: "a point in time of its server, into a new server"}
 azurerm_postgresql_firewall_rule: {holds: network, doors: [{sources: start_ip_address-end_ip_address}], identity: [name]}
 azurerm_mysql_flexible_server: {holds: data, backups: {backup_retention_days: {safe: increasing, floor: 1}}, exposures: {public_network_access: {unsafe: Enabled}}, identity: [name], restore: "its backups, which Azure keeps for five days after the server is gone"}
 azurerm_mysql_flexible_database: {holds: data, identity: [name], restore: "a point in time of its server, into a new server"}
 azurerm_mysql_flexible_server_firewall_rule: {holds: network, doors: [{sources: start_ip_address-end_ip_address}], identity: [name]}
-azurerm_mariadb_server: {holds: data, identity: [name]}
+azurerm_mariadb_server: {holds: data, identity: [name], restore: "its backups, which Azure keeps for five days after the server is gone"}
 azurerm_cosmosdb_account: {holds: data, backups: {backup.interval_in_minutes: {safe: decreasing}, backup.retention_in_hours: {safe: increasing, floor: 8}, backup.tier: {safe: not Continuous7Days}, backup.storage_redundancy: {safe: Local < Zone < Geo}}, exposures: {public_network_access_enabled: {unsafe: "true"}, ip_range_filter: {unsafe: "0.0.0.0"}}, doors: [{sources: ip_range_filter}], identity: [name], restore: "a point in time, where backups were continuous; else a request to Azure's support, at once"}
 azurerm_cosmosdb_sql_database: {holds: data, identity: [name], restore: "a point in time, where backups were continuous; else a request to Azure's support, at once"}
 azurerm_cosmosdb_sql_container: {holds: data, acts: {default_ttl: {unsafe: ["1*", "2*", "3*", "4*", "5*", "6*", "7*", "8*", "9*"]}, analytical_storage_ttl: {unsafe: ["1*", "2*", "3*", "4*", "5*", "6*", "7*", "8*", "9*"]}}, identity: [name], restore: "a point in time, where backups were continuous; else a request to Azure's support, at once"}
 azurerm_cosmosdb_mongo_database: {holds: data, identity: [name], restore: "a point in time, where backups were continuous; else a request to Azure's support, at once"}
 azurerm_cosmosdb_mongo_collection: {holds: data, acts: {default_ttl_seconds: {unsafe: ["1*", "2*", "3*", "4*", "5*", "6*", "7*", "8*", "9*"]}, analytical_storage_ttl: {unsafe: ["1*", "2*", "3*", "4*", "5*", "6*", "7*", "8*", "9*"]}}, identity: [name], restore: "a point in time, where backups were continuous; else a request to Azure's support, at once"}
-azurerm_cosmosdb_cassandra_keyspace: {holds: data, identity: [name]}
-azurerm_cosmosdb_cassandra_table: {holds: data, acts: {default_ttl: {unsafe: ["1*", "2*", "3*", "4*", "5*", "6*", "7*", "8*", "9*"]}, analytical_storage_ttl: {unsafe: ["1*", "2*", "3*", "4*", "5*", "6*", "7*", "8*", "9*"]}}, identity: [name]}
+azurerm_cosmosdb_cassandra_keyspace: {holds: data, identity: [name], restore: "a request to Azure's support, at once"}
+azurerm_cosmosdb_cassandra_table: {holds: data, acts: {default_ttl: {unsafe: ["1*", "2*", "3*", "4*", "5*", "6*", "7*", "8*", "9*"]}, analytical_storage_ttl: {unsafe: ["1*", "2*", "3*", "4*", "5*", "6*", "7*", "8*", "9*"]}}, identity: [name], restore: "a request to Azure's support, at once"}
 azurerm_cosmosdb_gremlin_database: {holds: data, identity: [name], restore: "a point in time, where backups were continuous; else a request to Azure's support, at once"}
 azurerm_cosmosdb_gremlin_graph: {holds: data, acts: {default_ttl: {unsafe: ["1*", "2*", "3*", "4*", "5*", "6*", "7*", "8*", "9*"]}, analytical_storage_ttl: {unsafe: ["1*", "2*", "3*", "4*", "5*", "6*", "7*", "8*", "9*"]}}, identity: [name], restore: "a point in time, where backups were continuous; else a request to Azure's support, at once"}
 azurerm_cosmosdb_table: {holds: data, identity: [name], restore: "a point in time, where backups were continuous; else a request to Azure's support, at once"}
-azurerm_cosmosdb_cassandra_cluster: {holds: data, identity: [name]}
-azurerm_cosmosdb_cassandra_datacenter: {holds: data, identity: [name]}
-azurerm_redis_cache: {holds: data, backups: {redis_configuration.rdb_backup_enabled: {safe: "true"}}, standards: {redis_configuration.authentication_enabled: {safe: "true"}, non_ssl_port_enabled: {safe: "false"}, redis_configuration.maxmemory_policy: {safe: noeviction}}, exposures: {public_network_access_enabled: {unsafe: "true"}}, identity: [name]}
+azurerm_cosmosdb_cassandra_cluster: {holds: data, identity: [name], restore: a backup that lies outside of it}
+azurerm_cosmosdb_cassandra_datacenter: {holds: data, identity: [name], restore: a backup that lies outside of it}
+azurerm_redis_cache: {holds: data, backups: {redis_configuration.rdb_backup_enabled: {safe: "true"}}, standards: {redis_configuration.authentication_enabled: {safe: "true"}, non_ssl_port_enabled: {safe: "false"}, redis_configuration.maxmemory_policy: {safe: noeviction}}, exposures: {public_network_access_enabled: {unsafe: "true"}}, identity: [name], restore: an export that was made before}
 azurerm_redis_firewall_rule: {holds: network, doors: [{sources: start_ip-end_ip}], identity: [name]}
 # Linking empties the cache that becomes the copy.
 azurerm_redis_linked_server: {holds: actor, acts: {linked_redis_cache_id: {unsafe: "*"}}, beyond: "true"}
 azurerm_managed_redis_geo_replication: {holds: actor, acts: {linked_managed_redis_ids: {unsafe: "*"}}, beyond: "true"}
-azurerm_redis_enterprise_cluster: {holds: data, identity: [name]}
-azurerm_redis_enterprise_database: {holds: data, identity: [cluster_id, name]}
+azurerm_redis_enterprise_cluster: {holds: data, identity: [name], restore: an export that was made before}
+azurerm_redis_enterprise_database: {holds: data, identity: [cluster_id, name], restore: an export that was made before}
 azurerm_synapse_workspace: {holds: data, exposures: {public_network_access_enabled: {unsafe: "true"}}, identity: [name]}
 azurerm_synapse_sql_pool: {holds: data, backups: {geo_backup_policy_enabled: {safe: "true"}}, identity: [name]}
 azurerm_synapse_firewall_rule: {holds: network, doors: [{sources: start_ip_address-end_ip_address}], identity: [name]}
@@ -82,38 +82,39 @@ azurerm_managed_redis:
   acts: {default_database.geo_replication_group_name: {unsafe: "?*"}, default_database.module.name: {unsafe: "?*"}, default_database.module.args: {unsafe: "?*"}}
   exposures: {public_network_access: {unsafe: Enabled}}
   identity: [name]
+  restore: an export that was made before
 azurerm_databricks_workspace: {holds: data, identity: [name]}
 azurerm_machine_learning_workspace: {holds: data, identity: [name], restore: "soft delete within 14 days, unless it was deleted for good"}
 azurerm_ai_foundry: {holds: data, identity: [name]}
 azurerm_ai_foundry_project: {holds: data, identity: [name]}
-azurerm_ai_services: {holds: data, identity: [name]}
+azurerm_ai_services: {holds: data, identity: [name], restore: "soft delete, unless it is purged, as the provider does by default"}
 azurerm_cognitive_account_project: {holds: data, identity: [name]}
 azurerm_cognitive_account: {holds: data, identity: [name], restore: "soft delete, unless it is purged, as the provider does by default"}
-azurerm_analysis_services_server: {holds: data, identity: [name]}
+azurerm_analysis_services_server: {holds: data, identity: [name], restore: a backup that lies outside of it}
 azurerm_purview_account: {holds: data, identity: [name]}
-azurerm_data_factory: {holds: data, identity: [name]}
-azurerm_digital_twins_instance: {holds: data, identity: [name]}
+azurerm_data_factory: {holds: data, identity: [name], restore: "its definitions in Git, where it was connected to a repository"}
+azurerm_digital_twins_instance: {holds: data, identity: [name], restore: an export that was made before}
 azurerm_confidential_ledger: {holds: data, identity: [name]}
-azurerm_elastic_cloud_elasticsearch: {holds: data, identity: [name]}
+azurerm_elastic_cloud_elasticsearch: {holds: data, identity: [name], restore: a backup that lies outside of it}
 azurerm_fluid_relay_server: {holds: data, identity: [name]}
 azurerm_video_indexer_account: {holds: data, identity: [name]}
 azurerm_hdinsight_kafka_cluster: {holds: data, identity: [name]}
 azurerm_hdinsight_hbase_cluster: {holds: data, identity: [name]}
 azurerm_app_configuration: {holds: data, identity: [name], restore: "soft delete, unless it is purged, as the provider does by default"}
-azurerm_search_service: {holds: data, identity: [name]}
-azurerm_healthcare_fhir_service: {holds: data, identity: [name]}
-azurerm_healthcare_dicom_service: {holds: data, identity: [name]}
-azurerm_healthcare_service: {holds: data, identity: [name]}
-azurerm_healthcare_workspace: {holds: data, identity: [name]}
-azurerm_oracle_autonomous_database: {holds: data, identity: [name]}
-azurerm_oracle_autonomous_database_backup: {holds: data, identity: [name]}
-azurerm_oracle_autonomous_database_clone_from_backup: {holds: data, identity: [name]}
-azurerm_oracle_autonomous_database_clone_from_database: {holds: data, identity: [name]}
-azurerm_oracle_cloud_vm_cluster: {holds: data, identity: [name]}
-azurerm_oracle_exadata_infrastructure: {holds: data, identity: [name]}
-azurerm_oracle_exascale_database_storage_vault: {holds: data, identity: [name]}
-azurerm_workloads_sap_single_node_virtual_instance: {holds: data, identity: [name]}
-azurerm_workloads_sap_three_tier_virtual_instance: {holds: data, identity: [name]}
+azurerm_search_service: {holds: data, identity: [name], restore: "indexing its documents again, from where they came"}
+azurerm_healthcare_fhir_service: {holds: data, identity: [name], restore: an export that was made before}
+azurerm_healthcare_dicom_service: {holds: data, identity: [name], restore: an export that was made before}
+azurerm_healthcare_service: {holds: data, identity: [name], restore: an export that was made before}
+azurerm_healthcare_workspace: {holds: data, identity: [name], restore: an export that was made before}
+azurerm_oracle_autonomous_database: {holds: data, identity: [name], restore: a backup that lies outside of it}
+azurerm_oracle_autonomous_database_backup: {holds: data, identity: [name], restore: "nothing; a copy that is deleted is gone"}
+azurerm_oracle_autonomous_database_clone_from_backup: {holds: data, identity: [name], restore: a backup that lies outside of it}
+azurerm_oracle_autonomous_database_clone_from_database: {holds: data, identity: [name], restore: a backup that lies outside of it}
+azurerm_oracle_cloud_vm_cluster: {holds: data, identity: [name], restore: a backup that lies outside of it}
+azurerm_oracle_exadata_infrastructure: {holds: data, identity: [name], restore: a backup that lies outside of it}
+azurerm_oracle_exascale_database_storage_vault: {holds: data, identity: [name], restore: a backup that lies outside of it}
+azurerm_workloads_sap_single_node_virtual_instance: {holds: data, identity: [name], restore: a backup that lies outside of it}
+azurerm_workloads_sap_three_tier_virtual_instance: {holds: data, identity: [name], restore: a backup that lies outside of it}
 azurerm_postgresql_flexible_server_active_directory_administrator: {holds: identity, privileges: {object_id: {unsafe: "*"}}}
 azurerm_postgresql_active_directory_administrator: {holds: identity, privileges: {object_id: {unsafe: "*"}}}
 azurerm_mysql_flexible_server_active_directory_administrator: {holds: identity, privileges: {object_id: {unsafe: "*"}}}
@@ -151,11 +152,11 @@ azurerm_storage_encryption_scope: {holds: keys, identity: [storage_account_id, n
 azurerm_storage_container: {holds: data, exposures: {container_access_type: {unsafe: [blob, container]}}, identity: [name], restore: "soft delete of containers, where it was on"}
 azurerm_storage_blob: {holds: data, replace: new-version, where: {type: {Page: data, Append: data}}, identity: [name], restore: "an earlier version or soft delete, where they were on"}
 azurerm_storage_data_lake_gen2_filesystem: {holds: data, identity: [storage_account_id, name], restore: "soft delete of containers, where it was on"}
-azurerm_storage_data_lake_gen2_path: {holds: data, identity: [storage_account_id, filesystem_name, path]}
+azurerm_storage_data_lake_gen2_path: {holds: data, identity: [storage_account_id, filesystem_name, path], restore: "soft delete of its account, where that was on"}
 azurerm_storage_share: {holds: data, identity: [name], restore: "soft delete of shares, where it was on, or a backup in a vault"}
-azurerm_storage_share_file: {holds: data, replace: new-version, identity: [storage_share_url, path, name]}
-azurerm_storage_table: {holds: data, identity: [name]}
-azurerm_storage_table_entity: {holds: data, identity: [storage_table_id, partition_key, row_key]}
+azurerm_storage_share_file: {holds: data, replace: new-version, identity: [storage_share_url, path, name], restore: a snapshot of its share}
+azurerm_storage_table: {holds: data, identity: [name], restore: an export that was made before}
+azurerm_storage_table_entity: {holds: data, identity: [storage_table_id, partition_key, row_key], restore: an export that was made before}
 azurerm_storage_queue: {holds: data, identity: [name], restore: "nothing; only those who sent the messages can send them again"}
 azurerm_storage_management_policy:
   holds: nothing
@@ -172,32 +173,32 @@ azurerm_storage_management_policy:
 azurerm_managed_disk: {holds: data, standards: {network_access_policy: {safe: not AllowAll}, public_network_access_enabled: {safe: "false"}}, identity: [name], restore: "a snapshot or a backup"}
 # Whoever has its address can download the disk.
 azurerm_managed_disk_sas_token: {holds: identity, credential: "true"}
-azurerm_virtual_machine_implicit_data_disk_from_source: {holds: data, identity: [name]}
-azurerm_stack_hci_virtual_hard_disk: {holds: data, identity: [name]}
+azurerm_virtual_machine_implicit_data_disk_from_source: {holds: data, identity: [name], restore: a backup or snapshot of its disks}
+azurerm_stack_hci_virtual_hard_disk: {holds: data, identity: [name], restore: a backup that lies outside of it}
 azurerm_snapshot: {holds: data, identity: [name], restore: "nothing; a copy that is deleted is gone"}
-azurerm_netapp_volume: {holds: data, backups: {data_protection_backup_policy.policy_enabled: {safe: "true"}, data_protection_snapshot_policy.snapshot_policy_id: {safe: unchanged}}, identity: [name]}
-azurerm_netapp_pool: {holds: data, identity: [name]}
+azurerm_netapp_volume: {holds: data, backups: {data_protection_backup_policy.policy_enabled: {safe: "true"}, data_protection_snapshot_policy.snapshot_policy_id: {safe: unchanged}}, identity: [name], restore: a backup that lies outside of it}
+azurerm_netapp_pool: {holds: data, identity: [name], restore: a backup that lies outside of it}
 azurerm_netapp_snapshot: {holds: data, identity: [name], restore: "nothing; a copy that is deleted is gone"}
-azurerm_netapp_backup_vault: {holds: data, identity: [name]}
-azurerm_netapp_volume_group_oracle: {holds: data, identity: [name]}
-azurerm_netapp_volume_group_sap_hana: {holds: data, identity: [name]}
+azurerm_netapp_backup_vault: {holds: data, identity: [name], restore: copies of its backups in another vault}
+azurerm_netapp_volume_group_oracle: {holds: data, identity: [name], restore: a backup that lies outside of it}
+azurerm_netapp_volume_group_sap_hana: {holds: data, identity: [name], restore: a backup that lies outside of it}
 azurerm_netapp_backup_policy: {holds: nothing, protects: {holds: data, by: account_name}, backups: {enabled: {safe: "true"}, daily_backups_to_keep: {safe: increasing, floor: 1}, weekly_backups_to_keep: {safe: increasing, floor: 1}, monthly_backups_to_keep: {safe: increasing, floor: 1}}}
 azurerm_netapp_snapshot_policy: {holds: nothing, protects: {holds: data, by: account_name}, backups: {enabled: {safe: "true"}, hourly_schedule.snapshots_to_keep: {safe: increasing, floor: 1}, daily_schedule.snapshots_to_keep: {safe: increasing, floor: 1}, weekly_schedule.snapshots_to_keep: {safe: increasing, floor: 1}, monthly_schedule.snapshots_to_keep: {safe: increasing, floor: 1}}}
-azurerm_elastic_san_volume: {holds: data, identity: [name]}
-azurerm_elastic_san: {holds: data, identity: [name]}
-azurerm_elastic_san_volume_group: {holds: data, identity: [name]}
-azurerm_managed_lustre_file_system: {holds: data, identity: [name]}
-azurerm_qumulo_file_system: {holds: data, identity: [name]}
-azurerm_shared_image_gallery: {holds: data, identity: [name]}
-azurerm_shared_image: {holds: data, identity: [name]}
-azurerm_image: {holds: data, identity: [name]}
-azurerm_shared_image_version: {holds: data, identity: [gallery_name, image_name, name]}
-azurerm_restore_point_collection: {holds: data, identity: [name]}
-azurerm_virtual_machine_restore_point: {holds: data, identity: [name]}
-azurerm_virtual_machine_restore_point_collection: {holds: data, identity: [name]}
+azurerm_elastic_san_volume: {holds: data, identity: [name], restore: a backup that lies outside of it}
+azurerm_elastic_san: {holds: data, identity: [name], restore: a backup that lies outside of it}
+azurerm_elastic_san_volume_group: {holds: data, identity: [name], restore: a backup that lies outside of it}
+azurerm_managed_lustre_file_system: {holds: data, identity: [name], restore: a copy of its objects elsewhere}
+azurerm_qumulo_file_system: {holds: data, identity: [name], restore: a copy of its objects elsewhere}
+azurerm_shared_image_gallery: {holds: data, identity: [name], restore: "building it again, from what it was made of"}
+azurerm_shared_image: {holds: data, identity: [name], restore: "building it again, from what it was made of"}
+azurerm_image: {holds: data, identity: [name], restore: "building it again, from what it was made of"}
+azurerm_shared_image_version: {holds: data, identity: [gallery_name, image_name, name], restore: "building it again, from what it was made of"}
+azurerm_restore_point_collection: {holds: data, identity: [name], restore: "nothing; a copy that is deleted is gone"}
+azurerm_virtual_machine_restore_point: {holds: data, identity: [name], restore: "nothing; a copy that is deleted is gone"}
+azurerm_virtual_machine_restore_point_collection: {holds: data, identity: [name], restore: "nothing; a copy that is deleted is gone"}
 azurerm_container_registry: {holds: data, standards: {admin_enabled: {safe: "false"}, public_network_access_enabled: {safe: "false"}}, exposures: {anonymous_pull_enabled: {unsafe: "true"}}, acts: {retention_policy_in_days: {unsafe: ["1*", "2*", "3*", "4*", "5*", "6*", "7*", "8*", "9*"]}}, identity: [name], restore: "pushing its images again, where somebody still has them"}
-azurerm_recovery_services_vault: {holds: data, protections: {soft_delete_enabled: {safe: "true"}, immutability: {safe: not Disabled}}, backups: {storage_mode_type: {safe: LocallyRedundant < ZoneRedundant < GeoRedundant}, cross_region_restore_enabled: {safe: "true"}}, identity: [name]}
-azurerm_data_protection_backup_vault: {holds: data, protections: {soft_delete: {safe: not Off}, immutability: {safe: not Disabled}, retention_duration_in_days: {safe: increasing, floor: 14}}, identity: [name]}
+azurerm_recovery_services_vault: {holds: data, protections: {soft_delete_enabled: {safe: "true"}, immutability: {safe: not Disabled}}, backups: {storage_mode_type: {safe: LocallyRedundant < ZoneRedundant < GeoRedundant}, cross_region_restore_enabled: {safe: "true"}}, identity: [name], restore: "soft delete of its backups, where that was on"}
+azurerm_data_protection_backup_vault: {holds: data, protections: {soft_delete: {safe: not Off}, immutability: {safe: not Disabled}, retention_duration_in_days: {safe: increasing, floor: 14}}, identity: [name], restore: "soft delete of its backups, where that was on"}
 azurerm_data_protection_resource_guard: {holds: nothing, protects: {holds: data, by: name}, privileges: {vault_critical_operation_exclusion_list: {unsafe: "?*"}}}
 azurerm_recovery_services_vault_resource_guard_association: {holds: nothing, protects: {holds: data, by: vault_id}}
 # Months and years cannot be compared, so any other duration is asked about.
@@ -241,10 +242,10 @@ azurerm_key_vault_key: {holds: keys, protections: {key_opts: {safe: unchanged}},
 azurerm_key_vault_secret: {holds: secrets, identity: [name], restore: "soft delete, unless it is purged, as the provider does by default"}
 azurerm_key_vault_certificate: {holds: keys, identity: [name], restore: "soft delete, unless it is purged, as the provider does by default"}
 azurerm_key_vault_managed_hardware_security_module: {holds: keys, protections: {purge_protection_enabled: {safe: "true"}}, identity: [name], restore: "soft delete, unless it is purged, as the provider does by default"}
-azurerm_key_vault_managed_hardware_security_module_key: {holds: keys, protections: {key_opts: {safe: unchanged}}, acts: {expiration_date: {unsafe: "*"}, not_before_date: {unsafe: "*"}}, identity: [name]}
+azurerm_key_vault_managed_hardware_security_module_key: {holds: keys, protections: {key_opts: {safe: unchanged}}, acts: {expiration_date: {unsafe: "*"}, not_before_date: {unsafe: "*"}}, identity: [name], restore: "soft delete, unless it is purged, as the provider does by default"}
 azurerm_dedicated_hardware_security_module: {holds: keys, identity: [name]}
 azurerm_disk_encryption_set: {holds: nothing, protects: {holds: data, by: key_vault_key_id}, protections: {key_vault_key_id: {safe: unchanged}}}
-azurerm_app_service_certificate: {holds: keys, identity: [name]}
+azurerm_app_service_certificate: {holds: keys, identity: [name], restore: "the key, where somebody still has it"}
 azurerm_app_service_certificate_order: {holds: keys, identity: [name]}
 # A permission is for everything in the vault.
 azurerm_key_vault_access_policy: {holds: identity, privileges: {secret_permissions: {unsafe: [Get, Backup, Set, Delete, Purge]}, key_permissions: {unsafe: [Decrypt, UnwrapKey, Delete, Purge]}, certificate_permissions: {unsafe: [Delete, Purge]}}}
@@ -271,7 +272,7 @@ azurerm_kubernetes_cluster_trusted_access_role_binding: {holds: identity, privil
 # Each of these has keys of its own.
 "azurerm_*_authorization_rule": {holds: identity, privileges: {manage: {unsafe: "true"}}, credential: "true", identity: [name]}
 "azurerm_iothub_*shared_access_policy": {holds: identity, credential: "true", identity: [name]}
-azurerm_container_registry_token_password: {holds: secrets, replace: new-version, credential: "true"}
+azurerm_container_registry_token_password: {holds: secrets, replace: new-version, credential: "true", restore: "nothing; a new one is another credential, and each client has to get it"}
 azurerm_application_insights_api_key: {holds: identity, credential: "true", identity: [name]}
 azurerm_nginx_api_key: {holds: identity, credential: "true", identity: [name]}
 azurerm_automation_webhook: {holds: identity, credential: "true", identity: [name]}
@@ -291,17 +292,17 @@ azuread_application: {holds: identity, standards: {sign_in_audience: {safe: Azur
 azuread_application_registration: {holds: identity, standards: {sign_in_audience: {safe: AzureADMyOrg}}, identity: [display_name]}
 # An owner can give it a credential, and then act as it.
 azuread_application_owner: {holds: identity, privileges: {owner_object_id: {unsafe: "*"}}}
-azuread_application_certificate: {holds: keys, replace: new-version, credential: "true"}
+azuread_application_certificate: {holds: keys, replace: new-version, credential: "true", restore: "the key, where somebody still has it"}
 # Whoever the other provider calls by this subject can act as the application.
 azuread_application_federated_identity_credential: {holds: identity, standards: {subject: {safe: unchanged}, issuer: {safe: unchanged}}, credential: "true"}
 azuread_application_flexible_federated_identity_credential: {holds: identity, standards: {claims_matching_expression: {safe: unchanged}, issuer: {safe: unchanged}}, credential: "true"}
 azuread_app_role_assignment: {holds: identity, privileges: {app_role_id: {unsafe: "*"}}}
 azuread_conditional_access_policy: {holds: nothing, protects: {holds: identity, by: display_name}, protections: {state: {safe: enabled}}, privileges: {conditions.users.excluded_users: {unsafe: "?*"}, conditions.users.excluded_groups: {unsafe: "?*"}}}
-azuread_application_password: {holds: secrets, replace: new-version, credential: "true"}
+azuread_application_password: {holds: secrets, replace: new-version, credential: "true", restore: "nothing; a new one is another credential, and each client has to get it"}
 azuread_service_principal: {holds: identity, privileges: {owners: {unsafe: "?*"}}}
-azuread_service_principal_password: {holds: secrets, replace: new-version, credential: "true"}
-azuread_service_principal_certificate: {holds: keys, replace: new-version, credential: "true"}
-azuread_service_principal_token_signing_certificate: {holds: keys, replace: new-version, credential: "true"}
+azuread_service_principal_password: {holds: secrets, replace: new-version, credential: "true", restore: "nothing; a new one is another credential, and each client has to get it"}
+azuread_service_principal_certificate: {holds: keys, replace: new-version, credential: "true", restore: "the key, where somebody still has it"}
+azuread_service_principal_token_signing_certificate: {holds: keys, replace: new-version, credential: "true", restore: "nothing; a new one is another credential, and each client has to get it"}
 azuread_service_principal_delegated_permission_grant: {holds: identity, privileges: {claim_values: {unsafe: ["*.All", "*Write*", user_impersonation]}}}
 azuread_group: {holds: identity, privileges: {members: {unsafe: "?*"}, owners: {unsafe: "?*"}, dynamic_membership.rule: {unsafe: "?*"}}, filled: [members, owners], identity: [display_name]}
 azuread_group_without_members: {holds: identity, privileges: {owners: {unsafe: "?*"}, dynamic_membership.rule: {unsafe: "?*"}}, filled: [owners], identity: [display_name]}
@@ -329,12 +330,12 @@ azurerm_kubernetes_cluster:
   identity: [name]
   restore: nothing; a cluster takes what runs in it along
 azurerm_kubernetes_cluster_node_pool: {holds: compute, identity: [name]}
-azurerm_redhat_openshift_cluster: {holds: data, identity: [name]}
+azurerm_redhat_openshift_cluster: {holds: data, identity: [name], restore: "nothing; a cluster takes what runs in it along"}
 azurerm_arc_kubernetes_provisioned_cluster: {holds: data, identity: [name]}
-azurerm_service_fabric_cluster: {holds: data, identity: [name]}
-azurerm_service_fabric_managed_cluster: {holds: data, identity: [name]}
-azurerm_vmware_private_cloud: {holds: data, identity: [name]}
-azurerm_vmware_cluster: {holds: data, identity: [name]}
+azurerm_service_fabric_cluster: {holds: data, identity: [name], restore: "nothing; a cluster takes what runs in it along"}
+azurerm_service_fabric_managed_cluster: {holds: data, identity: [name], restore: "nothing; a cluster takes what runs in it along"}
+azurerm_vmware_private_cloud: {holds: data, identity: [name], restore: a backup that lies outside of it}
+azurerm_vmware_cluster: {holds: data, identity: [name], restore: a backup that lies outside of it}
 azurerm_kubernetes_flux_configuration: {holds: actor, acts: {git_repository.url: {unsafe: "*"}, bucket.url: {unsafe: "*"}, blob_storage.container_id: {unsafe: "*"}, kustomizations.garbage_collection_enabled: {unsafe: "true"}}, beyond: "true", identity: [name]}
 # As on AWS: machines are replaced with their system disk, and disks for data are things of their own or said to go along.
 azurerm_linux_virtual_machine: {holds: compute, privileges: {disable_password_authentication: {unsafe: "false"}}, identity: [name], restore: a backup or snapshot of its disks}
@@ -369,17 +370,17 @@ azurerm_monitor_scheduled_query_rules_alert_v2: {holds: actor, protections: {ena
 azurerm_monitor_activity_log_alert: {holds: actor, protections: {enabled: {safe: "true"}}, identity: [name]}
 azurerm_servicebus_topic: {holds: data, standards: {auto_delete_on_idle: {safe: increasing, floor: 1, absent: forever}, default_message_ttl: {safe: increasing, floor: 1, absent: forever}}, identity: [name], restore: "nothing; only those who sent the messages can send them again"}
 azurerm_servicebus_subscription: {holds: data, standards: {auto_delete_on_idle: {safe: increasing, floor: 1, absent: forever}, default_message_ttl: {safe: increasing, floor: 1, absent: forever}}, acts: {forward_to: {unsafe: "?*"}}, identity: [name], restore: "nothing; only those who sent the messages can send them again"}
-azurerm_iothub: {holds: data, identity: [name]}
+azurerm_iothub: {holds: data, identity: [name], restore: an export that was made before}
 azurerm_iothub_dps: {holds: data, identity: [name]}
 azurerm_iotcentral_application: {holds: data, identity: [name]}
 azurerm_notification_hub: {holds: data, identity: [name]}
 azurerm_notification_hub_namespace: {holds: data, identity: [name]}
-azurerm_eventgrid_namespace: {holds: data, identity: [name]}
-azurerm_eventgrid_namespace_topic: {holds: data, identity: [name]}
+azurerm_eventgrid_namespace: {holds: data, identity: [name], restore: "nothing; only those who sent the messages can send them again"}
+azurerm_eventgrid_namespace_topic: {holds: data, identity: [name], restore: "nothing; only those who sent the messages can send them again"}
 # Its telephone numbers go with it.
 azurerm_communication_service: {holds: data, identity: [name]}
 azurerm_api_management: {holds: data, identity: [name], restore: "soft delete, unless it is purged, as the provider does by default"}
-azurerm_eventhub_namespace: {holds: data, identity: [name]}
+azurerm_eventhub_namespace: {holds: data, identity: [name], restore: "nothing; only those who sent the messages can send them again"}
 azurerm_eventhub: {holds: data, backups: {message_retention: {safe: increasing, floor: 1}, retention_description.retention_time_in_hours: {safe: increasing, floor: 1}}, identity: [name], restore: "nothing; only those who sent the messages can send them again"}
 azurerm_log_analytics_workspace: {holds: data, protections: {immediate_data_purge_on_30_days_enabled: {safe: "false"}}, backups: {retention_in_days: {safe: increasing, floor: 30}}, identity: [name], restore: "soft delete within 14 days, unless it was deleted for good"}
 # The table is there already, with what it holds; this only says for how long.
@@ -387,8 +388,8 @@ azurerm_log_analytics_workspace_table: {holds: nothing, protects: {holds: data, 
 azurerm_log_analytics_workspace_table_custom_log: {holds: data, backups: {retention_in_days: {safe: increasing, floor: 1}, total_retention_in_days: {safe: increasing, floor: 1}}, identity: [workspace_id, name]}
 azurerm_application_insights: {holds: data, backups: {retention_in_days: {safe: increasing, floor: 30}}, identity: [name]}
 azurerm_log_analytics_cluster: {holds: data, identity: [name]}
-azurerm_monitor_workspace: {holds: data, identity: [name]}
-azurerm_dashboard_grafana: {holds: data, identity: [name]}
+azurerm_monitor_workspace: {holds: data, identity: [name], restore: "nothing; what it measured is not measured again"}
+azurerm_dashboard_grafana: {holds: data, identity: [name], restore: an export that was made before}
 azurerm_monitor_diagnostic_setting: {holds: nothing, identity: [name]}
 azurerm_monitor_metric_alert: {holds: actor, protections: {enabled: {safe: "true"}}, identity: [name]}
 
@@ -454,7 +455,7 @@ azurerm_cdn_frontdoor_profile: {holds: routing, identity: [name]}
 azurerm_dns_zone: {holds: data, identity: [name], restore: nothing; a new zone gets other name servers}
 azurerm_dns_a_record: {holds: routing, identity: [zone_name, name]}
 azurerm_dns_cname_record: {holds: routing, identity: [zone_name, name]}
-azurerm_private_dns_zone: {holds: data, identity: [name]}
+azurerm_private_dns_zone: {holds: data, identity: [name], restore: writing its records again}
 azurerm_dns_txt_record: {holds: routing, identity: [zone_name, name]}
 azurerm_dns_mx_record: {holds: routing, identity: [zone_name, name]}
 azurerm_dns_aaaa_record: {holds: routing, identity: [zone_name, name]}

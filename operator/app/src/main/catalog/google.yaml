@@ -21,10 +21,10 @@ google_sql_database_instance:
   identity: [name]
   restore: a backup while the instance exists
 google_sql_database: {holds: data, identity: [instance, name], restore: "a backup or a point in time of its instance, into another instance"}
-google_sql_user: {holds: secrets, credential: "true", identity: [instance, name]}
-google_sql_ssl_cert: {holds: secrets, credential: "true", identity: [instance, common_name]}
+google_sql_user: {holds: secrets, credential: "true", identity: [instance, name], restore: "making it again, with its password and its rights"}
+google_sql_ssl_cert: {holds: secrets, credential: "true", identity: [instance, common_name], restore: "nothing; a new one is another credential, and each client has to get it"}
 google_sql_provision_script: {holds: actor, replace: new-version, acts: {script: {unsafe: "*"}}, beyond: "true"}
-google_alloydb_user: {holds: secrets, credential: "true", privileges: {database_roles: {unsafe: alloydbsuperuser}}, identity: [cluster, user_id]}
+google_alloydb_user: {holds: secrets, credential: "true", privileges: {database_roles: {unsafe: alloydbsuperuser}}, identity: [cluster, user_id], restore: "making it again, with its password and its rights"}
 google_alloydb_cluster: {holds: data, protections: {deletion_policy: {safe: not FORCE}, deletion_protection: {safe: "true"}}, backups: {automated_backup_policy.enabled: {safe: "true"}, automated_backup_policy.quantity_based_retention.count: {safe: increasing, floor: 1}, automated_backup_policy.time_based_retention.retention_period: {safe: increasing, floor: 1}, automated_backup_policy.weekly_schedule.days_of_week: {safe: unchanged}, continuous_backup_config.enabled: {safe: "true"}, continuous_backup_config.recovery_window_days: {safe: increasing, floor: 1}}, identity: [cluster_id], restore: "a backup, into a new cluster"}
 google_alloydb_instance: {holds: compute, exposures: {network_config.enable_public_ip: {unsafe: "true"}}, doors: [{in: network_config.authorized_external_networks, sources: cidr_range}], identity: [instance_id]}
 google_spanner_instance: {holds: data, protections: {force_destroy: {safe: "false"}}, backups: {default_backup_schedule_type: {safe: AUTOMATIC}}, identity: [name], restore: "a backup that lies outside of it"}
@@ -44,41 +44,41 @@ google_bigtable_gc_policy: {holds: nothing, acts: {max_age.duration: {unsafe: "*
 google_firestore_database: {holds: data, protections: {delete_protection_state: {safe: DELETE_PROTECTION_ENABLED}}, backups: {point_in_time_recovery_enablement: {safe: POINT_IN_TIME_RECOVERY_ENABLED}}, identity: [name], restore: "a backup or an export, into a new database"}
 google_firestore_backup_schedule: {holds: nothing, protects: {holds: data, by: database}, backups: {retention: {safe: increasing, floor: 1}}}
 google_firestore_field: {holds: nothing, acts: {ttl_config.state: {unsafe: "*"}}}
-google_firestore_user_creds: {holds: secrets, credential: "true", identity: [database, name]}
+google_firestore_user_creds: {holds: secrets, credential: "true", identity: [database, name], restore: "nothing; a new one is another credential, and each client has to get it"}
 google_redis_instance: {holds: data, backups: {persistence_config.persistence_mode: {safe: not DISABLED}}, standards: {auth_enabled: {safe: "true"}, redis_configs.maxmemory-policy: {safe: noeviction}}, identity: [name], restore: "an exported RDB file"}
 google_redis_cluster: {holds: data, protections: {deletion_protection_enabled: {safe: "true"}}, backups: {persistence_config.mode: {safe: not DISABLED}, automated_backup_config.retention: {safe: increasing, floor: 1}}, identity: [name], restore: "a backup, into a new one"}
 google_memcache_instance: {holds: data, identity: [name]}
 google_memorystore_instance: {holds: data, protections: {deletion_protection_enabled: {safe: "true"}}, backups: {persistence_config.mode: {safe: not DISABLED}, automated_backup_config.retention: {safe: increasing, floor: 1}}, identity: [instance_id], restore: "a backup, into a new one"}
 google_alloydb_backup: {holds: data, identity: [backup_id], restore: "nothing; a copy that is deleted is gone"}
-google_firestore_document: {holds: data, identity: [collection, document_id]}
-google_firebase_database_instance: {holds: data, identity: [instance_id]}
+google_firestore_document: {holds: data, identity: [collection, document_id], restore: a point in time or a backup of its database}
+google_firebase_database_instance: {holds: data, identity: [instance_id], restore: an export that was made before}
 google_healthcare_dataset: {holds: data, identity: [name], restore: nothing; a dataset takes its stores along}
-google_healthcare_fhir_store: {holds: data, identity: [name]}
-google_healthcare_dicom_store: {holds: data, identity: [name]}
-google_healthcare_hl7_v2_store: {holds: data, identity: [name]}
+google_healthcare_fhir_store: {holds: data, identity: [name], restore: an export that was made before}
+google_healthcare_dicom_store: {holds: data, identity: [name], restore: an export that was made before}
+google_healthcare_hl7_v2_store: {holds: data, identity: [name], restore: an export that was made before}
 google_healthcare_consent_store: {holds: data, identity: [dataset, name]}
-google_vertex_ai_dataset: {holds: data, identity: [display_name]}
-google_vertex_ai_featurestore: {holds: data, protections: {force_destroy: {safe: "false"}}, identity: [name]}
-google_vertex_ai_featurestore_entitytype: {holds: data, identity: [featurestore, name]}
-google_vertex_ai_featurestore_entitytype_feature: {holds: data, identity: [entitytype, name]}
+google_vertex_ai_dataset: {holds: data, identity: [display_name], restore: an export that was made before}
+google_vertex_ai_featurestore: {holds: data, protections: {force_destroy: {safe: "false"}}, identity: [name], restore: an export that was made before}
+google_vertex_ai_featurestore_entitytype: {holds: data, identity: [featurestore, name], restore: an export that was made before}
+google_vertex_ai_featurestore_entitytype_feature: {holds: data, identity: [entitytype, name], restore: an export that was made before}
 google_vertex_ai_feature_online_store: {holds: data, protections: {force_destroy: {safe: "false"}}, identity: [name]}
-google_vertex_ai_index: {holds: data, identity: [display_name]}
+google_vertex_ai_index: {holds: data, identity: [display_name], restore: "writing its vectors again, from what they were made of"}
 google_vertex_ai_tensorboard: {holds: data, identity: [display_name]}
 # Each region has this setting anyway; the tier `unprovisioned` deletes all that the service holds there.
 google_vertex_ai_rag_engine_config: {holds: data, acts: {rag_managed_db_config.unprovisioned: {unsafe: an empty object}}, beyond: "true", identity: [region], restore: nothing}
-google_vector_search_collection: {holds: data, identity: [collection_id]}
-google_discovery_engine_data_store: {holds: data, identity: [data_store_id]}
-google_discovery_engine_data_connector: {holds: data, identity: [collection_id]}
+google_vector_search_collection: {holds: data, identity: [collection_id], restore: "writing its vectors again, from what they were made of"}
+google_discovery_engine_data_store: {holds: data, identity: [data_store_id], restore: "indexing its documents again, from where they came"}
+google_discovery_engine_data_connector: {holds: data, identity: [collection_id], restore: "indexing its documents again, from where they came"}
 google_document_ai_processor: {holds: data, identity: [display_name]}
-google_chronicle_data_table: {holds: data, acts: {row_time_to_live: {unsafe: "*"}}, identity: [data_table_id]}
-google_oracle_database_autonomous_database: {holds: data, protections: {deletion_protection: {safe: "true"}}, backups: {properties.backup_retention_period_days: {safe: increasing, floor: 1}}, identity: [autonomous_database_id]}
-google_oracle_database_db_system: {holds: data, protections: {deletion_protection: {safe: "true"}}, identity: [db_system_id]}
-google_oracle_database_cloud_vm_cluster: {holds: data, protections: {deletion_protection: {safe: "true"}}, identity: [cloud_vm_cluster_id]}
-google_oracle_database_exadb_vm_cluster: {holds: data, protections: {deletion_protection: {safe: "true"}}, identity: [exadb_vm_cluster_id]}
-google_oracle_database_cloud_exadata_infrastructure: {holds: data, protections: {deletion_protection: {safe: "true"}}, identity: [cloud_exadata_infrastructure_id]}
-google_oracle_database_exascale_db_storage_vault: {holds: data, protections: {deletion_protection: {safe: "true"}}, identity: [exascale_db_storage_vault_id]}
-google_biglake_catalog: {holds: data, identity: [name]}
-google_biglake_database: {holds: data, identity: [catalog, name]}
+google_chronicle_data_table: {holds: data, acts: {row_time_to_live: {unsafe: "*"}}, identity: [data_table_id], restore: an export that was made before}
+google_oracle_database_autonomous_database: {holds: data, protections: {deletion_protection: {safe: "true"}}, backups: {properties.backup_retention_period_days: {safe: increasing, floor: 1}}, identity: [autonomous_database_id], restore: a backup that lies outside of it}
+google_oracle_database_db_system: {holds: data, protections: {deletion_protection: {safe: "true"}}, identity: [db_system_id], restore: a backup that lies outside of it}
+google_oracle_database_cloud_vm_cluster: {holds: data, protections: {deletion_protection: {safe: "true"}}, identity: [cloud_vm_cluster_id], restore: a backup that lies outside of it}
+google_oracle_database_exadb_vm_cluster: {holds: data, protections: {deletion_protection: {safe: "true"}}, identity: [exadb_vm_cluster_id], restore: a backup that lies outside of it}
+google_oracle_database_cloud_exadata_infrastructure: {holds: data, protections: {deletion_protection: {safe: "true"}}, identity: [cloud_exadata_infrastructure_id], restore: a backup that lies outside of it}
+google_oracle_database_exascale_db_storage_vault: {holds: data, protections: {deletion_protection: {safe: "true"}}, identity: [exascale_db_storage_vault_id], restore: a backup that lies outside of it}
+google_biglake_catalog: {holds: data, identity: [name], restore: "defining its tables again; their files stay where they are"}
+google_biglake_database: {holds: data, identity: [catalog, name], restore: "defining its tables again; their files stay where they are"}
 google_biglake_table: {holds: routing, identity: [database, name]}
 google_biglake_iceberg_catalog: {holds: data, identity: [name]}
 google_biglake_iceberg_table: {holds: data, identity: [catalog, namespace, name]}
@@ -122,13 +122,13 @@ google_storage_object_access_control: {holds: identity, exposures: {entity: {uns
 google_storage_default_object_acl: {holds: identity, exposures: {role_entity: {unsafe: ["*:allUsers", "*:allAuthenticatedUsers"]}}}
 google_storage_default_object_access_control: {holds: identity, exposures: {entity: {unsafe: [allUsers, allAuthenticatedUsers]}}}
 google_storage_object_acl: {holds: identity, exposures: {predefined_acl: {unsafe: ["public*", "authenticated*"]}, role_entity: {unsafe: ["*:allUsers", "*:allAuthenticatedUsers"]}}, filled: [role_entity]}
-google_storage_hmac_key: {holds: secrets, credential: "true"}
+google_storage_hmac_key: {holds: secrets, credential: "true", restore: "nothing; a new one is another credential, and each client has to get it"}
 google_storage_transfer_job: {holds: actor, acts: {transfer_spec.transfer_options.delete_objects_from_source_after_transfer: {unsafe: "true"}, transfer_spec.transfer_options.delete_objects_unique_in_sink: {unsafe: "true"}, transfer_spec.transfer_options.overwrite_objects_already_existing_in_sink: {unsafe: "true"}, transfer_spec.transfer_options.overwrite_when: {unsafe: [ALWAYS, DIFFERENT]}, replication_spec.transfer_options.delete_objects_from_source_after_transfer: {unsafe: "true"}, replication_spec.transfer_options.delete_objects_unique_in_sink: {unsafe: "true"}}, beyond: "true"}
 google_storage_batch_operations_job: {holds: actor, replace: new-version, acts: {delete_object.permanent_object_deletion_enabled: {unsafe: "*"}, rewrite_object.kms_key: {unsafe: "*"}, put_object_hold.event_based_hold: {unsafe: UNSET}, put_object_hold.temporary_hold: {unsafe: UNSET}}, beyond: "true"}
 google_compute_disk: {holds: data, backups: {create_snapshot_before_destroy: {safe: "true"}}, identity: [name], restore: "a snapshot"}
 google_compute_region_disk: {holds: data, backups: {create_snapshot_before_destroy: {safe: "true"}}, identity: [name], restore: "a snapshot"}
 google_compute_snapshot: {holds: data, identity: [name], restore: "nothing; a copy that is deleted is gone"}
-google_compute_image: {holds: data, identity: [name]}
+google_compute_image: {holds: data, identity: [name], restore: "building it again, from what it was made of"}
 google_compute_resource_policy: {holds: nothing, backups: {snapshot_schedule_policy.schedule.hourly_schedule.hours_in_cycle: {safe: unchanged}, snapshot_schedule_policy.retention_policy.max_retention_days: {safe: increasing, floor: 1}, snapshot_schedule_policy.retention_policy.on_source_disk_delete: {safe: not APPLY_RETENTION_POLICY}}, identity: [name]}
 google_compute_disk_resource_policy_attachment: {holds: nothing, protects: {holds: data, by: disk}}
 google_compute_region_disk_resource_policy_attachment: {holds: nothing, protects: {holds: data, by: disk}}
@@ -136,11 +136,11 @@ google_compute_disk_async_replication: {holds: nothing, protects: {holds: data, 
 google_filestore_instance: {holds: data, protections: {deletion_protection_enabled: {safe: "true"}}, identity: [name], restore: "a backup"}
 google_filestore_backup: {holds: data, identity: [name], restore: "nothing; a copy that is deleted is gone"}
 google_artifact_registry_repository: {holds: data, standards: {docker_config.immutable_tags: {safe: "true"}}, acts: {cleanup_policies.action: {unsafe: DELETE}, cleanup_policy_dry_run: {unsafe: "false"}}, identity: [repository_id], restore: "pushing its images again, where somebody still has them"}
-google_sourcerepo_repository: {holds: data, identity: [name]}
-google_secure_source_manager_repository: {holds: data, identity: [repository_id]}
-google_secure_source_manager_instance: {holds: data, identity: [instance_id]}
+google_sourcerepo_repository: {holds: data, identity: [name], restore: pushing it again from a clone}
+google_secure_source_manager_repository: {holds: data, identity: [repository_id], restore: pushing it again from a clone}
+google_secure_source_manager_instance: {holds: data, identity: [instance_id], restore: pushing it again from a clone}
 google_netapp_volume: {holds: data, backups: {snapshot_policy.enabled: {safe: "true"}, backup_config.scheduled_backup_enabled: {safe: "true"}, backup_config.backup_policies: {safe: unchanged}}, identity: [name], restore: "a backup, into a new volume"}
-google_netapp_backup_vault: {holds: data, identity: [name]}
+google_netapp_backup_vault: {holds: data, identity: [name], restore: copies of its backups in another vault}
 google_netapp_backup: {holds: data, identity: [vault_name, name], restore: "nothing; a copy that is deleted is gone"}
 google_netapp_volume_snapshot: {holds: data, identity: [volume_name, name], restore: "nothing; a copy that is deleted is gone"}
 google_netapp_backup_policy: {holds: nothing, backups: {enabled: {safe: "true"}, daily_backup_limit: {safe: increasing, floor: 1}, weekly_backup_limit: {safe: increasing, floor: 1}, monthly_backup_limit: {safe: increasing, floor: 1}}, identity: [name]}
@@ -149,12 +149,12 @@ google_backup_dr_backup_plan: {holds: nothing, backups: {backup_rules.backup_ret
 # What it restored is deleted with it, unless that was switched off.
 google_backup_dr_restore_workload: {holds: nothing, where: {delete_restored_instance: {"true": data}}, protections: {delete_restored_instance: {safe: "false"}}}
 google_backup_dr_backup_plan_association: {holds: nothing, protects: {holds: data, by: resource}, backups: {backup_plan: {safe: unchanged}}}
-google_compute_instant_snapshot: {holds: data, identity: [name]}
-google_compute_region_instant_snapshot: {holds: data, identity: [name]}
-google_parallelstore_instance: {holds: data, identity: [instance_id]}
-google_lustre_instance: {holds: data, identity: [instance_id]}
+google_compute_instant_snapshot: {holds: data, identity: [name], restore: "nothing; a copy that is deleted is gone"}
+google_compute_region_instant_snapshot: {holds: data, identity: [name], restore: "nothing; a copy that is deleted is gone"}
+google_parallelstore_instance: {holds: data, identity: [instance_id], restore: a copy of its objects elsewhere}
+google_lustre_instance: {holds: data, identity: [instance_id], restore: a copy of its objects elsewhere}
 google_filestore_snapshot: {holds: data, identity: [name], restore: "nothing; a copy that is deleted is gone"}
-google_backup_dr_backup_vault: {holds: data, protections: {force_delete: {safe: "false"}, ignore_inactive_datasources: {safe: "false"}, ignore_backup_plan_references: {safe: "false"}}, backups: {backup_minimum_enforced_retention_duration: {safe: increasing, floor: 1}}, identity: [backup_vault_id]}
+google_backup_dr_backup_vault: {holds: data, protections: {force_delete: {safe: "false"}, ignore_inactive_datasources: {safe: "false"}, ignore_backup_plan_references: {safe: "false"}}, backups: {backup_minimum_enforced_retention_duration: {safe: increasing, floor: 1}}, identity: [backup_vault_id], restore: copies of its backups in another vault}
 
 # clusters and compute
 google_container_cluster:
@@ -170,11 +170,11 @@ google_container_cluster:
   identity: [name]
   restore: nothing; a cluster takes what runs in it along
 google_container_node_pool: {holds: compute, identity: [name]}
-google_container_aws_cluster: {holds: data, identity: [name]}
-google_container_azure_cluster: {holds: data, identity: [name]}
-google_edgecontainer_cluster: {holds: data, identity: [name]}
-google_gkeonprem_vmware_cluster: {holds: data, identity: [name]}
-google_gkeonprem_bare_metal_cluster: {holds: data, identity: [name]}
+google_container_aws_cluster: {holds: data, identity: [name], restore: "nothing; a cluster takes what runs in it along"}
+google_container_azure_cluster: {holds: data, identity: [name], restore: "nothing; a cluster takes what runs in it along"}
+google_edgecontainer_cluster: {holds: data, identity: [name], restore: "nothing; a cluster takes what runs in it along"}
+google_gkeonprem_vmware_cluster: {holds: data, identity: [name], restore: "nothing; a cluster takes what runs in it along"}
+google_gkeonprem_bare_metal_cluster: {holds: data, identity: [name], restore: "nothing; a cluster takes what runs in it along"}
 google_gke_hub_scope_rbac_role_binding: {holds: identity, privileges: {role.predefined_role: {unsafe: ADMIN}}, holders: [user, group]}
 google_gke_backup_backup_plan: {holds: nothing, protects: {holds: data, by: cluster}, backups: {retention_policy.backup_retain_days: {safe: increasing, floor: 1}, backup_schedule.cron_schedule: {safe: unchanged}, backup_schedule.paused: {safe: "false"}, deactivated: {safe: "false"}, backup_config.include_volume_data: {safe: "true"}}}
 # As on AWS: machines are replaced with their boot disk, and attached disks are things of their own.
@@ -194,23 +194,23 @@ google_cloud_run_v2_job: {holds: actor, protections: {deletion_protection: {safe
 google_cloudfunctions_function: {holds: compute, identity: [name]}
 google_cloudfunctions_function_iam_policy: {holds: identity, privileges: {policy_data: {unsafe: "*"}}}
 google_cloudfunctions2_function: {holds: compute, standards: {service_config.ingress_settings: {safe: not ALLOW_ALL}}, identity: [name]}
-google_workbench_instance: {holds: data, identity: [name]}
-google_notebooks_instance: {holds: data, identity: [name]}
-google_notebooks_runtime: {holds: data, identity: [name]}
-google_workstations_workstation: {holds: data, identity: [workstation_config_id, workstation_id]}
+google_workbench_instance: {holds: data, identity: [name], restore: a backup or snapshot of its disks}
+google_notebooks_instance: {holds: data, identity: [name], restore: a backup or snapshot of its disks}
+google_notebooks_runtime: {holds: data, identity: [name], restore: a backup or snapshot of its disks}
+google_workstations_workstation: {holds: data, identity: [workstation_config_id, workstation_id], restore: a backup or snapshot of its disks}
 google_workstations_workstation_config: {holds: compute, backups: {persistent_directories.gce_pd.reclaim_policy: {safe: RETAIN}}, identity: [workstation_config_id]}
 google_data_fusion_instance: {holds: data, identity: [name]}
 google_apigee_organization: {holds: data, backups: {retention: {safe: not MINIMUM}}, identity: [project_id], restore: "a paid one can be restored while its `retention` lasts"}
 google_apigee_instance: {holds: data, identity: [name]}
 google_apigee_environment: {holds: data, identity: [name]}
-google_composer_environment: {holds: data, identity: [name]}
-google_compute_machine_image: {holds: data, identity: [name]}
-google_dataproc_metastore_service: {holds: data, protections: {deletion_protection: {safe: "true"}}, backups: {scheduled_backup.enabled: {safe: "true"}}, identity: [service_id]}
+google_composer_environment: {holds: data, identity: [name], restore: a snapshot of the environment that was saved before}
+google_compute_machine_image: {holds: data, identity: [name], restore: "nothing; a copy that is deleted is gone"}
+google_dataproc_metastore_service: {holds: data, protections: {deletion_protection: {safe: "true"}}, backups: {scheduled_backup.enabled: {safe: "true"}}, identity: [service_id], restore: an export that was made before}
 google_vmwareengine_private_cloud: {holds: data, identity: [name]}
-google_vmwareengine_cluster: {holds: data, identity: [parent, name]}
-google_looker_instance: {holds: data, identity: [name]}
+google_vmwareengine_cluster: {holds: data, identity: [parent, name], restore: a backup that lies outside of it}
+google_looker_instance: {holds: data, identity: [name], restore: an export that was made before}
 google_app_engine_application: {holds: data}
-google_dataproc_cluster: {holds: data, acts: {cluster_config.lifecycle_config.idle_delete_ttl: {unsafe: "*"}, cluster_config.lifecycle_config.auto_delete_time: {unsafe: "*"}}, identity: [name]}
+google_dataproc_cluster: {holds: data, acts: {cluster_config.lifecycle_config.idle_delete_ttl: {unsafe: "*"}, cluster_config.lifecycle_config.auto_delete_time: {unsafe: "*"}}, identity: [name], restore: what its jobs wrote to storage outside of it}
 
 # keys, secrets and identity
 google_kms_key_ring: {holds: keys, identity: [name]}
@@ -223,25 +223,25 @@ google_kms_crypto_key_iam_member: {holds: identity, privileges: {member: {unsafe
 google_kms_crypto_key_iam_binding: {holds: identity, holders: [members], privileges: {members: {unsafe: ["user:*", "domain:*", "group:*@googlegroups.com"]}, role: {unsafe: ["projects/*/roles/*", "organizations/*/roles/*", roles/owner, roles/editor, roles/cloudkms.admin]}}, exposures: {members: {unsafe: [allUsers, allAuthenticatedUsers]}}, overwrites: "true"}
 google_kms_crypto_key_iam_policy: {holds: identity, privileges: {policy_data: {unsafe: "*"}}}
 google_secret_manager_secret: {holds: secrets, protections: {deletion_protection: {safe: "true"}}, backups: {version_destroy_ttl: {safe: increasing, floor: 1}}, acts: {ttl: {unsafe: "*"}, expire_time: {unsafe: "*"}}, identity: [secret_id], restore: "its value, where somebody still has it"}
-google_secret_manager_secret_version: {holds: secrets, replace: new-version, identity: [secret], standards: {enabled: {safe: "true"}}}
+google_secret_manager_secret_version: {holds: secrets, replace: new-version, identity: [secret], standards: {enabled: {safe: "true"}}, restore: "its value, where somebody still has it"}
 google_secret_manager_regional_secret: {holds: secrets, protections: {deletion_protection: {safe: "true"}}, backups: {version_destroy_ttl: {safe: increasing, floor: 1}}, acts: {ttl: {unsafe: "*"}, expire_time: {unsafe: "*"}}, identity: [secret_id], restore: "its value, where somebody still has it"}
-google_secret_manager_regional_secret_version: {holds: secrets, replace: new-version, identity: [secret], standards: {enabled: {safe: "true"}}}
+google_secret_manager_regional_secret_version: {holds: secrets, replace: new-version, identity: [secret], standards: {enabled: {safe: "true"}}, restore: "its value, where somebody still has it"}
 google_secret_manager_secret_iam_member: {holds: identity, privileges: {member: {unsafe: ["user:*", "domain:*", "group:*@googlegroups.com"]}, role: {unsafe: ["projects/*/roles/*", "organizations/*/roles/*", roles/owner, roles/editor, roles/secretmanager.admin]}}, exposures: {member: {unsafe: [allUsers, allAuthenticatedUsers]}}}
 google_secret_manager_secret_iam_binding: {holds: identity, holders: [members], privileges: {members: {unsafe: ["user:*", "domain:*", "group:*@googlegroups.com"]}, role: {unsafe: ["projects/*/roles/*", "organizations/*/roles/*", roles/owner, roles/editor, roles/secretmanager.admin]}}, exposures: {members: {unsafe: [allUsers, allAuthenticatedUsers]}}, overwrites: "true"}
 google_secret_manager_secret_iam_policy: {holds: identity, privileges: {policy_data: {unsafe: "*"}}}
-google_apikeys_key: {holds: secrets, credential: "true", identity: [name]}
-google_iap_client: {holds: secrets, credential: "true", identity: [display_name]}
-google_iam_oauth_client_credential: {holds: secrets, credential: "true", identity: [oauthclient, oauth_client_credential_id]}
-google_iam_workforce_pool_provider_scim_token: {holds: secrets, credential: "true", identity: [scim_token_id]}
+google_apikeys_key: {holds: secrets, credential: "true", identity: [name], restore: undeleting it within 30 days}
+google_iap_client: {holds: secrets, credential: "true", identity: [display_name], restore: "nothing; a new one is another credential, and each client has to get it"}
+google_iam_oauth_client_credential: {holds: secrets, credential: "true", identity: [oauthclient, oauth_client_credential_id], restore: "nothing; a new one is another credential, and each client has to get it"}
+google_iam_workforce_pool_provider_scim_token: {holds: secrets, credential: "true", identity: [scim_token_id], restore: "nothing; a new one is another credential, and each client has to get it"}
 google_apigee_developer_app: {holds: secrets, credential: "true", identity: [developer_email, name]}
 google_apigee_developer: {holds: secrets, identity: [email]}
 google_apigee_app_group: {holds: secrets, identity: [name]}
-google_apigee_environment_keyvaluemaps: {holds: secrets, identity: [env_id, name]}
-google_apigee_env_keystore: {holds: keys, identity: [env_id, name]}
+google_apigee_environment_keyvaluemaps: {holds: secrets, identity: [env_id, name], restore: "its value, where somebody still has it"}
+google_apigee_env_keystore: {holds: keys, identity: [env_id, name], restore: "the key, where somebody still has it"}
 google_apigee_keystores_aliases_self_signed_cert: {holds: keys, replace: new-version, identity: [keystore, alias]}
 google_privateca_certificate_authority: {holds: keys, protections: {deletion_protection: {safe: "true"}, skip_grace_period: {safe: "false"}, ignore_active_certificates_on_deletion: {safe: "false"}}, identity: [certificate_authority_id], restore: "undeleting it within 30 days, unless `skip_grace_period` was set"}
 google_service_account: {holds: identity, standards: {disabled: {safe: "false"}}, identity: [account_id]}
-google_service_account_key: {holds: secrets, replace: new-version, credential: "true"}
+google_service_account_key: {holds: secrets, replace: new-version, credential: "true", restore: "nothing; a new one is another credential, and each client has to get it"}
 # Whoever gets a role on an account can act as it, keys or not; a principal of a pool comes from another identity provider.
 google_service_account_iam_member:
   holds: identity
@@ -312,7 +312,7 @@ google_project: {holds: data, protections: {deletion_policy: {safe: PREVENT}}, s
 google_project_service: {holds: nothing, protections: {disable_on_destroy: {safe: "false"}}}
 # Without an account that pays, the services of a project stop.
 google_billing_project_info: {holds: nothing, protects: {holds: data, by: project}, protections: {billing_account: {safe: present}}}
-google_folder: {holds: data, protections: {deletion_protection: {safe: "true"}}, identity: [display_name]}
+google_folder: {holds: data, protections: {deletion_protection: {safe: "true"}}, identity: [display_name], restore: undeleting it within 30 days}
 # No plan shows what a template makes, changes or takes away.
 google_deployment_manager_deployment:
   holds: data
@@ -360,8 +360,8 @@ google_compute_router_nat: {holds: network, identity: [name]}
 google_compute_route: {holds: network, identity: [name]}
 google_compute_vpn_tunnel: {holds: network, identity: [name]}
 google_compute_network_peering: {holds: network, privileges: {peer_network: {unsafe: "*"}}, identity: [name]}
-google_compute_ssl_certificate: {holds: keys, replace: new-version, identity: [name]}
-google_compute_region_ssl_certificate: {holds: keys, replace: new-version, identity: [name]}
+google_compute_ssl_certificate: {holds: keys, replace: new-version, identity: [name], restore: "the key, where somebody still has it"}
+google_compute_region_ssl_certificate: {holds: keys, replace: new-version, identity: [name], restore: "the key, where somebody still has it"}
 google_compute_forwarding_rule: {holds: routing, exposures: {load_balancing_scheme: {unsafe: [EXTERNAL, EXTERNAL_MANAGED]}}, identity: [name]}
 google_compute_global_forwarding_rule: {holds: routing, exposures: {load_balancing_scheme: {unsafe: [EXTERNAL, EXTERNAL_MANAGED]}}, identity: [name]}
 google_compute_backend_service: {holds: routing, standards: {security_policy: {safe: present}, iap.enabled: {safe: "true"}}, identity: [name]}
@@ -372,7 +372,7 @@ google_dns_managed_zone: {holds: routing, where: {force_destroy: {"true": data}}
 google_dns_record_set: {holds: routing, identity: [managed_zone, name, type]}
 google_pubsub_topic: {holds: data, backups: {message_retention_duration: {safe: increasing, floor: 600}}, identity: [name], restore: "nothing; only those who sent the messages can send them again"}
 google_pubsub_subscription: {holds: data, backups: {message_retention_duration: {safe: increasing, floor: 600}}, acts: {expiration_policy.ttl: {unsafe: "*s"}}, exposures: {push_config.push_endpoint: {unsafe: "?*"}}, filled: [expiration_policy], identity: [name], restore: "nothing; only those who sent the messages can send them again"}
-google_pubsub_lite_topic: {holds: data, backups: {retention_config.per_partition_bytes: {safe: increasing, floor: 1}, retention_config.period: {safe: increasing, floor: 1, absent: forever}}, identity: [name]}
+google_pubsub_lite_topic: {holds: data, backups: {retention_config.per_partition_bytes: {safe: increasing, floor: 1}, retention_config.period: {safe: increasing, floor: 1, absent: forever}}, identity: [name], restore: "nothing; only those who sent the messages can send them again"}
 google_managed_kafka_cluster: {holds: data, identity: [cluster_id], restore: "nothing; only those who sent the messages can send them again"}
 # How long it keeps messages stands in `configs`, under names with dots: so any other value there is asked about.
 google_managed_kafka_topic: {holds: data, standards: {configs: {safe: unchanged}}, acts: {configs: {unsafe: "*"}}, identity: [cluster, topic_id], restore: "nothing; only those who sent the messages can send them again"}
@@ -382,10 +382,10 @@ google_logging_project_sink: {holds: actor, standards: {disabled: {safe: "false"
 google_logging_folder_sink: {holds: actor, standards: {disabled: {safe: "false"}, filter: {safe: unchanged}, destination: {safe: unchanged}}, acts: {exclusions.filter: {unsafe: "*"}}, identity: [name]}
 google_logging_organization_sink: {holds: actor, standards: {disabled: {safe: "false"}, filter: {safe: unchanged}, destination: {safe: unchanged}}, acts: {exclusions.filter: {unsafe: "*"}}, identity: [name]}
 google_logging_billing_account_sink: {holds: actor, standards: {disabled: {safe: "false"}, filter: {safe: unchanged}, destination: {safe: unchanged}}, acts: {exclusions.filter: {unsafe: "*"}}, identity: [name]}
-google_logging_project_bucket_config: {holds: data, backups: {retention_days: {safe: increasing, floor: 1}}, identity: [bucket_id]}
-google_logging_folder_bucket_config: {holds: data, backups: {retention_days: {safe: increasing, floor: 1}}, identity: [bucket_id]}
-google_logging_organization_bucket_config: {holds: data, backups: {retention_days: {safe: increasing, floor: 1}}, identity: [bucket_id]}
-google_logging_billing_account_bucket_config: {holds: data, backups: {retention_days: {safe: increasing, floor: 1}}, identity: [bucket_id]}
+google_logging_project_bucket_config: {holds: data, backups: {retention_days: {safe: increasing, floor: 1}}, identity: [bucket_id], restore: undeleting it within 7 days}
+google_logging_folder_bucket_config: {holds: data, backups: {retention_days: {safe: increasing, floor: 1}}, identity: [bucket_id], restore: undeleting it within 7 days}
+google_logging_organization_bucket_config: {holds: data, backups: {retention_days: {safe: increasing, floor: 1}}, identity: [bucket_id], restore: undeleting it within 7 days}
+google_logging_billing_account_bucket_config: {holds: data, backups: {retention_days: {safe: increasing, floor: 1}}, identity: [bucket_id], restore: undeleting it within 7 days}
 google_logging_project_exclusion: {holds: actor, acts: {filter: {unsafe: "*"}}, beyond: "true", identity: [name]}
 google_logging_folder_exclusion: {holds: actor, acts: {filter: {unsafe: "*"}}, beyond: "true", identity: [name]}
 google_logging_organization_exclusion: {holds: actor, acts: {filter: {unsafe: "*"}}, beyond: "true", identity: [name]}

@@ -48,7 +48,7 @@ kubernetes_api_service_v1: {holds: routing, acts: {spec.service.name: {unsafe: "
 kubernetes_node_taint: {holds: nothing, acts: {taint.effect: {unsafe: NoExecute}}, beyond: "true", identity: [metadata.name]}
 kubernetes_horizontal_pod_autoscaler_v2: {holds: nothing, identity: [metadata.namespace, metadata.name]}
 kubernetes_pod_disruption_budget_v1: {holds: nothing, identity: [metadata.namespace, metadata.name]}
-kubernetes_token_request_v1: {holds: secrets, credential: "true"}
+kubernetes_token_request_v1: {holds: secrets, credential: "true", restore: "nothing; a new one is another credential, and each client has to get it"}
 kubernetes_role: {holds: identity, privileges: {rule.verbs: {unsafe: ["\\*", escalate, bind, impersonate]}, rule.resources: {unsafe: ["\\*", secrets, pods/exec, serviceaccounts/token, nodes/proxy, clusterroles, clusterrolebindings]}}, identity: [metadata.namespace, metadata.name]}
 kubernetes_role_v1: {holds: identity, privileges: {rule.verbs: {unsafe: ["\\*", escalate, bind, impersonate]}, rule.resources: {unsafe: ["\\*", secrets, pods/exec, serviceaccounts/token, nodes/proxy, clusterroles, clusterrolebindings]}}, identity: [metadata.namespace, metadata.name]}
 kubernetes_cluster_role: {holds: identity, privileges: {aggregation_rule.cluster_role_selectors: {unsafe: "?*"}, rule.verbs: {unsafe: ["\\*", escalate, bind, impersonate]}, rule.resources: {unsafe: ["\\*", secrets, pods/exec, serviceaccounts/token, nodes/proxy, clusterroles, clusterrolebindings]}}, identity: [metadata.name]}

@@ -17,11 +17,11 @@ random_uuid: {holds: nothing, replace: new-version}
 random_uuid4: {holds: nothing, replace: new-version}
 random_uuid7: {holds: nothing, replace: new-version}
 random_shuffle: {holds: nothing, replace: new-version}
-random_password: {holds: secrets}
-random_bytes: {holds: secrets}
-tls_private_key: {holds: keys}
-tls_self_signed_cert: {holds: keys, replace: new-version}
-tls_locally_signed_cert: {holds: keys, replace: new-version}
+random_password: {holds: secrets, restore: "an earlier version of the state, which has it"}
+random_bytes: {holds: secrets, restore: "an earlier version of the state, which has it"}
+tls_private_key: {holds: keys, restore: "an earlier version of the state, which has it"}
+tls_self_signed_cert: {holds: keys, replace: new-version, restore: "an earlier version of the state, which has it"}
+tls_locally_signed_cert: {holds: keys, replace: new-version, restore: "an earlier version of the state, which has it"}
 tls_cert_request: {holds: nothing, replace: new-version}
 local_file: {holds: nothing, replace: new-version}
 local_sensitive_file: {holds: nothing}
@@ -32,9 +32,9 @@ cloudflare_zone: {holds: data, standards: {paused: {safe: "false"}}, restore: no
 cloudflare_record: {holds: routing, standards: {proxied: {safe: "true"}}, identity: [zone_id, name, type]}
 cloudflare_dns_record: {holds: routing, standards: {proxied: {safe: "true"}}, identity: [zone_id, name, type]}
 cloudflare_r2_bucket: {holds: data, identity: [name], restore: "a copy of its objects elsewhere"}
-cloudflare_d1_database: {holds: data, identity: [name]}
-cloudflare_workers_kv_namespace: {holds: data, identity: [title]}
-cloudflare_api_token: {holds: secrets, credential: "true", identity: [name]}
+cloudflare_d1_database: {holds: data, identity: [name], restore: an export that was made before}
+cloudflare_workers_kv_namespace: {holds: data, identity: [title], restore: an export that was made before}
+cloudflare_api_token: {holds: secrets, credential: "true", identity: [name], restore: "nothing; a new one is another credential, and each client has to get it"}
 cloudflare_zero_trust_access_application: {holds: nothing, protects: {holds: routing, by: domain}}
 cloudflare_zero_trust_access_policy: {holds: identity, exposures: {decision: {unsafe: bypass}, include.everyone: {unsafe: ["true", an empty object]}}, identity: [name]}
 cloudflare_zero_trust_tunnel_cloudflared: {holds: secrets, identity: [name]}
@@ -60,7 +60,7 @@ github_repository_collaborator: {holds: identity, privileges: {permission: {unsa
 github_team_repository: {holds: identity, privileges: {permission: {unsafe: [admin, maintain]}}}
 github_membership: {holds: identity, privileges: {role: {unsafe: admin}}}
 github_team: {holds: identity, identity: [name]}
-github_repository_deploy_key: {holds: keys, credential: "true"}
+github_repository_deploy_key: {holds: keys, credential: "true", restore: "the key, where somebody still has it"}
 github_actions_secret: {holds: secrets, replace: new-version, identity: [repository, secret_name], restore: "its value, where somebody still has it"}
 github_repository_webhook: {holds: actor, acts: {configuration.url: {unsafe: "*"}}}
 # A workflow runs with all secrets of its repository.
@@ -72,27 +72,27 @@ github_actions_environment_secret: {holds: secrets, replace: new-version, identi
 github_actions_organization_secret: {holds: secrets, replace: new-version, identity: [secret_name], restore: "its value, where somebody still has it"}
 github_dependabot_secret: {holds: secrets, replace: new-version, identity: [repository, secret_name], restore: "its value, where somebody still has it"}
 github_dependabot_organization_secret: {holds: secrets, replace: new-version, identity: [secret_name], restore: "its value, where somebody still has it"}
-github_codespaces_secret: {holds: secrets, replace: new-version, identity: [repository, secret_name]}
-github_codespaces_organization_secret: {holds: secrets, replace: new-version, identity: [secret_name]}
-github_codespaces_user_secret: {holds: secrets, replace: new-version, identity: [secret_name]}
+github_codespaces_secret: {holds: secrets, replace: new-version, identity: [repository, secret_name], restore: "its value, where somebody still has it"}
+github_codespaces_organization_secret: {holds: secrets, replace: new-version, identity: [secret_name], restore: "its value, where somebody still has it"}
+github_codespaces_user_secret: {holds: secrets, replace: new-version, identity: [secret_name], restore: "its value, where somebody still has it"}
 github_team_membership: {holds: identity, privileges: {role: {unsafe: maintainer}}}
 github_actions_organization_permissions: {holds: nothing, protections: {allowed_actions: {safe: not all}}}
-gitlab_project: {holds: data, protections: {archive_on_destroy: {safe: "true"}}, exposures: {visibility_level: {unsafe: public}}, acts: {container_expiration_policy.enabled: {unsafe: "true"}}, identity: [name]}
+gitlab_project: {holds: data, protections: {archive_on_destroy: {safe: "true"}}, exposures: {visibility_level: {unsafe: public}}, acts: {container_expiration_policy.enabled: {unsafe: "true"}}, identity: [name], restore: "restoring it while its deletion is pending, or an export"}
 gitlab_group: {holds: data, exposures: {visibility_level: {unsafe: public}}, identity: [name], restore: nothing; a group takes its projects along}
 gitlab_branch: {holds: data, identity: [project, name], restore: "pushing it again from a clone"}
 gitlab_branch_protection: {holds: nothing, protects: {holds: data, by: project}, protections: {allow_force_push: {safe: "false"}, code_owner_approval_required: {safe: "true"}, push_access_level: {safe: not developer}, merge_access_level: {safe: not developer}}}
 gitlab_project_membership: {holds: identity, privileges: {access_level: {unsafe: [owner, maintainer]}}}
 gitlab_group_membership: {holds: identity, privileges: {access_level: {unsafe: [owner, maintainer]}}}
-gitlab_project_access_token: {holds: secrets, replace: new-version, credential: "true", identity: [name]}
-gitlab_group_access_token: {holds: secrets, replace: new-version, credential: "true", identity: [name]}
-gitlab_deploy_token: {holds: secrets, credential: "true", identity: [name]}
-gitlab_cluster_agent_token: {holds: secrets, replace: new-version, credential: "true", identity: [name]}
-gitlab_pipeline_trigger: {holds: secrets, credential: "true"}
+gitlab_project_access_token: {holds: secrets, replace: new-version, credential: "true", identity: [name], restore: "nothing; a new one is another credential, and each client has to get it"}
+gitlab_group_access_token: {holds: secrets, replace: new-version, credential: "true", identity: [name], restore: "nothing; a new one is another credential, and each client has to get it"}
+gitlab_deploy_token: {holds: secrets, credential: "true", identity: [name], restore: "nothing; a new one is another credential, and each client has to get it"}
+gitlab_cluster_agent_token: {holds: secrets, replace: new-version, credential: "true", identity: [name], restore: "nothing; a new one is another credential, and each client has to get it"}
+gitlab_pipeline_trigger: {holds: secrets, credential: "true", restore: "nothing; a new one is another credential, and each client has to get it"}
 # What is neither masked nor protected stands in logs already; a file cannot be masked.
 gitlab_project_variable: {holds: nothing, where: {masked: {"true": secrets}, protected: {"true": secrets}, variable_type: {file: secrets}}, standards: {protected: {safe: "true"}, masked: {safe: "true"}}, identity: [project, key]}
 gitlab_group_variable: {holds: nothing, where: {masked: {"true": secrets}, protected: {"true": secrets}, variable_type: {file: secrets}}, standards: {protected: {safe: "true"}, masked: {safe: "true"}}, identity: [group, key]}
 gitlab_instance_variable: {holds: nothing, where: {masked: {"true": secrets}, protected: {"true": secrets}, variable_type: {file: secrets}}, standards: {protected: {safe: "true"}, masked: {safe: "true"}}, identity: [key]}
-gitlab_personal_access_token: {holds: secrets, replace: new-version, credential: "true"}
+gitlab_personal_access_token: {holds: secrets, replace: new-version, credential: "true", restore: "nothing; a new one is another credential, and each client has to get it"}
 gitlab_project_protected_environment: {holds: nothing, protects: {holds: compute, by: environment}}
 gitlab_project_approval_rule: {holds: nothing, protects: {holds: data, by: project}, protections: {approvals_required: {safe: increasing, floor: 1}}}
 gitlab_group_share_group: {holds: identity, privileges: {group_access: {unsafe: [owner, maintainer]}}}
@@ -121,9 +121,9 @@ mysql_sql: {holds: actor, acts: {create_sql: {unsafe: "*"}}, beyond: "true"}
 mongodbatlas_cluster: {holds: data, protections: {termination_protection_enabled: {safe: "true"}}, backups: {cloud_backup: {safe: "true"}, pit_enabled: {safe: "true"}, retain_backups_enabled: {safe: "true"}}, standards: {encryption_at_rest_provider: {safe: not NONE}, paused: {safe: "false"}}, identity: [name], restore: "a snapshot that was kept beyond the cluster, into a new cluster"}
 mongodbatlas_advanced_cluster: {holds: data, protections: {termination_protection_enabled: {safe: "true"}}, backups: {backup_enabled: {safe: "true"}, pit_enabled: {safe: "true"}, retain_backups_enabled: {safe: "true"}}, standards: {encryption_at_rest_provider: {safe: not NONE}, paused: {safe: "false"}}, identity: [name], restore: "a snapshot that was kept beyond the cluster, into a new cluster"}
 mongodbatlas_auditing: {holds: nothing, protections: {enabled: {safe: "true"}}}
-mongodbatlas_flex_cluster: {holds: data, identity: [name]}
+mongodbatlas_flex_cluster: {holds: data, identity: [name], restore: a backup that lies outside of it}
 mongodbatlas_project: {holds: data, identity: [name]}
-mongodbatlas_cloud_backup_snapshot: {holds: data}
+mongodbatlas_cloud_backup_snapshot: {holds: data, restore: "nothing; a copy that is deleted is gone"}
 mongodbatlas_cloud_backup_schedule: {holds: nothing, protects: {holds: data, by: cluster_name}, backups: {policy_item_hourly.retention_value: {safe: increasing, floor: 1}, policy_item_daily.retention_value: {safe: increasing, floor: 1}, policy_item_weekly.retention_value: {safe: increasing, floor: 1}, policy_item_monthly.retention_value: {safe: increasing, floor: 1}, restore_window_days: {safe: increasing, floor: 1}, copy_settings: {safe: present}}}
 mongodbatlas_online_archive: {holds: data, acts: {criteria.expire_after_days: {unsafe: "*"}, data_expiration_rule.expire_after_days: {unsafe: "*"}}, beyond: "true"}
 snowflake_database: {holds: data, backups: {data_retention_time_in_days: {safe: increasing, floor: 1}}, identity: [name], restore: "UNDROP, within its time of retention"}
@@ -135,7 +135,7 @@ snowflake_network_policy: {holds: network, doors: [{sources: allowed_ip_list}], 
 snowflake_grant_privileges_to_account_role: {holds: identity, privileges: {all_privileges: {unsafe: "true"}, with_grant_option: {unsafe: "true"}}}
 snowflake_share: {holds: identity, privileges: {accounts: {unsafe: "*"}}, identity: [name]}
 mongodbatlas_project_ip_access_list: {holds: network, doors: [{sources: [cidr_block, ip_address]}]}
-mongodbatlas_database_user: {holds: secrets, privileges: {roles.role_name: {unsafe: ["*Admin*", "*AnyDatabase", root]}}, credential: "true", identity: [username]}
+mongodbatlas_database_user: {holds: secrets, privileges: {roles.role_name: {unsafe: ["*Admin*", "*AnyDatabase", root]}}, credential: "true", identity: [username], restore: "making it again, with its password and its rights"}
 
 # vaults and DNS
 vault_mount: {holds: secrets, identity: [path], restore: nothing; unmounting deletes what is in it}
@@ -152,24 +152,24 @@ vault_nomad_secret_backend: {holds: secrets, identity: [backend], restore: nothi
 vault_rabbitmq_secret_backend: {holds: secrets, identity: [path], restore: nothing; unmounting deletes what is in it}
 vault_terraform_cloud_secret_backend: {holds: secrets, identity: [backend], restore: nothing; unmounting deletes what is in it}
 vault_kmip_secret_backend: {holds: keys, identity: [path], restore: nothing; unmounting deletes what is in it}
-vault_kv_secret_v2: {holds: secrets, protections: {delete_all_versions: {safe: "false"}}, acts: {custom_metadata.delete_version_after: {unsafe: ["1*", "2*", "3*", "4*", "5*", "6*", "7*", "8*", "9*"]}}, filled: [custom_metadata], overwrites: "true", identity: [mount, name]}
-vault_generic_secret: {holds: secrets, protections: {delete_all_versions: {safe: "false"}}, privileges: {path: {unsafe: ["sys/*", "auth/*", "identity/*"]}}, overwrites: "true", identity: [path]}
+vault_kv_secret_v2: {holds: secrets, protections: {delete_all_versions: {safe: "false"}}, acts: {custom_metadata.delete_version_after: {unsafe: ["1*", "2*", "3*", "4*", "5*", "6*", "7*", "8*", "9*"]}}, filled: [custom_metadata], overwrites: "true", identity: [mount, name], restore: "undeleting its version, unless all versions were deleted"}
+vault_generic_secret: {holds: secrets, protections: {delete_all_versions: {safe: "false"}}, privileges: {path: {unsafe: ["sys/*", "auth/*", "identity/*"]}}, overwrites: "true", identity: [path], restore: "its value, where somebody still has it"}
 # It writes to any path of Vault, and deletes that path when it goes.
 vault_generic_endpoint: {holds: unknown, where: {path: {"sys/mounts/*": secrets, "sys/namespaces/*": secrets, "*/data/*": secrets, "*/metadata/*": secrets, "*/keys/*": keys}}, acts: {path: {unsafe: "*"}, data_json: {unsafe: "*"}}, beyond: "true", identity: [path]}
 vault_policy: {holds: identity, privileges: {policy: {unsafe: ["*sudo*", "*path \"\\*\"*", "*\"+/*", "*\"secret/\\*\"*", "*\"secret/data/\\*\"*", "*\"secret/data/+/*", "*\"kv/\\*\"*", "*\"kv/data/\\*\"*", "*\"sys/\\*\"*", "*\"auth/\\*\"*", "*\"sys/polic*"]}}, identity: [name]}
 vault_auth_backend: {holds: identity, identity: [path]}
 vault_approle_auth_backend_role_secret_id: {holds: secrets, credential: "true"}
-vault_token: {holds: secrets, credential: "true"}
+vault_token: {holds: secrets, credential: "true", restore: "nothing; a new one is another credential, and each client has to get it"}
 vault_transit_secret_backend_key: {holds: keys, protections: {deletion_allowed: {safe: "false"}, min_decryption_version: {safe: unchanged}, exportable: {safe: "false"}, allow_plaintext_backup: {safe: "false"}}, identity: [name], restore: "a snapshot of Vault, or a backup of the key where that was allowed"}
 vault_namespace: {holds: secrets, restore: nothing; a namespace takes what is in it along}
 vault_kv_secret: {holds: secrets, overwrites: "true", identity: [path], restore: "its value, where somebody still has it"}
-vault_pki_secret_backend_root_cert: {holds: keys}
-vault_pki_secret_backend_key: {holds: keys, identity: [backend, key_name]}
-vault_ssh_secret_backend_ca: {holds: keys, identity: [backend]}
-vault_keymgmt_key: {holds: keys, protections: {deletion_allowed: {safe: "false"}}, identity: [mount, name]}
-vault_kmip_secret_scope: {holds: keys, protections: {force: {safe: "false"}}, identity: [path, scope]}
-vault_kmip_secret_ca_generated: {holds: keys, identity: [path, name]}
-vault_transform_transformation: {holds: keys, protections: {deletion_allowed: {safe: "false"}}, identity: [path, name]}
+vault_pki_secret_backend_root_cert: {holds: keys, restore: a snapshot of Vault's storage}
+vault_pki_secret_backend_key: {holds: keys, identity: [backend, key_name], restore: a snapshot of Vault's storage}
+vault_ssh_secret_backend_ca: {holds: keys, identity: [backend], restore: a snapshot of Vault's storage}
+vault_keymgmt_key: {holds: keys, protections: {deletion_allowed: {safe: "false"}}, identity: [mount, name], restore: a snapshot of Vault's storage}
+vault_kmip_secret_scope: {holds: keys, protections: {force: {safe: "false"}}, identity: [path, scope], restore: a snapshot of Vault's storage}
+vault_kmip_secret_ca_generated: {holds: keys, identity: [path, name], restore: a snapshot of Vault's storage}
+vault_transform_transformation: {holds: keys, protections: {deletion_allowed: {safe: "false"}}, identity: [path, name], restore: a snapshot of Vault's storage}
 vault_secrets_sync_association: {holds: actor, exposures: {secret_name: {unsafe: "*"}}}
 vault_audit: {holds: nothing, protects: {holds: secrets, by: path}, exposures: {options.log_raw: {unsafe: "true"}}}
 vault_pki_secret_backend_role: {holds: identity, privileges: {allow_any_name: {unsafe: "true"}}, identity: [backend, name]}
@@ -194,21 +194,21 @@ vault_database_secret_backend_role: {holds: identity, privileges: {creation_stat
 # Vault sends its own password to whatever this names.
 vault_database_secret_backend_connection: {holds: identity, standards: {postgresql.connection_url: {safe: unchanged}, mysql.connection_url: {safe: unchanged}}, identity: [backend, name]}
 dns_a_record_set: {holds: routing, identity: [zone, name]}
-digitalocean_database_cluster: {holds: data, identity: [name]}
-digitalocean_droplet: {holds: data, backups: {backups: {safe: "true"}}, identity: [name]}
+digitalocean_database_cluster: {holds: data, identity: [name], restore: a backup that lies outside of it}
+digitalocean_droplet: {holds: data, backups: {backups: {safe: "true"}}, identity: [name], restore: a backup or snapshot of its disks}
 digitalocean_kubernetes_cluster: {holds: data, protections: {destroy_all_associated_resources: {safe: "false"}}, identity: [name], restore: nothing; a cluster takes what runs in it along}
-digitalocean_database_db: {holds: data, identity: [cluster_id, name]}
+digitalocean_database_db: {holds: data, identity: [cluster_id, name], restore: "a dump, or a backup of its server"}
 digitalocean_volume_snapshot: {holds: data, identity: [name], restore: "nothing; a copy that is deleted is gone"}
 digitalocean_firewall: {holds: network, doors: [{in: inbound_rule, sources: source_addresses, ports: port_range, protocol: protocol}], identity: [name]}
 digitalocean_database_firewall: {holds: network, doors: [{in: rule, sources: value, when: {type: ip_addr}}]}
 digitalocean_volume: {holds: data, identity: [name], restore: "a snapshot"}
 digitalocean_spaces_bucket: {holds: data, protections: {force_destroy: {safe: "false"}}, backups: {versioning.enabled: {safe: "true"}}, exposures: {acl: {unsafe: public-read}}, acts: {lifecycle_rule.expiration.days: {unsafe: "*"}}, identity: [name], restore: "a copy of its objects elsewhere"}
-digitalocean_domain: {holds: data, identity: [name]}
+digitalocean_domain: {holds: data, identity: [name], restore: writing its records again}
 hcloud_server: {holds: data, protections: {delete_protection: {safe: "true"}, rebuild_protection: {safe: "true"}}, backups: {backups: {safe: "true"}}, identity: [name], restore: "a snapshot; its automatic backups go with it"}
-hcloud_volume: {holds: data, protections: {delete_protection: {safe: "true"}}, identity: [name]}
+hcloud_volume: {holds: data, protections: {delete_protection: {safe: "true"}}, identity: [name], restore: a backup that lies outside of it}
 hcloud_firewall: {holds: network, doors: [{in: rule, sources: source_ips, ports: port, protocol: protocol, when: {direction: in}}], identity: [name]}
 hcloud_snapshot: {holds: data, restore: "nothing; a copy that is deleted is gone"}
-hcloud_storage_box: {holds: data, protections: {delete_protection: {safe: "true"}}, identity: [name]}
+hcloud_storage_box: {holds: data, protections: {delete_protection: {safe: "true"}}, identity: [name], restore: a backup that lies outside of it}
 hcloud_primary_ip: {holds: network, protections: {delete_protection: {safe: "true"}}, identity: [name]}
 
 # who may log in
