@@ -1,11 +1,14 @@
 package dev.holdpoint.app.cli;
 
 import dev.holdpoint.app.review.Dossier;
+import dev.holdpoint.app.review.PlanSummary;
 import dev.holdpoint.app.review.Review;
+import java.nio.charset.StandardCharsets;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
 /** {@code review PLAN.json}: the Markdown that a reviewer would get in the pull request. */
@@ -18,6 +21,18 @@ public final class ReviewCommand implements Callable<Integer> {
 
     @Mixin
     private PlanCase input;
+
+    @Option(
+            names = "-o",
+            paramLabel = "text|json",
+            description =
+                    "json: the plan.json that lies beside the review, and has what that leaves out (default: ${DEFAULT-VALUE})")
+    private Output output = Output.text;
+
+    private enum Output {
+        text,
+        json
+    }
 
     PlanCase input() {
         return input;
@@ -32,7 +47,13 @@ public final class ReviewCommand implements Callable<Integer> {
             spec.commandLine().getErr().println(e.getMessage());
             return Exit.BAD_INPUT;
         }
-        spec.commandLine().getOut().print(Review.of(dossier));
+        spec.commandLine()
+                .getOut()
+                .print(
+                        switch (output) {
+                            case text -> Review.of(dossier);
+                            case json -> new String(PlanSummary.of(dossier), StandardCharsets.UTF_8);
+                        });
         spec.commandLine().getOut().flush();
         return CheckCommand.exit(dossier);
     }

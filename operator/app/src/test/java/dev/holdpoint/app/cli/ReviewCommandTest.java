@@ -59,4 +59,11 @@ class ReviewCommandTest {
         assertThat(cli.exit()).isEqualTo(Exit.BAD_INPUT);
         assertThat(cli.output()).contains("cannot be read");
     }
+
+    @Test
+    void as_json_it_is_the_file_that_a_long_review_refers_to() {
+        Cli cli = review(Plans.file("one-update"), "-o", "json");
+        assertThat(cli.exit()).isEqualTo(Exit.HUMANS);
+        assertThat(cli.output()).startsWith("{").contains("holdpoint.dev/plan/v1", "terraform_data.service");
+    }
 }
