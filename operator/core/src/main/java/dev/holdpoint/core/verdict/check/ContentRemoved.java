@@ -9,6 +9,7 @@ import dev.holdpoint.core.verdict.catalog.Traits;
 import dev.holdpoint.core.verdict.difference.Armed;
 import dev.holdpoint.core.verdict.difference.Insiders;
 import dev.holdpoint.core.verdict.difference.Losses;
+import dev.holdpoint.core.verdict.difference.Stopped;
 import dev.holdpoint.core.verdict.evidence.Case;
 import dev.holdpoint.core.verdict.evidence.Weighed;
 import java.util.ArrayList;
@@ -57,7 +58,7 @@ final class ContentRemoved implements Check {
         Map<String, String> lost =
                 new TreeMap<>(Losses.between(catalog, Insiders.of(traits.doors(), before, after), after));
         if (!lost.containsValue(Losses.ALL)) {
-            Losses.stopped(catalog, traits.settings(), before, after).forEach(path -> lost.put(path, Losses.ALL));
+            Stopped.bySettings(catalog, traits.settings(), before, after).forEach(path -> lost.put(path, Losses.ALL));
         }
         return lost;
     }

@@ -1,13 +1,10 @@
 package dev.holdpoint.core.verdict.difference;
 
-import dev.holdpoint.core.plan.Marks;
 import dev.holdpoint.core.plan.Unmatched;
 import dev.holdpoint.core.plan.Value;
 import dev.holdpoint.core.text.Frozen;
 import dev.holdpoint.core.verdict.Sentences;
 import dev.holdpoint.core.verdict.catalog.Catalog;
-import dev.holdpoint.core.verdict.catalog.Quantity;
-import dev.holdpoint.core.verdict.difference.Settings.Setting;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -53,23 +50,6 @@ public final class Losses {
     /** Two ways to say when something may be restarted: whoever writes the one takes the other out. */
     private static final Set<String> WINDOWS = Set.of("daily_maintenance_window", "recurring_window");
 
-    /** How many of it run: with none it is there, and does nothing. */
-    private static final Set<String> COUNTS = Set.of(
-            "desired_count",
-            "desired_capacity",
-            "desired_size",
-            "max_size",
-            "max_capacity",
-            "reserved_concurrent_executions",
-            "target_size",
-            "node_count",
-            "instances",
-            "max_instance_count",
-            "max_replicas",
-            "capacity_scaler",
-            "replicas",
-            "replicaCount");
-
     /** What is written where the real value should come later, or by another way. */
     private static final Pattern STAND_IN = Pattern.compile(
             "(?i)<?(change|replace|fill)[-_ ]?(me|this|it|in)>?|<?placeholder>?|dummy|todo|tbd|fixme|initial");
@@ -89,37 +69,6 @@ public final class Losses {
         Losses losses = new Losses(catalog);
         losses.compare("", new Marked(before.bare(), before), new Marked(after.bare(), after));
         return losses.found;
-    }
-
-    /**
-     * Places of settings that let none of something run from now on, whatever the default was.
-     *
-     * @param settings attributes that stand over defaults
-     */
-    public static List<String> stopped(Catalog catalog, List<String> settings, Value before, Value after) {
-        if (settings.isEmpty() || before.isEmpty()) {
-            return List.of();
-        }
-        Map<String, Setting> was = Settings.of(catalog, settings, before.bare());
-        return Settings.of(catalog, settings, after.bare()).entrySet().stream()
-                .filter(one -> isCount(one.getKey())
-                        && nones(one.getValue().values())
-                                > (was.containsKey(one.getKey())
-                                        ? nones(was.get(one.getKey()).values())
-                                        : 0))
-                .map(Map.Entry::getValue)
-                .map(one -> Marks.hides(after.at(one.attribute()).getFirst())
-                        ? one.attribute()
-                        : Sentences.place(one.path()))
-                .toList();
-    }
-
-    private static boolean isCount(String path) {
-        return COUNTS.contains(path.substring(path.lastIndexOf('.') + 1));
-    }
-
-    private static long nones(List<Value> counts) {
-        return counts.stream().filter(Losses::isNone).count();
     }
 
     /**
@@ -160,7 +109,9 @@ public final class Losses {
             items(path, before, List.of(before.value()), after); // policies write one item without its list
             return;
         }
-        if (isCount(path) && isNone(after.value()) && !before.value().isEmpty()) {
+        if (Stopped.isCount(path)
+                && Stopped.isNone(after.value())
+                && !before.value().isEmpty()) {
             found.put(Sentences.place(path), ALL);
             return;
         }
@@ -174,13 +125,6 @@ public final class Losses {
             case Value.Digits d -> {}
             case Value.Secret s -> {}
         }
-    }
-
-    private static boolean isNone(Value count) {
-        return count.plain()
-                .flatMap(Quantity::of)
-                .filter(number -> number.signum() == 0)
-                .isPresent();
     }
 
     private void fields(String path, Marked before, Marked after, Map<String, Value> old) {
