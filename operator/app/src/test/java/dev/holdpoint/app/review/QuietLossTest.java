@@ -83,6 +83,7 @@ class QuietLossTest {
         acme_thing | null | {"params": {"db.sql": "DROP TABLE users"}} | data-overwritten: `params.db.sql` runs with the apply, and drops or empties what holds data.
         helm_release | {"values": ["a: 1\\nb: 2\\n"]} | {"values": ["a: 1\\na: 1\\nb: 2\\npersistence: {enabled: false}\\n"]} | protection-lowered: `values` goes from whatever it was to what cannot be read as a document: by its name this protects, or lets more in.
         kubernetes_cluster_role_v1 | null | {"rule": [{"verbs": ["patch"], "resources": ["statefulsets"]}]} | identity-widened: It may patch statefulsets.
+        helm_release | {"values": ["c: 1\\nc: 1\\n"]} | {"values": ["a: 1\\na: 1\\n", "", "c: 1\\nc: 1\\n"]} | protection-lowered: `values` goes from whatever it was to what cannot be read as a document: by its name this protects, or lets more in.
         """)
     void it_is_seen(String type, String before, String after, String finding) {
         assertThat(ReachRulesTest.found(type, before, after, "{}", "{}")).containsExactly(finding);
@@ -101,6 +102,7 @@ class QuietLossTest {
         azurerm_network_security_rule | {"access": "Allow", "source_address_prefix": "10.0.0.0/8"} | {"access": "Deny", "source_address_prefix": "*"}
         helm_release | {"values": []} | {"values": ["---\\n# nothing yet\\n", ""]}
         helm_release | {"values": ["a: 1\\na: 1\\n"], "version": "1"} | {"values": ["a: 1\\na: 1\\n"], "version": "2"}
+        helm_release | {"values": []} | {"values": ["null\\n...\\n"]}
         """)
     void its_honest_twin_asks_nobody_more(String type, String before, String after) {
         assertThat(ReachRulesTest.found(type, before, after, "{}", "{}")).isEmpty();

@@ -2,6 +2,7 @@ package dev.holdpoint.core.verdict.difference;
 
 import dev.holdpoint.core.plan.Value;
 import dev.holdpoint.core.verdict.catalog.Catalog;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -15,6 +16,10 @@ import java.util.TreeMap;
 public final class Settings {
     private static final Value OFF = new Value.Flag(false);
     private static final Set<String> ON = Set.of("true", "yes", "on", "y");
+    private static final Set<String> NOTHING = Set.of("", "---", "...", "null", "~");
+
+    /** Real charts get a handful; each reading has a price, however short the file is. */
+    private static final int MOST_FILES = 200;
 
     /**
      * One of them.
@@ -37,10 +42,22 @@ public final class Settings {
         Map<String, Setting> all = new TreeMap<>();
         for (String attribute : attributes) {
             Value written = thing.at(attribute).getFirst();
-            for (Value part : written instanceof Value.Many(var items) ? items : List.of(written)) {
-                Grouped.of(catalog, attribute, Map.of(attribute, switches("", read(catalog, part))))
-                        .forEach((path, values) ->
-                                all.put(path.substring(attribute.length()), new Setting(attribute, path, values)));
+            List<Value> unread = new ArrayList<>();
+            List<Value> parts = written instanceof Value.Many(var items) ? items : List.of(written);
+            for (Value part : parts) {
+                Value read =
+                        parts.size() > MOST_FILES && part instanceof Value.Text ? unread(part) : read(catalog, part);
+                Grouped.of(catalog, attribute, Map.of(attribute, switches("", read)))
+                        .forEach((path, values) -> {
+                            if (path.equals(attribute)) {
+                                unread.addAll(values); // no later file takes the place of one that nobody knows
+                            } else {
+                                all.put(path.substring(attribute.length()), new Setting(attribute, path, values));
+                            }
+                        });
+            }
+            if (!unread.isEmpty()) {
+                all.put(attribute, new Setting(attribute, attribute, unread));
             }
         }
         return all;
@@ -54,15 +71,18 @@ public final class Settings {
         }
         return part.plain()
                 .map(text -> catalog.template(text.indexOf('\n') < 0 ? text + "\n" : text)
-                        .orElse(isEmpty(text) ? part : new Value.Many(List.of(Value.unknown(), part))))
+                        .orElse(isEmpty(text) ? Value.Fields.of(Map.of()) : unread(part)))
                 .orElse(part);
+    }
+
+    /** With its text, which tells whether it changes; marked, so that nobody tries to read it again. */
+    private static Value unread(Value file) {
+        return new Value.Many(List.of(Value.unknown(), new Value.Secret(file)));
     }
 
     /** Any other file that is no document here may be one to the chart: too long, too deep, or spelled as its reader allows. */
     private static boolean isEmpty(String text) {
-        return text.lines()
-                .map(String::strip)
-                .allMatch(line -> line.isEmpty() || line.startsWith("#") || line.equals("---"));
+        return text.lines().map(String::strip).allMatch(line -> NOTHING.contains(line) || line.startsWith("#"));
     }
 
     /** To a template null, 0 and an empty text are as false as false is, and an alias may stand for any of them. */
