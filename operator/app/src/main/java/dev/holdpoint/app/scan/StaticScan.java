@@ -27,9 +27,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The static scan of a tree under a stack's settings. Pure: the same tree and settings give the same report. */
 public final class StaticScan {
+    /** In such a file any program may stand. */
+    private static final Set<String> UNREAD = Set.of("scan-unreadable", "scan-hidden-text");
+
     private StaticScan() {}
 
     /**
@@ -58,7 +62,8 @@ public final class StaticScan {
                 ScanLaw.Permit.ASK,
                 Set.of(),
                 modules(stack));
-        return ConfigurationScan.of(tree, asking, JsonConfiguration.AS_LOADED).permitted().stream()
+        ScanReport report = ConfigurationScan.of(tree, asking, JsonConfiguration.AS_LOADED);
+        Stream<ScanFinding> programs = report.permitted().stream()
                 .filter(found -> found.weight() == ScanFinding.Weight.ASK)
                 .map(found -> new ScanFinding(
                         found.rule(),
@@ -67,7 +72,8 @@ public final class StaticScan {
                         found.column(),
                         found.saw(),
                         "Remove it, or give a stack that permits it (`--stack FILE`).",
-                        ScanFinding.Weight.REFUSE))
+                        ScanFinding.Weight.REFUSE));
+        return Stream.concat(programs, report.refused().stream().filter(found -> UNREAD.contains(found.rule())))
                 .toList();
     }
 

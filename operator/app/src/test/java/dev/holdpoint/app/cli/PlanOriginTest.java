@@ -7,6 +7,7 @@ import java.io.InputStream;
 import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
@@ -186,6 +187,13 @@ class PlanOriginTest {
         Cli said = check(Plans.file("one-update"), "--head", head.toString());
         assertThat(said.exit()).isEqualTo(Exit.REFUSED);
         assertThat(said.output()).contains("refuse  scan-provisioner [high]  old.tf:3");
+
+        Files.writeString(
+                head.resolve("old.tf"),
+                "locals { a = " + "(".repeat(400) + "1" + ")".repeat(400) + " }\n",
+                StandardOpenOption.APPEND);
+        assertThat(check(Plans.file("one-update"), "--head", head.toString()).output())
+                .contains("refuse  scan-unreadable");
     }
 
     @Test
