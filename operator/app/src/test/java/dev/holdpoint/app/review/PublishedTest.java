@@ -53,10 +53,10 @@ class PublishedTest {
         aws_launch_template | {"user_data": "start a"} | {"user_data": "ZXhwb3J0IFBXPWh1bnRlcjItSHVudGVyMgo="} | {"user_data": true} | ask
         aws_launch_template | {"user_data": "export PW=hunter2-Hunter2"} | {"user_data": "export PW=hunter2-Hunter2; start a"} | {"user_data": true} | ~~
         azurerm_linux_virtual_machine | {"custom_data": "a"} | {"custom_data": "start something with no secret in it"} | {"custom_data": true} | ~~
-        aws_s3_bucket | {} | {"bucket": "hunter2-Hunter2"} | {"bucket": true} | refuse
-        aws_db_instance | {} | {"identifier": "hunter2-Hunter2"} | {"identifier": true} | refuse
-        aws_lambda_function | {} | {"function_name": "hunter2-Hunter2"} | {} | refuse
-        aws_sqs_queue | {} | {"name_prefix": "hunter2-Hunter2"} | {} | refuse
+        aws_s3_bucket | {} | {"bucket": "hunter2-Hunter2"} | {"bucket": true} | ask
+        aws_db_instance | {} | {"identifier": "hunter2-Hunter2"} | {"identifier": true} | ask
+        aws_lambda_function | {} | {"function_name": "hunter2-Hunter2"} | {} | ask
+        aws_sqs_queue | {} | {"name_prefix": "hunter2-Hunter2"} | {} | ask
         aws_db_instance | {} | {"db_name": "hunter2-Hunter2", "username": "hunter2-Hunter2"} | {"db_name": true, "username": true} | ~~
         aws_instance | {} | {"tags": {"hunter2-Hunter2": "a"}, "tags_all": {"hunter2-Hunter2": "a"}} | {"tags": true} | refuse
         aws_instance | {"tags": {"hunter2-Hunter2": "a"}} | {"tags": {"hunter2-Hunter2": "b"}} | {} | ~~

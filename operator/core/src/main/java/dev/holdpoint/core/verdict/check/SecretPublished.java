@@ -31,7 +31,7 @@ final class SecretPublished implements Check {
                     + " file of a repository or output that is not sensitive; or, in clear, in environment variables, arguments of a"
                     + " job or a container's definition; or in user data, in clear or not (where"
                     + " the provider keeps a digest of user data alone, nobody can see that)",
-            "refuse; ask, high, in what a program reads, where a secret stood before, and where it reads like a name, the number"
+            "refuse; ask, high, in what a program reads, in a name that is not called `name`, where a secret stood before, and where it reads like a name, the number"
                     + " of an account, an ARN or another id of a cloud, an address, or a URL that lets nobody in;"
                     + " a UUID only where it is the value of a variable like `subscription_id` or `tenant_id`",
             "Whoever may describe the thing, read its logs or its bill knows the secret.");

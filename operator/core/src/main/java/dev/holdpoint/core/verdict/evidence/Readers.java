@@ -36,7 +36,10 @@ public enum Readers {
 
     private static final String PREFIX = "_prefix";
 
-    /** What a thing is called, where the catalog knows it by that; a user's name is half of a login. */
+    /**
+     * What a thing is called, where the catalog knows it by that; a user's name is half of a login. Teams make these of variables that
+     * they mark as sensitive, so they are asked about and not refused (ADR 0051).
+     */
     private static final Pattern NAMES =
             Pattern.compile("bucket|(\\w+_)?identifier|(?!.*user)\\w+_name|(name|bucket|identifier)" + PREFIX);
 
@@ -79,7 +82,7 @@ public enum Readers {
     public static Readers of(Weighed one, String path) {
         if (NAMES.matcher(path).matches()
                 && (path.endsWith(PREFIX) || one.facts().identity().contains(path))) {
-            return PEOPLE;
+            return COLLEAGUES;
         }
         PlannedAction action = one.action();
         String attribute = path.split("\\.", 2)[0];
