@@ -44,6 +44,7 @@ class GivenRightsTest {
         aws_iam_policy | null | {"policy": "ALLOW\\"Action\\": \\"ssm:GetParameter\\", \\"Resource\\": \\"arn:aws:ssm:eu-west-1:123456789012:parameter/prod/*\\"}]}"} | It allows `ssm:getparameter` on all that is called `arn:aws:ssm:eu-west-1:123456789012:parameter/prod/*`.
         aws_iam_policy | null | {"policy": "ALLOW\\"Action\\": \\"dynamodb:PutItem\\", \\"Resource\\": \\"arn:aws:dynamodb:eu-west-1:123456789012:table/acme-*\\"}]}"} | It allows `dynamodb:putitem` on all that is called `arn:aws:dynamodb:eu-west-1:123456789012:table/acme-*`.
         aws_iam_role | {"assume_role_policy": "ALLOW\\"Principal\\": {\\"Service\\": [\\"lambda.amazonaws.com\\"]}, \\"Action\\": \\"sts:AssumeRole\\"}]}"} | {"assume_role_policy": "ALLOW\\"Principal\\": {\\"Service\\": [\\"lambda.amazonaws.com\\", \\"ec2.amazonaws.com\\"]}, \\"Action\\": \\"sts:AssumeRole\\"}]}"} | It lets `ec2.amazonaws.com` in.
+        aws_iam_policy | null | {"policy": "ALLOW\\"Action\\": \\"ecr:PutImage\\", \\"Resource\\": \\"arn:aws:ecr:eu-west-1:123456789012:repository/prod/*\\"}]}"} | It allows `ecr:putimage` on all that is called `arn:aws:ecr:eu-west-1:123456789012:repository/prod/*`.
         """)
     void it_is_asked_about(String type, String before, String after, String saw) {
         assertThat(ReachRulesTest.found(type, text(before), text(after), "{}", "{}"))
@@ -84,6 +85,8 @@ class GivenRightsTest {
         aws_iam_policy | null | {"policy": "ALLOW\\"Action\\": \\"lambda:InvokeFunction\\", \\"Resource\\": \\"arn:aws:lambda:eu-west-1:123456789012:function:web:*\\"}]}"}
         aws_iam_policy | null | {"policy": "ALLOW\\"Action\\": \\"sqs:GetQueueAttributes\\", \\"Resource\\": \\"arn:aws:sqs:eu-west-1:123456789012:acme-*\\"}]}"}
         aws_iam_role | {"assume_role_policy": "ALLOW\\"Principal\\": {\\"Service\\": [\\"ec2.amazonaws.com\\", \\"lambda.amazonaws.com\\"]}, \\"Action\\": \\"sts:AssumeRole\\"}]}"} | {"assume_role_policy": "ALLOW\\"Principal\\": {\\"Service\\": [\\"lambda.amazonaws.com\\", \\"ec2.amazonaws.com\\"]}, \\"Action\\": \\"sts:AssumeRole\\"}]}"}
+        aws_iam_policy | null | {"policy": "ALLOW\\"Action\\": \\"execute-api:Invoke\\", \\"Resource\\": \\"arn:aws:execute-api:eu-west-1:123456789012:abc123/*/GET/pets\\"}]}"}
+        aws_iam_policy | null | {"policy": "ALLOW\\"Action\\": \\"logs:TagResource\\", \\"Resource\\": \\"arn:aws:logs:eu-west-1:123456789012:log-group:/aws/lambda/fn*:*\\"}]}"}
         """)
     void an_everyday_change_is_not(String type, String before, String after) {
         assertThat(ReachRulesTest.found(type, text(before), text(after), "{}", "{}"))

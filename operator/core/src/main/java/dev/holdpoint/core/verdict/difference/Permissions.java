@@ -207,9 +207,11 @@ final class Permissions {
         String rest = fields[ARN_FIELDS - 1];
         return hasWildcard(
                 switch (fields[2]) {
-                    case "s3" -> rest.split("/", 2)[0];
+                    case "s3", "execute-api" -> rest.split("/", 2)[0];
                     case "secretsmanager" -> SUFFIX.matcher(rest).replaceFirst("");
-                    case "ssm" -> rest;
+                    case "ssm", "ecr" -> rest;
+                    // Every function writes its logs so, and models are AWS's own.
+                    case "logs", "bedrock" -> "";
                     default ->
                         NAMED.matcher(rest).results().findFirst().orElseThrow().group();
                 });
