@@ -16,6 +16,11 @@ final class Patterns {
     /** Half of a login, though it is called an id; elsewhere a secret's id is its name. */
     private static final Pattern SECRET_ID = Pattern.compile("(.*_)?SECRET_ID|(?i:.*(vault|role)_secret_id)");
 
+    /** The word {@code secret}, but not in an action of Secrets Manager or in the ARN of a secret. */
+    private static final String NOT_OF_AWS = "secret(?<!:secretsmanager:[a-z0-9*-]{0,30}:[0-9*]{0,12}:secret)"
+            + "(?!(?<=arn:aws:secret)smanager:"
+            + "|smanager:(?:\\*|(?:batchget|get|put|list|describe|create|delete|update|rotate|restore)(?:\\*|secret|resource)))";
+
     /**
      * Group 1, where there is one, is the part to mask; else all of it. Whoever writes a plan chooses the text: what a part has
      * taken it does not give back ({@code ++}), and none begins again inside of what an earlier try has walked through.
@@ -31,11 +36,9 @@ final class Patterns {
                     + "(eyJ[A-Za-z0-9_-]{10,}+\\.[A-Za-z0-9_-]{5,}+(?:\\.[A-Za-z0-9_-]*+)?)"),
             Pattern.compile("-----BEGIN [A-Z ]*PRIVATE KEY-----[\\s\\S]*"),
             Pattern.compile("://[^/\\s:@]*:([^/\\s@]+)@"),
-            Pattern.compile(
-                    // Not AWS's own words, as in secretsmanager:GetSecretValue and in the ARN of a secret.
-                    "(?i)(?!secretsmanager:\\S|(?<=\\d{12}:|\\*:)secret:\\S)"
-                            + "(?:password|passwd|passphrase|(?<!by|com)pass(?![a-z])|pwd|secret|token|api[_-]?key|access[_-]?key|credential)[A-Za-z0-9_-]{0,64}"
-                            + "[\"']?\\s*+[=:]\\s*+[\"']?([^\\s\"',;&}]{3,})"),
+            Pattern.compile("(?i)(?:password|passwd|passphrase|(?<!by|com)pass(?![a-z])|pwd|" + NOT_OF_AWS
+                    + "|token|api[_-]?key|access[_-]?key|credential)[A-Za-z0-9_-]{0,64}"
+                    + "[\"']?\\s*+[=:]\\s*+[\"']?([^\\s\"',;&}]{3,})"),
             Pattern.compile(
                     "(?i)authorization[\"']?\\s*+[:=]\\s*+[\"']?\\s*+((?:(?:bearer|basic)\\s++)?[^\\s\"']{3,})"));
 

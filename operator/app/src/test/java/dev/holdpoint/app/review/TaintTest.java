@@ -83,6 +83,7 @@ class TaintTest {
         String right =
                 "`secretsmanager:getsecretvalue` on `arn:aws:secretsmanager:eu-west-1:123456789012:secret:prod/*`";
         assertThat(Patterns.scrub(right)).isEqualTo(right);
-        assertThat(Patterns.scrub("app:secret:plum3")).isEqualTo("app:secret:(sensitive)");
+        assertThat(Patterns.scrub("user:111111111111:secret:plum3")).endsWith(":secret:(sensitive)");
+        assertThat(Patterns.scrub("DB_SECRETSMANAGER:plum3")).endsWith(":(sensitive)");
     }
 }
