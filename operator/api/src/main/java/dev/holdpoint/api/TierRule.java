@@ -5,7 +5,7 @@ import io.fabric8.generator.annotation.Max;
 import io.fabric8.generator.annotation.Min;
 import io.fabric8.generator.annotation.Required;
 
-/** What one tier asks for. */
+/** What one tier asks for. Every higher tier asks for at least as much. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public final class TierRule {
     @Required

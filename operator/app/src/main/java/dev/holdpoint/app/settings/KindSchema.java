@@ -70,7 +70,7 @@ public final class KindSchema {
     private static Optional<String> expected(JsonNode schema, JsonNode value) {
         return switch (schema.path("type").asText()) {
             case "integer" ->
-                value.isIntegralNumber() && value.canConvertToLong()
+                value.canConvertToExactIntegral() && value.canConvertToLong()
                         ? range(schema, "minimum", "maximum", value.asLong(), "")
                         : Optional.of("a whole number");
             case "string" -> value.isTextual() ? text(schema, value.asText()) : Optional.of("a text; put it in quotes");
