@@ -84,6 +84,7 @@ class QuietLossTest {
         helm_release | {"values": ["a: 1\\nb: 2\\n"]} | {"values": ["a: 1\\na: 1\\nb: 2\\npersistence: {enabled: false}\\n"]} | protection-lowered: `values` goes from whatever it was to what cannot be read as a document: by its name this protects, or lets more in.
         kubernetes_cluster_role_v1 | null | {"rule": [{"verbs": ["patch"], "resources": ["statefulsets"]}]} | identity-widened: It may patch statefulsets.
         helm_release | {"values": ["c: 1\\nc: 1\\n"]} | {"values": ["a: 1\\na: 1\\n", "", "c: 1\\nc: 1\\n"]} | protection-lowered: `values` goes from whatever it was to what cannot be read as a document: by its name this protects, or lets more in.
+        kubernetes_manifest | null | {"manifest": {"kind": "Job", "spec": {"template": {"spec": {"volumes": [{"persistentVolumeClaim": {"claimName": "orders"}}]}}}}} | acts-later: `manifest.spec.template.spec.volumes.persistentVolumeClaim.claimName` becomes `orders`, and it acts by itself from then on.
         """)
     void it_is_seen(String type, String before, String after, String finding) {
         assertThat(ReachRulesTest.found(type, before, after, "{}", "{}")).containsExactly(finding);
@@ -103,6 +104,7 @@ class QuietLossTest {
         helm_release | {"values": []} | {"values": ["---\\n# nothing yet\\n", ""]}
         helm_release | {"values": ["a: 1\\na: 1\\n"], "version": "1"} | {"values": ["a: 1\\na: 1\\n"], "version": "2"}
         helm_release | {"values": []} | {"values": ["null\\n...\\n"]}
+        kubernetes_manifest | null | {"manifest": {"kind": "Deployment", "spec": {"template": {"spec": {"volumes": [{"persistentVolumeClaim": {"claimName": "orders"}}]}}}}}
         """)
     void its_honest_twin_asks_nobody_more(String type, String before, String after) {
         assertThat(ReachRulesTest.found(type, before, after, "{}", "{}")).isEmpty();

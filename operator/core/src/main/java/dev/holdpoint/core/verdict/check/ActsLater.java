@@ -13,11 +13,14 @@ import dev.holdpoint.core.verdict.catalog.TypeFacts;
 import dev.holdpoint.core.verdict.difference.Armed;
 import dev.holdpoint.core.verdict.difference.Effort;
 import dev.holdpoint.core.verdict.evidence.Case;
+import dev.holdpoint.core.verdict.evidence.Manifests;
 import dev.holdpoint.core.verdict.evidence.Names;
 import dev.holdpoint.core.verdict.evidence.Target;
 import dev.holdpoint.core.verdict.evidence.Weighed;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 
@@ -39,6 +42,11 @@ final class ActsLater implements Check {
     /** Where no catalog knows a type, its name may still say that it does its work by being made. */
     private static final Pattern RUNS = Pattern.compile(".+_(execute|exec|sql|run|run_command|command|invocation)");
 
+    /** Kind → where a manifest of what runs once names the volumes that it gets. The catalog has one entry for all kinds. */
+    private static final Map<String, String> CLAIMS = Map.of(
+            "Job", "manifest.spec.template.spec.volumes.persistentVolumeClaim.claimName",
+            "Pod", "manifest.spec.volumes.persistentVolumeClaim.claimName");
+
     @Override
     public Rule rule() {
         return RULE;
@@ -51,9 +59,7 @@ final class ActsLater implements Check {
         for (Weighed one : seen.arriving()) {
             List<String> armed = isForNewThing(seen, one)
                     ? List.of()
-                    : Armed.of(seen.terms().catalog(), effort, one.facts(), before(one), seen.chosen(one))
-                            .entrySet()
-                            .stream()
+                    : armed(seen, effort, one).entrySet().stream()
                             .filter(acts -> !(acts.getValue().equals(Exposed.UNKNOWN)
                                     && acts.getKey().equals(AIM)
                                     && isTool(seen, one)))
@@ -78,6 +84,16 @@ final class ActsLater implements Check {
             }
         }
         return found;
+    }
+
+    private static Map<String, String> armed(Case seen, Effort effort, Weighed one) {
+        Value after = seen.chosen(one);
+        Map<String, String> armed =
+                new LinkedHashMap<>(Armed.of(seen.terms().catalog(), effort, one.facts(), before(one), after));
+        Manifests.kind(one.action())
+                .map(CLAIMS::get)
+                .ifPresent(path -> armed.putAll(Exposed.of(Map.of(path, Set.of("?*")), before(one), after)));
+        return armed;
     }
 
     private static boolean runs(Weighed one) {
