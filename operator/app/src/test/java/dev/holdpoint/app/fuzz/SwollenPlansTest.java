@@ -51,16 +51,17 @@ class SwollenPlansTest {
     /** Each took time by the square of its length. */
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '~', textBlock = """
-        google_pubsub_topic_iam_member ["create"] []                   | 1
-        aws_iam_policy ["create"] []                                   | 3
-        google_compute_network_firewall_policy_rule ["create"] [/match] | 4
+        google_pubsub_topic_iam_member ["create"] [] | NONE | 1
+        aws_iam_policy ["create"] [] | NONE | 3
+        google_compute_network_firewall_policy_rule ["create"] [/match] | NONE | 4
+        google_storage_bucket ["update"] [/retention_policy] | OTHERS | 25
         """)
-    void what_was_found_stays(String name, int times) {
+    void what_was_found_stays(String name, Swollen.Before before, int times) {
         Swollen place = places.stream()
                 .filter(one -> one.toString().equals(name))
                 .findFirst()
                 .orElseThrow();
-        review(place, Swollen.Before.NONE, times);
+        review(place, before, times);
     }
 
     @Test

@@ -99,11 +99,9 @@ final class Earlier {
         Rule now = rule(block);
         List<Rule> alike = rules.getOrDefault(now.about(), List.of());
         return word -> alike.stream()
-                        .anyMatch(was ->
-                                effort.allows((double) STEPS * (1 + now.waits().size()))
-                                        && was.acts(word)
-                                        && was.isForAllOf(now)
-                                        && now.waitsAsLongAs(was))
+                        .takeWhile(was ->
+                                effort.allows((double) STEPS * (1 + now.waits().size())))
+                        .anyMatch(was -> was.acts(word) && was.isForAllOf(now) && now.waitsAsLongAs(was))
                 || keepsAsMuch(word);
     }
 
@@ -147,7 +145,8 @@ final class Earlier {
     /** Rules that stand in one text, as ECR has them: none is new, and each keeps as many things or days as before, or more. */
     private boolean keepsAsMuch(String word) {
         Optional<Value> now = texts.isEmpty() ? Optional.empty() : catalog.document(word);
-        return now.isPresent() && texts.stream().anyMatch(was -> isWithin(now.get(), was));
+        return now.isPresent()
+                && texts.stream().takeWhile(was -> effort.allows(STEPS)).anyMatch(was -> isWithin(now.get(), was));
     }
 
     private boolean isWithin(Value now, Value was) {
