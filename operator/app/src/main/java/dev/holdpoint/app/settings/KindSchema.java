@@ -82,6 +82,13 @@ public final class KindSchema {
     }
 
     private static Optional<String> text(JsonNode schema, String text) {
+        // Jackson takes "0" for the first of them.
+        if (schema.has("enum")
+                && schema.get("enum")
+                        .valueStream()
+                        .noneMatch(word -> word.asText().equals(text))) {
+            return Optional.of("one of " + schema.get("enum"));
+        }
         String pattern = schema.path("pattern").asText();
         return range(schema, "minLength", "maxLength", text.codePointCount(0, text.length()), " characters")
                 .or(() -> Pattern.compile(pattern).matcher(text).find()

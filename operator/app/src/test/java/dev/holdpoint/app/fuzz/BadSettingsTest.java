@@ -28,6 +28,7 @@ class BadSettingsTest {
     private static final String BAD = """
         ChangePolicy | tiers: [{tier: Normal, approvals: -1}] | spec.tiers[0].approvals: expected at least 0, found -1
         ChangePolicy | tiers: [{tier: Normal, approvals: 0.9}] | spec.tiers[0].approvals: expected a whole number
+        ChangePolicy | tiers: [{tier: '0', approvals: 1}] | spec.tiers[0].tier: expected one of
         ChangePolicy | massDestroy: {percent: 5000} | spec.massDestroy.percent: expected at most 100, found 5000
         ChangePolicy | freezes: [{from: '2027-01-02T00:00:00Z', until: '2026-12-24T00:00:00Z', reason: a}] | a freeze ends after it begins
         ChangePolicy | windows: [{days: [Monday], from: '09:00', until: '16:00', zone: Europe/Nowhere}] | no clock shows the time
