@@ -184,6 +184,12 @@ spec:
                     type: array
                     x-kubernetes-list-type: atomic
                 type: object
+              forgeReviews:
+                description: Count makes the forge's Approve and Request changes buttons count. By default only signed tags do.
+                enum:
+                - Count
+                - Ignore
+                type: string
               gate:
                 items:
                   maxLength: 512
@@ -269,6 +275,18 @@ spec:
                 minItems: 1
                 type: array
                 x-kubernetes-list-type: atomic
+              providerDownloads:
+                description: Where providers that name no image are downloaded from.
+                properties:
+                  hosts:
+                    description: "Hosts that downloads may contact, redirects included."
+                    items:
+                      maxLength: 260
+                      type: string
+                    maxItems: 16
+                    type: array
+                    x-kubernetes-list-type: atomic
+                type: object
               providers:
                 items:
                   properties:
@@ -312,6 +330,99 @@ spec:
                 minItems: 1
                 type: array
                 x-kubernetes-list-type: atomic
+              secrets:
+                description: Kubernetes Secrets as variables or environment. Requires encrypted plans and state.
+                properties:
+                  applyEnv:
+                    description: Environment of applies.
+                    items:
+                      properties:
+                        key:
+                          description: Key in the Secret.
+                          maxLength: 253
+                          pattern: "^[-._A-Za-z0-9]+$"
+                          type: string
+                        name:
+                          description: Name of the variable or environment variable.
+                          maxLength: 128
+                          pattern: "^[A-Za-z_][A-Za-z0-9_-]*$"
+                          type: string
+                        secret:
+                          description: Name of the Secret.
+                          maxLength: 253
+                          pattern: "^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$"
+                          type: string
+                      required:
+                      - key
+                      - name
+                      - secret
+                      type: object
+                    maxItems: 32
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  planEnv:
+                    description: "Environment of plans, such as a read-only API token."
+                    items:
+                      properties:
+                        key:
+                          description: Key in the Secret.
+                          maxLength: 253
+                          pattern: "^[-._A-Za-z0-9]+$"
+                          type: string
+                        name:
+                          description: Name of the variable or environment variable.
+                          maxLength: 128
+                          pattern: "^[A-Za-z_][A-Za-z0-9_-]*$"
+                          type: string
+                        secret:
+                          description: Name of the Secret.
+                          maxLength: 253
+                          pattern: "^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$"
+                          type: string
+                      required:
+                      - key
+                      - name
+                      - secret
+                      type: object
+                    maxItems: 32
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  variables:
+                    description: Input variables of the root module.
+                    items:
+                      properties:
+                        key:
+                          description: Key in the Secret.
+                          maxLength: 253
+                          pattern: "^[-._A-Za-z0-9]+$"
+                          type: string
+                        name:
+                          description: Name of the variable or environment variable.
+                          maxLength: 128
+                          pattern: "^[A-Za-z_][A-Za-z0-9_-]*$"
+                          type: string
+                        secret:
+                          description: Name of the Secret.
+                          maxLength: 253
+                          pattern: "^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$"
+                          type: string
+                      required:
+                      - key
+                      - name
+                      - secret
+                      type: object
+                    maxItems: 32
+                    type: array
+                    x-kubernetes-list-type: atomic
+                type: object
+              sharedPaths:
+                description: "Folders outside path, from the repository's root, that a change may edit too, such as modules."
+                items:
+                  maxLength: 512
+                  type: string
+                maxItems: 32
+                type: array
+                x-kubernetes-list-type: atomic
               signatures:
                 items:
                   maxLength: 4096
@@ -325,10 +436,43 @@ spec:
                 - Production
                 - Staging
                 type: string
+              varFiles:
+                description: "Variable files, relative to path, in the order of -var-file flags."
+                items:
+                  maxLength: 512
+                  type: string
+                maxItems: 16
+                type: array
+                x-kubernetes-list-type: atomic
+              variables:
+                description: Plain input variables. They override the variable files.
+                items:
+                  properties:
+                    name:
+                      description: Name of the variable.
+                      maxLength: 128
+                      pattern: "^[A-Za-z_][A-Za-z0-9_-]*$"
+                      type: string
+                    value:
+                      description: "Its value, written as after -var NAME= on the command line. Not for secrets."
+                      maxLength: 8192
+                      type: string
+                  required:
+                  - name
+                  - value
+                  type: object
+                maxItems: 128
+                type: array
+                x-kubernetes-list-type: atomic
               version:
                 maximum: 1.0E9
                 minimum: 1.0
                 type: integer
+              workspace:
+                description: The value of terraform.workspace; default when absent.
+                maxLength: 90
+                pattern: "^[A-Za-z0-9][A-Za-z0-9._-]*$"
+                type: string
             required:
             - accounts
             - engine
@@ -342,7 +486,7 @@ spec:
             - message: "holdpoint/S1: production is never disposable; take the mark off, or say which other stage this is"
               rule: '!has(self.disposable) || self.stage != ''Production'''
               reason: FieldValueForbidden
-            - rule: self.version == oldSelf.version + 1 || (self.version == oldSelf.version && self.accounts == oldSelf.accounts && has(self.cloud) == has(oldSelf.cloud) && (!has(self.cloud) || self.cloud == oldSelf.cloud) && has(self.disposable) == has(oldSelf.disposable) && (!has(self.disposable) || self.disposable == oldSelf.disposable) && self.engine == oldSelf.engine && has(self.floor) == has(oldSelf.floor) && (!has(self.floor) || self.floor == oldSelf.floor) && has(self.gate) == has(oldSelf.gate) && (!has(self.gate) || self.gate == oldSelf.gate) && has(self.limits) == has(oldSelf.limits) && (!has(self.limits) || self.limits == oldSelf.limits) && has(self.modules) == has(oldSelf.modules) && (!has(self.modules) || self.modules == oldSelf.modules) && has(self.path) == has(oldSelf.path) && (!has(self.path) || self.path == oldSelf.path) && has(self.permits) == has(oldSelf.permits) && (!has(self.permits) || self.permits == oldSelf.permits) && self.policies == oldSelf.policies && has(self.providers) == has(oldSelf.providers) && (!has(self.providers) || self.providers == oldSelf.providers) && has(self.remoteStates) == has(oldSelf.remoteStates) && (!has(self.remoteStates) || self.remoteStates == oldSelf.remoteStates) && self.repository == oldSelf.repository && self.requesters == oldSelf.requesters && self.stage == oldSelf.stage)
+            - rule: self.version == oldSelf.version + 1 || (self.version == oldSelf.version && self.accounts == oldSelf.accounts && has(self.cloud) == has(oldSelf.cloud) && (!has(self.cloud) || self.cloud == oldSelf.cloud) && has(self.disposable) == has(oldSelf.disposable) && (!has(self.disposable) || self.disposable == oldSelf.disposable) && self.engine == oldSelf.engine && has(self.floor) == has(oldSelf.floor) && (!has(self.floor) || self.floor == oldSelf.floor) && has(self.forgeReviews) == has(oldSelf.forgeReviews) && (!has(self.forgeReviews) || self.forgeReviews == oldSelf.forgeReviews) && has(self.gate) == has(oldSelf.gate) && (!has(self.gate) || self.gate == oldSelf.gate) && has(self.limits) == has(oldSelf.limits) && (!has(self.limits) || self.limits == oldSelf.limits) && has(self.modules) == has(oldSelf.modules) && (!has(self.modules) || self.modules == oldSelf.modules) && has(self.path) == has(oldSelf.path) && (!has(self.path) || self.path == oldSelf.path) && has(self.permits) == has(oldSelf.permits) && (!has(self.permits) || self.permits == oldSelf.permits) && self.policies == oldSelf.policies && has(self.providerDownloads) == has(oldSelf.providerDownloads) && (!has(self.providerDownloads) || self.providerDownloads == oldSelf.providerDownloads) && has(self.providers) == has(oldSelf.providers) && (!has(self.providers) || self.providers == oldSelf.providers) && has(self.remoteStates) == has(oldSelf.remoteStates) && (!has(self.remoteStates) || self.remoteStates == oldSelf.remoteStates) && self.repository == oldSelf.repository && self.requesters == oldSelf.requesters && has(self.secrets) == has(oldSelf.secrets) && (!has(self.secrets) || self.secrets == oldSelf.secrets) && has(self.sharedPaths) == has(oldSelf.sharedPaths) && (!has(self.sharedPaths) || self.sharedPaths == oldSelf.sharedPaths) && self.stage == oldSelf.stage && has(self.varFiles) == has(oldSelf.varFiles) && (!has(self.varFiles) || self.varFiles == oldSelf.varFiles) && has(self.variables) == has(oldSelf.variables) && (!has(self.variables) || self.variables == oldSelf.variables) && has(self.workspace) == has(oldSelf.workspace) && (!has(self.workspace) || self.workspace == oldSelf.workspace))
               message: "holdpoint/S1: raise spec.version by one with every edit; within a version only signatures may change"
               reason: FieldValueForbidden
           status:

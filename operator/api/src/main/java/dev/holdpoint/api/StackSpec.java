@@ -1,6 +1,7 @@
 package dev.holdpoint.api;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Max;
 import io.fabric8.generator.annotation.Min;
 import io.fabric8.generator.annotation.Pattern;
@@ -85,4 +86,32 @@ public final class StackSpec {
     /** Remote states that may be read, as backend type and address. */
     @Size(max = 16)
     public List<@Size(max = 512) String> remoteStates;
+
+    @Size(max = 32)
+    @JsonPropertyDescription(
+            "Folders outside path, from the repository's root, that a change may edit too, such as modules.")
+    public List<@Size(max = 512) String> sharedPaths;
+
+    @Size(max = 16)
+    @JsonPropertyDescription("Variable files, relative to path, in the order of -var-file flags.")
+    public List<@Size(max = 512) String> varFiles;
+
+    @Size(max = 128)
+    @JsonPropertyDescription("Plain input variables. They override the variable files.")
+    public List<StackVariable> variables;
+
+    @Pattern("^[A-Za-z0-9][A-Za-z0-9._-]*$")
+    @Size(max = 90)
+    @JsonPropertyDescription("The value of terraform.workspace; default when absent.")
+    public String workspace;
+
+    @JsonPropertyDescription("Kubernetes Secrets as variables or environment. Requires encrypted plans and state.")
+    public StackSecrets secrets;
+
+    @JsonPropertyDescription("Where providers that name no image are downloaded from.")
+    public ProviderDownloads providerDownloads;
+
+    @JsonPropertyDescription(
+            "Count makes the forge's Approve and Request changes buttons count. By default only signed tags do.")
+    public ForgeReviews forgeReviews;
 }
