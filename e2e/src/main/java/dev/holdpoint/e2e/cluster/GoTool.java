@@ -1,8 +1,10 @@
 package dev.holdpoint.e2e.cluster;
 
+import java.util.Optional;
+
 /**
- * A program that is built from a Go module of {@code e2e/tools}; the module pins the version, Go's checksum database
- * vouches for the source.
+ * A program written in Go that the demo or the tests run. It comes from conda-forge, or is built from a Go module of
+ * {@code e2e/tools}; the module pins the version, and Go's checksum database vouches for the source.
  *
  * @see <a href="https://go.dev/doc/modules/managing-dependencies#tools">Go modules, tool dependencies</a>
  */
@@ -17,7 +19,9 @@ public enum GoTool {
     HELM("helm", "helm", "helm.sh/helm/v4/cmd/helm"),
     REGISTRY("registry", "registry", "github.com/distribution/distribution/v3/cmd/registry"),
     /** A small provider of the engines that talks to nobody. */
-    PROVIDER_TIME("terraform-provider-time", "provider-time", "github.com/hashicorp/terraform-provider-time");
+    PROVIDER_TIME("terraform-provider-time", "provider-time", "github.com/hashicorp/terraform-provider-time"),
+    /** From conda-forge only: Gitea's Go module lacks the web assets, which are built with Node.js. */
+    GITEA("gitea", "", "");
 
     private final String program;
     private final String module;
@@ -29,11 +33,29 @@ public enum GoTool {
         this.mainPackage = mainPackage;
     }
 
-    /** What must be of one version with the API server, or older. */
+    Optional<CondaPackage> condaPackage() {
+        return switch (this) {
+            case ETCD -> Optional.of(CondaPackage.ETCD);
+            case KUBE_APISERVER, KUBE_CONTROLLER_MANAGER, KUBE_SCHEDULER -> Optional.of(CondaPackage.KUBERNETES_SERVER);
+            case KUBELET -> Optional.of(CondaPackage.KUBERNETES_NODE);
+            case KUBECTL -> Optional.of(CondaPackage.KUBERNETES_CLIENT);
+            case TOFU -> Optional.of(CondaPackage.OPENTOFU);
+            case HELM -> Optional.of(CondaPackage.HELM);
+            case PROVIDER_TIME -> Optional.of(CondaPackage.PROVIDER_TIME);
+            case GITEA -> Optional.of(CondaPackage.GITEA);
+            case REGISTRY -> Optional.empty();
+        };
+    }
+
+    boolean hasModule() {
+        return !module.isEmpty();
+    }
+
+    /** Whether the program must have the API server's version, or an older one. */
     boolean ofControlPlane() {
         return switch (this) {
             case KUBE_APISERVER, KUBE_CONTROLLER_MANAGER, KUBE_SCHEDULER -> true;
-            case ETCD, KUBELET, KUBECTL, TOFU, HELM, REGISTRY, PROVIDER_TIME -> false;
+            case ETCD, KUBELET, KUBECTL, TOFU, HELM, REGISTRY, PROVIDER_TIME, GITEA -> false;
         };
     }
 
@@ -53,7 +75,7 @@ public enum GoTool {
     /** Linker flags; Kubernetes answers an empty {@code /version} without its stamp and clients misbehave. */
     String linkerFlags(String kubernetesVersion) {
         return switch (this) {
-            case ETCD, HELM, REGISTRY, PROVIDER_TIME -> "-s -w";
+            case ETCD, HELM, REGISTRY, PROVIDER_TIME, GITEA -> "-s -w";
             case TOFU -> "-s -w -X github.com/opentofu/opentofu/version.dev=no";
             case KUBE_APISERVER, KUBE_CONTROLLER_MANAGER, KUBE_SCHEDULER, KUBELET, KUBECTL ->
                 "-s -w" + stamp("k8s.io/component-base/version", kubernetesVersion)

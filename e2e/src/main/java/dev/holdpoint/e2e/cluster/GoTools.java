@@ -10,37 +10,72 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Builds the tools of {@code e2e/tools} once; the key is the hash of go.mod, go.sum and the Go version. */
+/**
+ * Provides each {@link GoTool} in the cache. Where a conda client is on the PATH, programs come from conda-forge in
+ * seconds. Otherwise they are built once from {@code e2e/tools}, keyed by go.mod, go.sum and the Go version.
+ */
 public final class GoTools {
     private static final Duration BUILD_LIMIT = Duration.ofMinutes(40);
-
-    /** The Kubernetes that everything runs on. */
-    static final String KUBERNETES_NOW = "kubernetes";
 
     private final Path modules;
     private final Cache cache;
     private final Progress progress;
-    private final String controlPlane;
+    private final Optional<String> controlPlane;
+    private final Optional<Conda> conda;
 
     /** @param projectRoot the folder that holds {@code e2e/tools} */
     public GoTools(Path projectRoot, Cache cache, Progress progress) {
-        this(projectRoot, cache, progress, KUBERNETES_NOW);
+        this(projectRoot, cache, progress, Optional.empty(), Conda.find(System.getenv()));
     }
 
-    /** @param controlPlane module of API server, controller manager and scheduler; kubectl and node are always the usual ones */
-    GoTools(Path projectRoot, Cache cache, Progress progress, String controlPlane) {
+    /** @param controlPlane a module of {@code e2e/tools} to build the control plane from, even where conda is present */
+    GoTools(Path projectRoot, Cache cache, Progress progress, Optional<String> controlPlane, Optional<Conda> conda) {
         this.modules = projectRoot.resolve("e2e/tools");
         this.cache = cache;
         this.progress = progress;
         this.controlPlane = controlPlane;
+        this.conda = conda;
     }
 
-    /** The program, built when it is not in the cache yet. */
+    /** Why this machine cannot provide the program; empty when it can. */
+    public Optional<String> unavailable(GoTool tool) {
+        return tool.hasModule() || packaged(tool).isPresent()
+                ? Optional.empty()
+                : Optional.of(tool.program() + " comes from conda-forge, which needs micromamba, mamba or conda on the"
+                        + " PATH and HOLDPOINT_TOOLS unset");
+    }
+
+    /** The program, installed or built when it is not in the cache yet. */
     public synchronized Path binary(GoTool tool) {
-        Path module = modules.resolve(tool.ofControlPlane() ? controlPlane : tool.module());
+        unavailable(tool).ifPresent(why -> {
+            throw new ClusterTrouble(
+                    why, "Install micromamba (https://mamba.readthedocs.io) and run the command again.");
+        });
+        return packaged(tool).map(found -> installed(tool, found)).orElseGet(() -> built(tool));
+    }
+
+    private Optional<CondaPackage> packaged(GoTool tool) {
+        // A control plane from a module gets the etcd from a module too: that is the pair that was tested.
+        boolean fromModule = controlPlane.isPresent() && (tool.ofControlPlane() || tool == GoTool.ETCD);
+        return conda.isEmpty() || fromModule ? Optional.empty() : tool.condaPackage();
+    }
+
+    private Path installed(GoTool tool, CondaPackage from) {
+        Path environment = conda.orElseThrow().install(from.name(), from.version(), cache, progress);
+        Path binary = environment.resolve(from.file(tool.program()));
+        if (!Files.isExecutable(binary)) {
+            throw new ClusterTrouble(
+                    "the package " + from.name() + " " + from.version() + " has no program " + binary,
+                    "Remove " + environment + " and run the command again.");
+        }
+        return binary;
+    }
+
+    private Path built(GoTool tool) {
+        Path module = modules.resolve(tool.ofControlPlane() ? controlPlane.orElse(tool.module()) : tool.module());
         Path binary = cache.folder("tools", key(module)).resolve(tool.program());
         if (!Files.isExecutable(binary)) {
-            String which = module.endsWith(KUBERNETES_NOW) || !tool.ofControlPlane() ? "" : " " + version(module);
+            String which = tool.ofControlPlane() ? " " + version(module) : "";
             String name = tool.program() + which;
             CacheLock.alone(
                     binary.resolveSibling(tool.program() + ".lock"),
@@ -58,7 +93,7 @@ public final class GoTools {
     private void build(GoTool tool, Path module, Path binary) {
         Path unfinished = binary.resolveSibling(tool.program() + ".unfinished");
         Command.of(
-                        "go",
+                        GoToolchain.program(cache, progress),
                         "build",
                         "-trimpath",
                         "-ldflags",
@@ -82,17 +117,21 @@ public final class GoTools {
         }
     }
 
-    /** The version of OpenTofu that {@code e2e/tools/opentofu} pins, as {@code 1.11.14}. */
+    /** The version of OpenTofu that {@link #binary} provides, as {@code 1.11.5}. */
     public String tofuVersion() {
         return pinned(GoTool.TOFU, "github.com/opentofu/opentofu");
     }
 
-    /** The version of the provider {@code hashicorp/time} that {@code e2e/tools/provider-time} pins, as {@code 0.14.2}. */
+    /** The version of the provider {@code hashicorp/time} that {@link #binary} provides, as {@code 0.14.0}. */
     public String providerTimeVersion() {
         return pinned(GoTool.PROVIDER_TIME, GoTool.PROVIDER_TIME.mainPackage());
     }
 
     private String pinned(GoTool tool, String required) {
+        Optional<CondaPackage> packaged = packaged(tool);
+        if (packaged.isPresent()) {
+            return packaged.get().version();
+        }
         Path module = modules.resolve(tool.module());
         return required(module, required)
                 .orElseThrow(() -> new ClusterTrouble(
@@ -117,16 +156,8 @@ public final class GoTools {
         return module.getFileName() + "-" + Digest.of(parts).substring(0, 16);
     }
 
-    private static String goVersion() {
-        Command.Result go = Command.of("go", "env", "GOVERSION")
-                .with("GOTOOLCHAIN", "local")
-                .attempt();
-        if (!go.ok()) {
-            throw new ClusterTrouble(
-                    "Go is needed to build the control plane and was not found: " + go.output(),
-                    "Install Go 1.26 or newer (https://go.dev/dl) and put `go` on the PATH.");
-        }
-        return go.output().strip();
+    private String goVersion() {
+        return GoToolchain.version(GoToolchain.program(cache, progress)).orElseThrow();
     }
 
     private static String read(Path file) {

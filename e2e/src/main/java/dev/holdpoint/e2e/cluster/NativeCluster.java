@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The cluster as processes of this machine: a control plane built from Go modules and, with root, a kubelet and a
+ * The cluster as processes of this machine: a control plane (see {@link GoTools}) and, with root, a kubelet and a
  * containerd. All state lies in one folder of the cache; see {@link Site} for addresses.
  */
 public final class NativeCluster implements LocalCluster {
@@ -38,7 +38,7 @@ public final class NativeCluster implements LocalCluster {
      *
      * @param files the API server's own files, in the static profile
      * @param pods whether it gets a node
-     * @param controlPlane module of {@code e2e/tools} with its Kubernetes
+     * @param controlPlane a module of {@code e2e/tools} to build Kubernetes from; empty for the default
      */
     public record Options(
             Path projectRoot,
@@ -47,18 +47,12 @@ public final class NativeCluster implements LocalCluster {
             Progress progress,
             Optional<ServerFiles> files,
             Pods pods,
-            String controlPlane) {
+            Optional<String> controlPlane) {
 
         /** With a node where this machine can run one. */
         public static Options of(Path projectRoot, Cache cache, String name, Progress progress) {
             return new Options(
-                    projectRoot,
-                    cache,
-                    name,
-                    progress,
-                    Optional.empty(),
-                    NodeRequirements.probe(),
-                    GoTools.KUBERNETES_NOW);
+                    projectRoot, cache, name, progress, Optional.empty(), NodeRequirements.probe(), Optional.empty());
         }
 
         /** The API server alone. */
@@ -73,7 +67,7 @@ public final class NativeCluster implements LocalCluster {
 
         /** On another Kubernetes than the usual one. */
         public Options on(String module) {
-            return new Options(projectRoot, cache, name, progress, files, pods, module);
+            return new Options(projectRoot, cache, name, progress, files, pods, Optional.of(module));
         }
     }
 
@@ -93,7 +87,8 @@ public final class NativeCluster implements LocalCluster {
         this.site = Site.of(state, NodeRequirements.isRoot());
         this.authority = new Authority(state.resolve("pki"));
         this.daemons = new Daemons(state);
-        this.tools = new GoTools(options.projectRoot(), options.cache(), progress, options.controlPlane());
+        this.tools = new GoTools(
+                options.projectRoot(), options.cache(), progress, options.controlPlane(), Conda.find(System.getenv()));
         NativeParts parts = new NativeParts(state, site, authority, daemons, tools);
         this.controlPlane = new ControlPlane(parts, options.files());
         this.kubelet = new Kubelet(parts);
@@ -278,7 +273,7 @@ public final class NativeCluster implements LocalCluster {
         controlPlane.restartApiServer(whileAway);
     }
 
-    /** The {@code kubectl} that was built for this cluster. */
+    /** The {@code kubectl} for this cluster. */
     public Path kubectl() {
         return tools.binary(GoTool.KUBECTL);
     }

@@ -53,12 +53,6 @@ public final class ClusterExtension implements ExecutionCondition, ParameterReso
         if (!System.getProperty("os.name").equals("Linux")) {
             return Optional.of("the native cluster needs Linux, this is " + System.getProperty("os.name"));
         }
-        Command.Result go = Command.of("go", "env", "GOVERSION")
-                .with("GOTOOLCHAIN", "local")
-                .attempt();
-        if (!go.ok()) {
-            return Optional.of("the native cluster is built with Go 1.26 or newer, and `go` is not here");
-        }
         return needsPods && NodeRequirements.probe() instanceof Pods.DoNotRun(String reason)
                 ? Optional.of("no pods here: " + reason)
                 : Optional.empty();

@@ -7,10 +7,10 @@ import java.lang.annotation.Target;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /**
- * Takes about a minute or more, and is not the one scenario of a promise: {@code ./holdpoint test} has 25 minutes and lists it as
- * skipped, {@code --full} plays it (ADR 0046).
+ * A long scenario, or one that compiles a Go program first. {@code ./holdpoint test} lists it as skipped; {@code --full}
+ * and {@code --only} run it.
  */
-@Target(ElementType.METHOD)
+@Target({ElementType.TYPE, ElementType.METHOD})
 @Retention(RetentionPolicy.RUNTIME)
 @EnabledIfSystemProperty(named = "holdpoint.full", matches = "true", disabledReason = "a long scenario: --full")
 public @interface OnlyInFull {}

@@ -26,7 +26,10 @@ public final class TestCluster implements AutoCloseable {
             List.of("joiner", "kubernetes.io/kube-apiserver-client=authenticator"),
             List.of("identity", "engine=kyverno"));
 
-    /** Module of {@code e2e/tools}. */
+    /** The module of {@code e2e/tools} with Kubernetes 1.36, which the static profile needs. */
+    public static final String NEWEST = "kubernetes";
+
+    /** The module of {@code e2e/tools} with the oldest Kubernetes that is tested. */
     public static final String OLDER = "kubernetes-1.30";
 
     private final Path root;
@@ -100,7 +103,8 @@ public final class TestCluster implements AutoCloseable {
         copied("nobody.yaml", folder);
         NativeCluster.ServerFiles files = new NativeCluster.ServerFiles(
                 copied("admission-configuration.yaml", folder), copied("authorization-configuration.yaml", folder));
-        NativeCluster cluster = ClusterExtension.server(cache, name, usual -> usual.with(files));
+        NativeCluster cluster =
+                ClusterExtension.server(cache, name, usual -> usual.with(files).on(NEWEST));
         return installed(cluster, folder, Profile.STATIC);
     }
 

@@ -1,7 +1,6 @@
 package dev.holdpoint.e2e.install;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -115,9 +114,6 @@ class ChartTest {
     }
 
     private static String tool(GoTool tool) {
-        assumeTrue(
-                Command.of("go", "version").attempt().ok(),
-                "helm and kubectl are built with Go 1.26 or newer, and `go` is not here");
         Cache cache = Cache.ofThisMachine();
         return new GoTools(ROOT, cache, new Progress(System.err, cache))
                 .binary(tool)

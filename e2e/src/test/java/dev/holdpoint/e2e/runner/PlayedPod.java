@@ -93,14 +93,17 @@ final class PlayedPod implements RunLine, AutoCloseable {
         return paths.brought().resolve("tofu");
     }
 
-    /** The engine, built once per machine. */
+    /** The engine, installed once per machine. */
     static synchronized Path engine() {
         if (tofu == null) {
-            Path project = Path.of(System.getProperty("holdpoint.root"));
-            Cache cache = Cache.ofThisMachine();
-            tofu = new GoTools(project, cache, new Progress(System.out, cache)).binary(GoTool.TOFU);
+            tofu = tools().binary(GoTool.TOFU);
         }
         return tofu;
+    }
+
+    private static GoTools tools() {
+        Cache cache = Cache.ofThisMachine();
+        return new GoTools(Path.of(System.getProperty("holdpoint.root")), cache, new Progress(System.out, cache));
     }
 
     static synchronized Sha256 engineDigest() throws IOException {
@@ -121,7 +124,7 @@ final class PlayedPod implements RunLine, AutoCloseable {
             throws IOException {
         return new Assignment(
                 "OpenTofu",
-                "1.11.14",
+                tools().tofuVersion(),
                 engineDigest().hex(),
                 "stacks/shop",
                 files,

@@ -9,7 +9,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** {@code hashicorp/time}, built from its module: a real provider for machines that reach no registry of providers. */
+/** {@code hashicorp/time}: a real provider for machines that reach no registry of providers. */
 final class TimeProvider {
     private TimeProvider() {}
 

@@ -17,9 +17,6 @@ import java.util.Set;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.ShrinkingMode;
-import net.jqwik.api.lifecycle.AddLifecycleHook;
-import net.jqwik.api.lifecycle.LifecycleContext;
-import net.jqwik.api.lifecycle.SkipExecutionHook;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -31,18 +28,7 @@ class PlanFuzzTest {
 
     private static final List<String> FORMATS = List.of("text", "json", "sarif");
 
-    /** An assumption that fails at every try is a failure to jqwik. */
-    static final class WithoutCorpus implements SkipExecutionHook {
-        @Override
-        public SkipResult shouldBeSkipped(LifecycleContext context) {
-            return Files.isDirectory(Corpus.folder())
-                    ? SkipResult.doNotSkip()
-                    : SkipResult.skip("the corpus is not beside this repository");
-        }
-    }
-
     @Property(tries = 60, seed = "20261220", shrinking = ShrinkingMode.OFF)
-    @AddLifecycleHook(WithoutCorpus.class)
     void a_spoiled_plan_is_an_error_with_a_place_or_asks_as_before(@ForAll long seed) {
         Tries.named(seed, PlanFuzzTest::play);
     }

@@ -20,9 +20,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Assumptions;
 
-/** Real plans of an estate like the incident's; beside the repository, or the tests that need them are skipped. */
+/** Real plans of an estate like the incident's (see the README of the folder). */
 public final class Corpus {
     /** Each plan, and what it gets in production with no policy: see {@link #outcome}. */
     public static final String OUTCOMES = """
@@ -53,13 +52,12 @@ public final class Corpus {
     private Corpus() {}
 
     public static Path folder() {
-        return Path.of(System.getProperty("holdpoint.root"), "..", "shared", "corpus")
+        return Path.of(System.getProperty("holdpoint.root"), "operator/app/src/test/resources/corpus")
                 .normalize();
     }
 
     /** Names of all plans in it. */
     public static List<String> plans() throws IOException {
-        bytes("02-noop.json");
         try (Stream<Path> files = Files.list(folder())) {
             return files.map(file -> file.getFileName().toString())
                     .filter(name -> name.endsWith(".json"))
@@ -70,7 +68,6 @@ public final class Corpus {
 
     public static byte[] bytes(String file) {
         Path path = folder().resolve(file);
-        Assumptions.assumeTrue(Files.isRegularFile(path), "the corpus is not beside this repository: " + file);
         try {
             return Files.readAllBytes(path);
         } catch (IOException e) {

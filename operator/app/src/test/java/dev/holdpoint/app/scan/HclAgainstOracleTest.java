@@ -151,10 +151,7 @@ final class HclAgainstOracleTest {
                 files.put(root.relativize(file).toString(), Files.readString(file));
             }
         }
-        Path shared = root.resolve("../shared/corpus/estate.tf");
-        if (Files.exists(shared)) {
-            files.put("estate", Files.readString(shared));
-        }
+        files.put("estate", Files.readString(root.resolve("operator/app/src/test/resources/corpus/estate.tf")));
         return files;
     }
 

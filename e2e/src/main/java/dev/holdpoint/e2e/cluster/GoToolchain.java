@@ -1,7 +1,6 @@
-package dev.holdpoint.e2e.dev;
+package dev.holdpoint.e2e.cluster;
 
 import java.io.IOException;
-import java.io.InputStream;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -10,32 +9,75 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.HexFormat;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 
 /**
- * Gets Go where a machine has none: the toolchain that Go itself would fetch, as a module from the module proxy
- * (https://go.dev/doc/toolchain#download), pinned by the digest of its archive. Started from its source, before anything
- * is built.
+ * Finds Go when a program has to be built. A machine without a recent Go gets the toolchain that Go itself would fetch,
+ * as a module from the module proxy (https://go.dev/doc/toolchain#download), pinned by the digest of its archive.
  */
-public final class FetchGo {
+final class GoToolchain {
     private static final String VERSION = "1.26.8";
+    private static final int OLDEST_MINOR = 26;
+    private static final Pattern RELEASE = Pattern.compile("^go1\\.([0-9]+)");
 
     /** By {@code os.arch} of Java: Go's name for it, and SHA-256 of the archive that the checksum database vouched for. */
     private static final Map<String, String[]> ARCHIVES = Map.of(
             "amd64", new String[] {"amd64", "30c2b1bf7dcc88d3eb0a1364e47ddd9128edb3110a30e8a0ef61cd5856b31de7"},
             "aarch64", new String[] {"arm64", "02b36b6787b3ac767668f630e2998df45a3b1f9ffee08d1bf3ef6487cd658d99"});
 
-    private FetchGo() {}
+    private GoToolchain() {}
 
-    /** Argument: the folder to fill, which must not exist. Nothing stays behind when it fails. */
-    public static void main(String[] arguments) throws IOException, InterruptedException {
-        Path folder = Path.of(arguments[0]);
+    /** The {@code go} of the PATH if it is recent enough, else the one in the cache, which is fetched on first use. */
+    static String program(Cache cache, Progress progress) {
+        if (version("go").isPresent()) {
+            return "go";
+        }
+        Path folder = cache.folder("tools").resolve("go");
+        Path own = folder.resolve("bin/go");
+        CacheLock.alone(
+                folder.resolveSibling("go.lock"),
+                () -> progress.say("another holdpoint is fetching Go; waiting for it"),
+                () -> {
+                    if (!Files.isExecutable(own)) {
+                        progress.step("fetching Go " + VERSION + " (70 MB)", () -> fetchOrExplain(folder));
+                    }
+                });
+        if (version(own.toString()).isEmpty()) {
+            throw new ClusterTrouble("the Go in " + folder + " does not run", "Remove that folder and try again.");
+        }
+        return own.toString();
+    }
+
+    /** As {@code go1.26.8}; empty when the program is missing or too old. */
+    static Optional<String> version(String program) {
+        Command.Result go = Command.of(program, "env", "GOVERSION")
+                .with("GOTOOLCHAIN", "local")
+                .attempt();
+        Matcher release = RELEASE.matcher(go.output());
+        return go.ok() && release.find() && Integer.parseInt(release.group(1)) >= OLDEST_MINOR
+                ? Optional.of(go.output().strip())
+                : Optional.empty();
+    }
+
+    private static void fetchOrExplain(Path folder) {
+        String remedy = "Install Go 1.26 or newer (https://go.dev/dl) and put `go` on the PATH.";
+        try {
+            FileTree.delete(folder);
+            fetch(folder);
+        } catch (IOException e) {
+            throw new ClusterTrouble("Go could not be fetched: " + e, remedy, e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new ClusterTrouble("interrupted while Go was fetched", remedy, e);
+        }
+    }
+
+    private static void fetch(Path folder) throws IOException, InterruptedException {
         String[] archive = ARCHIVES.get(System.getProperty("os.arch"));
         if (archive == null) {
             throw new IOException("no Go is known for " + System.getProperty("os.arch"));
@@ -53,13 +95,14 @@ public final class FetchGo {
             if (answer.statusCode() != 200) {
                 throw new IOException(from + " answered " + answer.statusCode());
             }
-            if (!digest(zip).equals(archive[1])) {
-                throw new IOException(from + " is not the archive that is expected: " + digest(zip));
+            if (!Digest.of(zip).equals(archive[1])) {
+                throw new IOException(from + " is not the archive that is expected: " + Digest.of(zip));
             }
             unpack(zip, unpacked);
             Files.move(unpacked, folder, StandardCopyOption.ATOMIC_MOVE);
         } finally {
             Files.deleteIfExists(zip);
+            FileTree.delete(unpacked);
         }
     }
 
@@ -70,19 +113,6 @@ public final class FetchGo {
                 .filter(first -> first.startsWith("http"))
                 .map(first -> first.replaceFirst("/+$", ""))
                 .orElse("https://proxy.golang.org");
-    }
-
-    private static String digest(Path file) throws IOException {
-        try (InputStream in = Files.newInputStream(file)) {
-            MessageDigest digest = MessageDigest.getInstance("SHA-256");
-            byte[] buffer = new byte[1 << 16];
-            for (int n = in.read(buffer); n >= 0; n = in.read(buffer)) {
-                digest.update(buffer, 0, n);
-            }
-            return HexFormat.of().formatHex(digest.digest());
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java has SHA-256", e);
-        }
     }
 
     /** Without the folder of the module; archives of modules know no permissions. */
