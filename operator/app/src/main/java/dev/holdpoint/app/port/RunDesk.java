@@ -9,7 +9,7 @@ import java.util.Optional;
  * product. Who asks was proven by TokenReview before a call gets here.
  */
 public interface RunDesk {
-    /** Most bytes of one thing that goes over the line: plan, rendering, or a state; as much as custody keeps of one. */
+    /** Most bytes of one product that goes over the line: plan, rendering, or a state; as much as custody keeps of one. */
     int MAX_PRODUCT = StateCustody.MAX_CANDIDATE;
 
     /**
@@ -71,6 +71,7 @@ public interface RunDesk {
      * @param limitSeconds after which the run has failed
      * @param environment what the engine's environment holds for its cloud; for plan and apply
      * @param reader reads the repository and can push nothing; for the companion of an apply, which keeps it in memory alone
+     * @param inputs variables and secrets; for plan and apply
      */
     record Assignment(
             String engine,
@@ -84,10 +85,41 @@ public interface RunDesk {
             Optional<byte[]> plan,
             int limitSeconds,
             Map<String, String> environment,
-            Optional<GitLogin> reader) {
+            Optional<GitLogin> reader,
+            RunInputs inputs) {
         public Assignment {
             files = Map.copyOf(files);
             environment = Map.copyOf(environment);
+        }
+
+        /** An assignment without variables or secrets. */
+        public Assignment(
+                String engine,
+                String engineVersion,
+                String engineSha256,
+                String stackPath,
+                Map<String, byte[]> files,
+                String manifest,
+                String lockFile,
+                Optional<byte[]> state,
+                Optional<byte[]> plan,
+                int limitSeconds,
+                Map<String, String> environment,
+                Optional<GitLogin> reader) {
+            this(
+                    engine,
+                    engineVersion,
+                    engineSha256,
+                    stackPath,
+                    files,
+                    manifest,
+                    lockFile,
+                    state,
+                    plan,
+                    limitSeconds,
+                    environment,
+                    reader,
+                    RunInputs.NONE);
         }
 
         /** An assignment without a cloud, and without Git. */
@@ -114,7 +146,8 @@ public interface RunDesk {
                     plan,
                     limitSeconds,
                     Map.of(),
-                    Optional.empty());
+                    Optional.empty(),
+                    RunInputs.NONE);
         }
 
         /** The same with this environment for the cloud. */
@@ -131,7 +164,8 @@ public interface RunDesk {
                     plan,
                     limitSeconds,
                     cloud,
-                    reader);
+                    reader,
+                    inputs);
         }
 
         /** The same with what reads the repository. */
@@ -148,7 +182,44 @@ public interface RunDesk {
                     plan,
                     limitSeconds,
                     environment,
-                    Optional.of(login));
+                    Optional.of(login),
+                    inputs);
+        }
+
+        /** The same with another dependency lock. */
+        public Assignment withLockFile(String lock) {
+            return new Assignment(
+                    engine,
+                    engineVersion,
+                    engineSha256,
+                    stackPath,
+                    files,
+                    manifest,
+                    lock,
+                    state,
+                    plan,
+                    limitSeconds,
+                    environment,
+                    reader,
+                    inputs);
+        }
+
+        /** The same with these variables and secrets. */
+        public Assignment with(RunInputs given) {
+            return new Assignment(
+                    engine,
+                    engineVersion,
+                    engineSha256,
+                    stackPath,
+                    files,
+                    manifest,
+                    lockFile,
+                    state,
+                    plan,
+                    limitSeconds,
+                    environment,
+                    reader,
+                    given);
         }
     }
 
@@ -187,11 +258,21 @@ public interface RunDesk {
         record Stalled(String why) implements Delivery {}
     }
 
-    /** What the engine said about the configuration: never its snippets or values. */
-    record Diagnostic(String severity, String summary, String file, int line) {
+    /**
+     * An error or warning of the engine, redacted and without source snippets.
+     *
+     * @param file path from the repository's root; empty if the engine names none
+     * @param detail the engine's explanation in one line; may be empty
+     */
+    record Diagnostic(String severity, String summary, String file, int line, String detail) {
+        public Diagnostic(String severity, String summary, String file, int line) {
+            this(severity, summary, file, line, "");
+        }
+
         /** One line for people. */
         public String text() {
-            return severity + ": " + summary + (file.isEmpty() ? "" : " (" + file + ":" + line + ")");
+            return severity + ": " + summary + (file.isEmpty() ? "" : " (" + file + ":" + line + ")")
+                    + (detail.isEmpty() ? "" : ": " + detail);
         }
     }
 }

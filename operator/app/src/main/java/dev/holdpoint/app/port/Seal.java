@@ -7,6 +7,11 @@ public interface Seal {
     /** For an installation without a key: what is stored is as safe as Secrets are there. */
     Seal NONE = new Seal() {
         @Override
+        public boolean encrypts() {
+            return false;
+        }
+
+        @Override
         public byte[] close(byte[] plain, String what) {
             return plain;
         }
@@ -37,6 +42,11 @@ public interface Seal {
      * @throws Stalled if they were closed with a key that is not there, or changed since
      */
     byte[] open(byte[] stored, String what);
+
+    /** Whether {@link #close} encrypts; without a key it returns its input. */
+    default boolean encrypts() {
+        return true;
+    }
 
     /** Whether these are closed bytes. */
     static boolean isClosed(byte[] stored) {

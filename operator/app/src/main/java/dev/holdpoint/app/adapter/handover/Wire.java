@@ -5,6 +5,8 @@ import dev.holdpoint.app.port.RunDesk;
 import dev.holdpoint.app.port.RunDesk.Assignment;
 import dev.holdpoint.app.port.RunDesk.Delivery;
 import dev.holdpoint.app.port.RunDesk.Diagnostic;
+import dev.holdpoint.app.port.RunInputs;
+import dev.holdpoint.app.port.SecretValues;
 import dev.holdpoint.core.change.Tree;
 import java.io.IOException;
 import java.io.InputStream;
@@ -32,6 +34,7 @@ final class Wire {
 
     private static final int MAX_WORD = 4096;
     private static final int MAX_VARIABLES = 64;
+    private static final int MAX_INPUTS = 128;
     private static final int MAX_DIAGNOSTICS = 200;
     private static final int MAX_SECONDS = 7 * 86_400;
 
@@ -61,11 +64,8 @@ final class Wire {
         frame.maybe(assignment.state());
         frame.maybe(assignment.plan());
         frame.number(assignment.limitSeconds());
-        frame.number(assignment.environment().size());
-        for (Map.Entry<String, String> variable : new TreeMap<>(assignment.environment()).entrySet()) {
-            frame.text(variable.getKey());
-            frame.text(variable.getValue());
-        }
+        write(assignment.environment(), frame);
+        write(assignment.inputs(), frame);
         frame.number(assignment.reader().isPresent() ? 1 : 0);
         if (assignment.reader().isPresent()) {
             GitLogin reader = assignment.reader().get();
@@ -74,6 +74,24 @@ final class Wire {
             frame.text(reader.secret());
         }
         frame.end();
+    }
+
+    private static void write(RunInputs inputs, FrameWriter frame) throws IOException {
+        frame.number(inputs.varFiles().size());
+        for (String file : inputs.varFiles()) {
+            frame.text(file);
+        }
+        write(inputs.variables(), frame);
+        write(inputs.secrets().variables(), frame);
+        write(inputs.secrets().environment(), frame);
+    }
+
+    private static void write(Map<String, String> variables, FrameWriter frame) throws IOException {
+        frame.number(variables.size());
+        for (Map.Entry<String, String> variable : new TreeMap<>(variables).entrySet()) {
+            frame.text(variable.getKey());
+            frame.text(variable.getValue());
+        }
     }
 
     static Assignment readAssignment(InputStream in) throws IOException {
@@ -91,7 +109,8 @@ final class Wire {
         Optional<byte[]> state = frame.maybe(MAX_BLOB);
         Optional<byte[]> plan = frame.maybe(MAX_BLOB);
         int seconds = frame.upTo(MAX_SECONDS);
-        Map<String, String> environment = environment(frame);
+        Map<String, String> environment = variables(frame, MAX_VARIABLES, MAX_WORD);
+        RunInputs inputs = inputs(frame);
         Optional<GitLogin> reader = frame.upTo(1) == 1
                 // A token may be longer than any word.
                 ? Optional.of(new GitLogin(frame.text(MAX_WORD), frame.text(MAX_WORD), frame.text(MAX_TEXT)))
@@ -109,14 +128,28 @@ final class Wire {
                 plan,
                 seconds,
                 environment,
-                reader);
+                reader,
+                inputs);
     }
 
-    private static Map<String, String> environment(FrameReader frame) throws IOException {
-        int count = frame.upTo(MAX_VARIABLES);
+    private static RunInputs inputs(FrameReader frame) throws IOException {
+        List<String> varFiles = new ArrayList<>();
+        for (int left = frame.upTo(MAX_INPUTS); left > 0; left--) {
+            varFiles.add(frame.text(MAX_WORD));
+        }
+        return new RunInputs(
+                varFiles,
+                variables(frame, MAX_INPUTS, SecretValues.MAX_BYTES),
+                new SecretValues(
+                        variables(frame, MAX_INPUTS, SecretValues.MAX_BYTES),
+                        variables(frame, MAX_INPUTS, SecretValues.MAX_BYTES)));
+    }
+
+    private static Map<String, String> variables(FrameReader frame, int most, int longest) throws IOException {
+        int count = frame.upTo(most);
         Map<String, String> environment = new HashMap<>();
         for (int i = 0; i < count; i++) {
-            if (environment.put(frame.text(MAX_WORD), frame.text(MAX_WORD)) != null) {
+            if (environment.put(frame.text(MAX_WORD), frame.text(longest)) != null) {
                 throw new Malformed("a variable is there twice");
             }
         }
@@ -181,6 +214,7 @@ final class Wire {
             frame.text(diagnostic.summary());
             frame.text(diagnostic.file());
             frame.number(diagnostic.line());
+            frame.text(diagnostic.detail());
         }
         frame.end();
     }
@@ -205,7 +239,11 @@ final class Wire {
         List<Diagnostic> all = new ArrayList<>();
         for (int i = 0; i < count; i++) {
             all.add(new Diagnostic(
-                    frame.text(MAX_WORD), frame.text(MAX_WORD), frame.text(MAX_WORD), frame.upTo(Integer.MAX_VALUE)));
+                    frame.text(MAX_WORD),
+                    frame.text(MAX_WORD),
+                    frame.text(MAX_WORD),
+                    frame.upTo(Integer.MAX_VALUE),
+                    frame.text(MAX_WORD)));
         }
         return all;
     }

@@ -88,6 +88,11 @@ public final class HybridSeal implements Seal {
         }
     }
 
+    @Override
+    public boolean encrypts() {
+        return closing.isPresent();
+    }
+
     @AccessesPartialKey
     private static Optional<HybridEncrypt> closing(String publicKey) throws GeneralSecurityException {
         if (publicKey.isEmpty()) {

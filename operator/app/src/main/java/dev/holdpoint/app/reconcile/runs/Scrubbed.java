@@ -24,8 +24,12 @@ public final class Scrubbed {
 
     private static List<Diagnostic> of(List<Diagnostic> said, UnaryOperator<String> scrub) {
         return said.stream()
-                .map(one ->
-                        new Diagnostic(one.severity(), scrub.apply(one.summary()), scrub.apply(one.file()), one.line()))
+                .map(one -> new Diagnostic(
+                        one.severity(),
+                        scrub.apply(one.summary()),
+                        scrub.apply(one.file()),
+                        one.line(),
+                        one.detail().isEmpty() ? "" : scrub.apply(one.detail())))
                 .toList();
     }
 
@@ -34,7 +38,7 @@ public final class Scrubbed {
         return of(outcome, scrub, scrub);
     }
 
-    /** @param addresses what is done about the addresses of things that may exist unknown to the state */
+    /** @param addresses what is done about the addresses of resources that may exist unknown to the state */
     public static ApplyOutcome of(ApplyOutcome outcome, UnaryOperator<String> scrub, UnaryOperator<String> addresses) {
         return switch (outcome) {
             case ApplyOutcome.Applied applied -> applied;
