@@ -115,28 +115,33 @@ spec:
               engine:
                 properties:
                   image:
+                    description: "Image, by digest, with the binary at /engine/tofu or /engine/terraform. Omit it for the bundled OpenTofu."
                     maxLength: 512
                     pattern: "^[^@ ]+@sha256:[0-9a-f]{64}$"
                     type: string
                   name:
+                    description: OpenTofu or Terraform. Only OpenTofu is bundled.
                     enum:
                     - OpenTofu
                     - Terraform
                     type: string
                   sha256:
+                    description: "SHA-256 of the binary in that image, checked before each use."
                     maxLength: 64
                     pattern: "^[0-9a-f]{64}$"
                     type: string
                   version:
+                    description: "Exact version. Optional for the bundled OpenTofu; if set, it must be the bundled version."
                     maxLength: 32
                     pattern: "^[0-9]+\\.[0-9]+\\.[0-9]+$"
                     type: string
                 required:
-                - image
                 - name
-                - sha256
-                - version
                 type: object
+                x-kubernetes-validations:
+                - message: "holdpoint/S1: write {name: OpenTofu} for the bundled engine; any other engine needs version, image and sha256"
+                  rule: "has(self.image) ? has(self.version) && has(self.sha256) : self.name == 'OpenTofu' && !has(self.sha256)"
+                  reason: FieldValueForbidden
               floor:
                 properties:
                   massDestroy:
@@ -276,35 +281,51 @@ spec:
               providerDownloads:
                 description: Where providers that name no image are downloaded from.
                 properties:
+                  caBundle:
+                    description: "PEM certificates to trust for these hosts, in addition to the public authorities."
+                    maxLength: 65536
+                    type: string
                   hosts:
-                    description: "Hosts that downloads may contact, redirects included."
+                    description: "Hosts that downloads may contact by HTTPS, redirects included: HOST, HOST:PORT or *.DOMAIN. The hosts of registry and mirror need no entry."
                     items:
                       maxLength: 260
                       type: string
                     maxItems: 16
                     type: array
                     x-kubernetes-list-type: atomic
+                  mirror:
+                    description: "URL of a provider network mirror. If registry is set too, the mirror's packages must match the registry's checksums."
+                    maxLength: 512
+                    pattern: "^https://[A-Za-z0-9.-]+(:[0-9]{1,5})?(/[A-Za-z0-9._~/-]*)?$"
+                    type: string
+                  registry:
+                    description: URL of a provider registry to ask in place of the engine's default registry.
+                    maxLength: 512
+                    pattern: "^https://[A-Za-z0-9.-]+(:[0-9]{1,5})?(/[A-Za-z0-9._~/-]*)?$"
+                    type: string
                 type: object
               providers:
                 items:
                   properties:
                     h1:
+                      description: "The package's h1 hash for the nodes' platform. Required with image, optional otherwise."
                       maxLength: 64
                       pattern: "^h1:[A-Za-z0-9+/=]{44}$"
                       type: string
                     image:
+                      description: "Image, by digest, with /bin/cp and the unpacked package in /providers/HOST/NAMESPACE/TYPE/VERSION/OS_ARCH. Omit it to download the provider."
                       maxLength: 512
                       type: string
                     source:
+                      description: "Source address, such as hashicorp/aws."
                       maxLength: 253
                       type: string
                     version:
-                      maxLength: 32
+                      description: "Allowed versions, written as in required_providers, such as ~> 6.0. Any version when absent. Must be one exact version if h1 or image is set."
+                      maxLength: 128
                       type: string
                   required:
-                  - h1
                   - source
-                  - version
                   type: object
                 maxItems: 32
                 type: array

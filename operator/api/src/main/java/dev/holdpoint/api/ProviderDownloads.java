@@ -2,13 +2,32 @@ package dev.holdpoint.api;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import io.fabric8.generator.annotation.Pattern;
 import io.fabric8.generator.annotation.Size;
 import java.util.List;
 
 /** Where Holdpoint downloads the providers that name no image. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public final class ProviderDownloads {
+    private static final String URL = "^https://[A-Za-z0-9.-]+(:[0-9]{1,5})?(/[A-Za-z0-9._~/-]*)?$";
+
     @Size(max = 16)
-    @JsonPropertyDescription("Hosts that downloads may contact, redirects included.")
+    @JsonPropertyDescription("Hosts that downloads may contact by HTTPS, redirects included: HOST, HOST:PORT or"
+            + " *.DOMAIN. The hosts of registry and mirror need no entry.")
     public List<@Size(max = 260) String> hosts;
+
+    @Pattern(URL)
+    @Size(max = 512)
+    @JsonPropertyDescription("URL of a provider registry to ask in place of the engine's default registry.")
+    public String registry;
+
+    @Pattern(URL)
+    @Size(max = 512)
+    @JsonPropertyDescription("URL of a provider network mirror. If registry is set too, the mirror's packages must"
+            + " match the registry's checksums.")
+    public String mirror;
+
+    @Size(max = 65536)
+    @JsonPropertyDescription("PEM certificates to trust for these hosts, in addition to the public authorities.")
+    public String caBundle;
 }

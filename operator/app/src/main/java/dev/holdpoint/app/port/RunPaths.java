@@ -45,6 +45,12 @@ public record RunPaths(Path root) {
     /** Volume with the unpacked provider mirror, read-only; only for stacks that name providers. */
     public static final String PROVIDERS = "/providers";
 
+    /** Volume with downloaded provider packages. The companion fills it; the engine's containers can only read it. */
+    public static final String DOWNLOADS = "/provider-downloads";
+
+    /** The OpenTofu in our own image. */
+    public static final String BUNDLED_ENGINE = "/opt/opentofu/tofu";
+
     /** Memory volume shared by companion, render container and engine container. */
     public static final String WORK = "/work";
 
@@ -119,6 +125,16 @@ public record RunPaths(Path root) {
     /** The provider mirror. */
     public Path providers() {
         return at(PROVIDERS);
+    }
+
+    /** The volume with downloaded provider packages. */
+    public Path downloads() {
+        return at(DOWNLOADS);
+    }
+
+    /** The OpenTofu in our own image. */
+    public Path bundledEngine() {
+        return at(BUNDLED_ENGINE);
     }
 
     /** The shared volume. */

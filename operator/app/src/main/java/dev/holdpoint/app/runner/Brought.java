@@ -1,5 +1,6 @@
 package dev.holdpoint.app.runner;
 
+import dev.holdpoint.app.port.BundledEngine;
 import dev.holdpoint.app.port.RunPaths;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -22,6 +23,10 @@ record Brought(String digest, Optional<Ended> end) {
 
     /** Waits for as long as it takes: pulling an image may, and the deadline of the Job ends the pod. */
     static Brought await(RunPaths paths) throws InterruptedException {
+        Optional<BundledEngine> bundled = BundledEngine.ofThisImage();
+        if (bundled.isPresent() && !Files.exists(paths.brought())) {
+            return bundled(paths, bundled.get());
+        }
         Path mark = paths.brought().resolve(RunPaths.BROUGHT);
         while (!Files.exists(mark, LinkOption.NOFOLLOW_LINKS)) {
             Thread.sleep(LOOK_AGAIN_MILLIS);
@@ -44,6 +49,18 @@ record Brought(String digest, Optional<Ended> end) {
             return new Brought(FileDigest.of(paths.engine()).hex(), Optional.empty());
         } catch (IOException e) {
             return none(Ended.trouble("start", "the engine's binary could not be copied and read: " + e.getMessage()));
+        }
+    }
+
+    /** A pod without an engine volume uses our image's binary in place: the root file system is read-only. */
+    private static Brought bundled(RunPaths paths, BundledEngine engine) {
+        try {
+            Files.createDirectories(paths.engine().getParent());
+            Files.deleteIfExists(paths.engine());
+            Files.createSymbolicLink(paths.engine(), paths.bundledEngine());
+            return new Brought(engine.sha256(), Optional.empty());
+        } catch (IOException e) {
+            return none(Ended.trouble("start", "cannot link to the bundled OpenTofu: " + e.getMessage()));
         }
     }
 

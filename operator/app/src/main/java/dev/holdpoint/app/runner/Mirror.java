@@ -21,14 +21,14 @@ final class Mirror {
 
     private final Path links;
     private final Path packages;
-    private final String platform;
+    private final Path downloads;
     private final ProviderLock lock;
 
     /** @param folder the engine's working directory, with its dependency lock in it; without one it gets no provider */
     Mirror(RunPaths paths, Path folder) throws IOException {
         this.links = of(paths);
         this.packages = paths.providers();
-        this.platform = "linux_" + (System.getProperty("os.arch").equals("aarch64") ? "arm64" : "amd64");
+        this.downloads = paths.downloads();
         Path file = folder.resolve(Workplace.LOCK);
         this.lock = Files.exists(file) && ProviderLock.read(Files.readString(file)) instanceof Sound(var read)
                 ? read
@@ -42,13 +42,28 @@ final class Mirror {
 
     /** Lays the links; says which package is missing, or nothing. */
     Optional<String> lay() throws IOException {
+        return link(links);
+    }
+
+    /**
+     * Installs the packages into an engine's data folder as {@code init} would, for commands that need nothing else of
+     * {@code init}. The engine still checks each package's hash before it starts it.
+     *
+     * @return which package is missing, or nothing
+     */
+    Optional<String> install(Path data) throws IOException {
+        Optional<String> missing = lay();
+        return missing.isPresent() ? missing : link(data.resolve("providers"));
+    }
+
+    private Optional<String> link(Path root) throws IOException {
         for (ProviderLock.Entry entry : lock.entries()) {
             Optional<Path> found = find(entry);
             if (found.isEmpty()) {
                 return Optional.of("the images of the stack's providers hold no unpacked " + entry.address() + " "
-                        + entry.version() + " for " + platform + "; name one that does and sign the stack again");
+                        + entry.version() + " for " + PackageHash.PLATFORM + "; name one that does and sign the stack again");
             }
-            Path link = links.resolve(place(entry.address(), entry.version()));
+            Path link = root.resolve(place(entry.address(), entry.version()));
             Files.createDirectories(link.getParent());
             Files.deleteIfExists(link);
             Files.createSymbolicLink(link, found.get());
@@ -78,12 +93,14 @@ final class Mirror {
         Stream<String> hosts = OWN_HOSTS.contains(host)
                 ? Stream.concat(Stream.of(host), OWN_HOSTS.stream().filter(other -> !other.equals(host)))
                 : Stream.of(host);
-        return hosts.map(name -> packages.resolve(place(name + rest, entry.version())))
+        return Stream.concat(
+                        Stream.of(downloads.resolve(PackageHash.folderName(entry.h1()))),
+                        hosts.map(name -> packages.resolve(place(name + rest, entry.version()))))
                 .filter(folder -> Files.isDirectory(folder, LinkOption.NOFOLLOW_LINKS))
                 .findFirst();
     }
 
     private Path place(String address, String version) {
-        return Path.of(address, version, platform);
+        return Path.of(address, version, PackageHash.PLATFORM);
     }
 }

@@ -6,6 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
+import java.util.HexFormat;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -13,11 +14,25 @@ import java.util.TreeMap;
  * The {@code h1} hash of an unpacked provider package: SHA-256 over one line per file, {@code <sha256>  <name>}, sorted
  * by name ({@code golang.org/x/mod/sumdb/dirhash}, which the engines use).
  */
-final class PackageHash {
+public final class PackageHash {
+    /** The platform whose packages run here, as registries name it. */
+    public static final String PLATFORM =
+            "linux_" + (System.getProperty("os.arch").equals("aarch64") ? "arm64" : "amd64");
+
     private PackageHash() {}
 
+    /** The {@code zh} hash of a package: SHA-256 of its zip. */
+    public static String ofZip(Path zip) throws IOException {
+        return "zh:" + FileDigest.of(zip).hex();
+    }
+
+    /** An {@code h1} hash in hexadecimal digits, fit to name a folder. */
+    public static String folderName(String h1) {
+        return HexFormat.of().formatHex(Base64.getDecoder().decode(h1.substring("h1:".length())));
+    }
+
     /** @param folder of the package, or a link to it */
-    static String of(Path folder) throws IOException {
+    public static String of(Path folder) throws IOException {
         Path real = folder.toRealPath();
         Map<String, Path> files = new TreeMap<>();
         try (var walk = Files.walk(real)) {

@@ -57,6 +57,11 @@ public record ProviderLock(List<Entry> entries) {
             check(H1, h1, "an h1 hash, h1: and 44 characters");
         }
 
+        /** Whether this is host, namespace and type. */
+        public static boolean isAddress(String text) {
+            return ADDRESS.matcher(text).matches();
+        }
+
         private static void check(Pattern form, String value, String otherwise) {
             if (value == null || !form.matcher(value).matches()) {
                 throw new IllegalArgumentException("`" + value + "` is not " + otherwise);

@@ -9,7 +9,7 @@ import java.util.Optional;
 final class ProvidersListed implements Rule {
     private static final String RULE = "scan-provider-unlisted";
     private static final String REMEDY =
-            "Use the providers that the stack lists, or ask a platform engineer to list this one with its version and hash.";
+            "Use the providers that the stack lists, or ask a platform engineer to add this one to the stack's `providers`.";
 
     @Override
     public void judge(Configuration all, Notes notes) {
@@ -30,19 +30,20 @@ final class ProvidersListed implements Rule {
                 implied(all, names, source, block.label(0), block.line(), notes);
             }
             for (Block block : source.blocks(b -> isOfProvider(b.type()))) {
-                String type = block.label(0);
-                int end = type.indexOf('_');
-                String prefix = end < 0 ? type : type.substring(0, end);
-                String name = block.body()
-                        .attribute("provider")
-                        .map(ProvidersListed::named)
-                        .orElse(prefix);
-                implied(all, names, source, name, block.line(), notes);
+                implied(all, names, source, providerOf(block), block.line(), notes);
             }
         }
     }
 
-    private static boolean isOfProvider(String type) {
+    /** The local name of the provider of a resource or data source. */
+    static String providerOf(Block block) {
+        String type = block.label(0);
+        int end = type.indexOf('_');
+        String prefix = end < 0 ? type : type.substring(0, end);
+        return block.body().attribute("provider").map(ProvidersListed::named).orElse(prefix);
+    }
+
+    static boolean isOfProvider(String type) {
         return switch (type) {
             case "resource", "data", "ephemeral", "action" -> true;
             default -> false;

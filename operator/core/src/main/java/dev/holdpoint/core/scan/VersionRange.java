@@ -1,15 +1,37 @@
 package dev.holdpoint.core.scan;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Constraints on versions, as {@code ~> 5.1, != 5.1.3}: the language of the engines, for versions of numbers alone. */
-final class VersionRange {
+public final class VersionRange {
     private static final Pattern ONE = Pattern.compile("(=|!=|>=|<=|>|<|~>)? *([0-9]{1,9}(?:\\.[0-9]{1,9}){0,3})");
 
+    private static final Pattern EXACT =
+            Pattern.compile("[0-9]{1,9}\\.[0-9]{1,9}\\.[0-9]{1,9}([-+][0-9A-Za-z.+-]{1,64})?");
+
     private VersionRange() {}
+
+    /** Whether this is one full version, such as {@code 5.100.0} or {@code 6.0.0-beta1}. */
+    public static boolean isExact(String version) {
+        return EXACT.matcher(version).matches();
+    }
+
+    /** Whether these are version constraints at all. */
+    public static boolean isValid(String constraints) {
+        return Arrays.stream(constraints.split(",", -1))
+                .map(String::strip)
+                .allMatch(one -> ONE.matcher(one).matches() || isExact(one.replaceFirst("^= *", "")));
+    }
+
+    /** Whether a provider's version fits. For providers, unlike modules, {@code ~> 5} means {@code ~> 5.0}. */
+    public static boolean allowsProvider(String constraints, String version) {
+        return Arrays.stream(constraints.split(",", -1))
+                .allMatch(one -> holds(one.strip().replaceFirst("^(~> *[0-9]+)$", "$1.0"), version));
+    }
 
     /** Whether a version fits; one with a suffix (a release candidate) only when it is asked for by its name. */
     static boolean holds(String constraints, String version) {
@@ -48,7 +70,7 @@ final class VersionRange {
     }
 
     /** Orders two versions; one that is no mere number comes before all that are, and beside its like. */
-    static int compare(String one, String other) {
+    public static int compare(String one, String other) {
         boolean plain = isPlain(one);
         return plain && isPlain(other) ? compare(numbers(one), numbers(other)) : Boolean.compare(plain, isPlain(other));
     }
