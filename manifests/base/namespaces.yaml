@@ -35,6 +35,17 @@ metadata:
 apiVersion: v1
 kind: Namespace
 metadata:
+  name: holdpoint-secrets
+  labels:
+    app.kubernetes.io/part-of: holdpoint
+    pod-security.kubernetes.io/enforce: restricted
+    pod-security.kubernetes.io/enforce-version: latest
+  annotations:
+    holdpoint.dev/purpose: "Secrets that stacks name; no pods"
+---
+apiVersion: v1
+kind: Namespace
+metadata:
   name: holdpoint-approvals
   labels:
     app.kubernetes.io/part-of: holdpoint

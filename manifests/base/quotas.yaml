@@ -11,6 +11,11 @@ spec: {hard: {pods: "0"}}
 ---
 apiVersion: v1
 kind: ResourceQuota
+metadata: {name: holdpoint-no-pods, namespace: holdpoint-secrets}
+spec: {hard: {pods: "0"}}
+---
+apiVersion: v1
+kind: ResourceQuota
 metadata: {name: holdpoint-no-pods, namespace: holdpoint-approvals}
 spec: {hard: {pods: "0"}}
 ---

@@ -68,6 +68,22 @@ roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: holdpoint-contr
 subjects:
 - {kind: ServiceAccount, name: controller, namespace: holdpoint-system}
 ---
+# The Secrets that stacks name as variables or environment.
+apiVersion: rbac.authorization.k8s.io/v1
+kind: Role
+metadata: {name: holdpoint-controller, namespace: holdpoint-secrets}
+rules:
+- apiGroups: [""]
+  resources: [secrets]
+  verbs: [get]
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata: {name: holdpoint-controller, namespace: holdpoint-secrets}
+roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: holdpoint-controller}
+subjects:
+- {kind: ServiceAccount, name: controller, namespace: holdpoint-system}
+---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
 metadata: {name: holdpoint-controller, namespace: holdpoint-runs-plan}

@@ -39,6 +39,18 @@ metadata:
 apiVersion: v1
 kind: Namespace
 metadata:
+  name: holdpoint-secrets
+  labels:
+    app.kubernetes.io/part-of: holdpoint
+    pod-security.kubernetes.io/enforce: restricted
+    pod-security.kubernetes.io/enforce-version: latest
+  annotations:
+    helm.sh/resource-policy: keep
+    holdpoint.dev/purpose: "Secrets that stacks name; no pods"
+---
+apiVersion: v1
+kind: Namespace
+metadata:
   name: holdpoint-approvals
   labels:
     app.kubernetes.io/part-of: holdpoint

@@ -12,6 +12,11 @@ spec: {hard: {pods: "0"}}
 ---
 apiVersion: v1
 kind: ResourceQuota
+metadata: {annotations: {helm.sh/resource-policy: keep}, name: holdpoint-no-pods, namespace: holdpoint-secrets}
+spec: {hard: {pods: "0"}}
+---
+apiVersion: v1
+kind: ResourceQuota
 metadata: {annotations: {helm.sh/resource-policy: keep}, name: holdpoint-no-pods, namespace: holdpoint-approvals}
 spec: {hard: {pods: "0"}}
 ---

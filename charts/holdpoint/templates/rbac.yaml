@@ -69,6 +69,22 @@ roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: holdpoint-contr
 subjects:
 - {kind: ServiceAccount, name: controller, namespace: holdpoint-system}
 ---
+# The Secrets that stacks name as variables or environment.
+apiVersion: rbac.authorization.k8s.io/v1
+kind: Role
+metadata: {annotations: {helm.sh/resource-policy: keep}, name: holdpoint-controller, namespace: holdpoint-secrets}
+rules:
+- apiGroups: [""]
+  resources: [secrets]
+  verbs: [get]
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata: {annotations: {helm.sh/resource-policy: keep}, name: holdpoint-controller, namespace: holdpoint-secrets}
+roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: holdpoint-controller}
+subjects:
+- {kind: ServiceAccount, name: controller, namespace: holdpoint-system}
+---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
 metadata: {annotations: {helm.sh/resource-policy: keep}, name: holdpoint-controller, namespace: holdpoint-runs-plan}

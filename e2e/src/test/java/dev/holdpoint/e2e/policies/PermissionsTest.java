@@ -43,6 +43,7 @@ class PermissionsTest {
             "holdpoint-release",
             "holdpoint-agents",
             "holdpoint-state",
+            "holdpoint-secrets",
             "holdpoint-approvals",
             "holdpoint-none",
             "holdpoint-runs-plan",

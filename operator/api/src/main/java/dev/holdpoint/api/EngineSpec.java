@@ -10,7 +10,8 @@ import io.fabric8.generator.annotation.ValidationRule;
 /** The engine of a stack: the OpenTofu in Holdpoint's image, or a binary from another image. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 @ValidationRule(
-        value = "has(self.image) ? has(self.version) && has(self.sha256) : self.name == 'OpenTofu' && !has(self.sha256)",
+        value =
+                "has(self.image) ? has(self.version) && has(self.sha256) : self.name == 'OpenTofu' && !has(self.sha256)",
         message = "holdpoint/S1: write {name: OpenTofu} for the bundled engine; any other engine needs version, image"
                 + " and sha256")
 public final class EngineSpec {
@@ -20,7 +21,8 @@ public final class EngineSpec {
 
     @Pattern("^[0-9]+\\.[0-9]+\\.[0-9]+$")
     @Size(max = 32)
-    @JsonPropertyDescription("Exact version. Optional for the bundled OpenTofu; if set, it must be the bundled version.")
+    @JsonPropertyDescription(
+            "Exact version. Optional for the bundled OpenTofu; if set, it must be the bundled version.")
     public String version;
 
     @Pattern("^[^@ ]+@sha256:[0-9a-f]{64}$")

@@ -2,8 +2,8 @@ package dev.holdpoint.app.derive;
 
 import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.core.change.Tree;
+import dev.holdpoint.core.plan.CommittedLock;
 import dev.holdpoint.core.plan.ProviderLock;
-import dev.holdpoint.core.scan.CommittedLock;
 import dev.holdpoint.core.scan.ScanFinding;
 import dev.holdpoint.core.scan.VersionRange;
 import java.util.ArrayList;

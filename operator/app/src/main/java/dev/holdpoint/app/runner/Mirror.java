@@ -61,7 +61,8 @@ final class Mirror {
             Optional<Path> found = find(entry);
             if (found.isEmpty()) {
                 return Optional.of("the images of the stack's providers hold no unpacked " + entry.address() + " "
-                        + entry.version() + " for " + PackageHash.PLATFORM + "; name one that does and sign the stack again");
+                        + entry.version() + " for " + PackageHash.PLATFORM
+                        + "; name one that does and sign the stack again");
             }
             Path link = root.resolve(place(entry.address(), entry.version()));
             Files.createDirectories(link.getParent());

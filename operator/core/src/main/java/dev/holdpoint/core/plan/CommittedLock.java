@@ -1,7 +1,8 @@
-package dev.holdpoint.core.scan;
+package dev.holdpoint.core.plan;
 
 import dev.holdpoint.core.change.RepoPath;
 import dev.holdpoint.core.change.Tree;
+import dev.holdpoint.core.scan.VersionRange;
 import dev.holdpoint.core.scan.hcl.Attribute;
 import dev.holdpoint.core.scan.hcl.Block;
 import dev.holdpoint.core.scan.hcl.Body;
@@ -20,6 +21,9 @@ import java.util.Set;
 public sealed interface CommittedLock {
     /** The file's name. */
     String NAME = ".terraform.lock.hcl";
+
+    /** A lock file with a hundred providers has a tenth of this. */
+    int MAX_BYTES = 2 << 20;
 
     /** @param entries empty when there is no file */
     record Read(List<Entry> entries) implements CommittedLock {}
@@ -46,8 +50,8 @@ public sealed interface CommittedLock {
         if (file == null) {
             return new Read(List.of());
         }
-        if (file.length > SourceText.MAX_BYTES) {
-            return new Invalid(0, "it is larger than " + SourceText.MAX_BYTES + " bytes");
+        if (file.length > MAX_BYTES) {
+            return new Invalid(0, "it is larger than " + MAX_BYTES + " bytes");
         }
         return switch (HclReader.read(text(file))) {
             case HclReading.Bad(var at, var why) -> new Invalid(at.line(), why);
@@ -67,13 +71,16 @@ public sealed interface CommittedLock {
         Set<String> addresses = new HashSet<>();
         for (Block block : body.blocks("provider")) {
             String address = block.label(0).toLowerCase(Locale.ROOT);
+            if (!ProviderLock.Entry.isAddress(address)) {
+                return new Invalid(block.line(), "a provider must be named HOST/NAMESPACE/TYPE");
+            }
             Optional<String> version =
                     block.body().attribute("version").map(Attribute::value).flatMap(Expr::literal);
             if (version.filter(VersionRange::isExact).isEmpty()) {
-                return new Invalid(block.line(), Place.quoted(address) + " needs one exact version, such as \"5.100.0\"");
+                return new Invalid(block.line(), address + " needs one exact version, such as \"5.100.0\"");
             }
             if (!addresses.add(address)) {
-                return new Invalid(block.line(), Place.quoted(address) + " is listed twice");
+                return new Invalid(block.line(), address + " is listed twice");
             }
             List<String> hashes = block.body().attribute("hashes").stream()
                     .flatMap(list -> list.value().children().stream())
