@@ -74,20 +74,17 @@ class TableTest {
 
                 <!-- Generated. Edit e2e/attacks, then: mvn -pl e2e -am test -Dtest=TableTest -Dholdpoint.write -->
 
-                %d requests that would do harm, by people and programs who are all bound to `cluster-admin`, the honest
-                identities taken over among them. `./holdpoint test` sends each of them to a real kube-apiserver %s twice: with the
-                rules as objects of the API, and with the rules as files beside the API server, where not even `system:masters`
-                touches them. It fails when one gets through, when another rule than the named one answers, or when one of %d
-                honest requests is denied. Then it takes rules away and fails when no attack gets through without one: some in each run, all
-                of them, and every single sentence of theirs, with `--full`, which also plays the honest path of a change after each attack, and
-                everything once more to %s, with the rules as objects of the API. None of Holdpoint's own programs runs meanwhile:
-                what holds here holds while all of them are down.
+                %d harmful requests, all from identities that are bound to `cluster-admin`, including compromised Holdpoint
+                accounts. `./holdpoint test` sends each to a real kube-apiserver %s in both profiles, with none of
+                Holdpoint's own programs running. The test fails if a request gets through, if another rule than the named one
+                denies it, or if one of %d legitimate requests is denied. It also removes a sample of the policies, and expects
+                an attack to get through without each.
 
-                A rule of admission answers 403 Forbidden, a rule of a kind itself (F1 to F4, L1, some of S1 and S2) 422 Invalid:
-                [ADR 0032](adr/0032-rules-of-kinds-answer-invalid.md). Both say which rule it was, and what to do instead.
+                `--full` removes every policy and every condition in turn, sends the requests of a legitimate change after each
+                attack, and repeats the API profile on %s.
 
-                Who is who, and what they find: [e2e/attacks](../e2e/attacks/README.md). What no rule of the API server can
-                see is in [what it does not stop](../README.md#what-it-does-not-stop).
+                [Admission policies](admission.md#denials) explains the denials, and [e2e/attacks](../e2e/attacks/README.md) the identities.
+                The [security model](security-model.md#what-it-does-not-stop) lists what admission cannot see.
                 """.formatted(
                 AttackTable.attacks().size(),
                 played.stream().findFirst().map(Played::server).orElseGet(() -> AttackTable.kubernetes("kubernetes")),

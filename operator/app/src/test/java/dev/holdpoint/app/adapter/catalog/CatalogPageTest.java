@@ -39,13 +39,13 @@ class CatalogPageTest {
                         .computeIfAbsent(type.replaceAll("_.*", ""), key -> new ArrayList<>())
                         .add(catalog.facts(type, type + ".x")));
         StringBuilder text = new StringBuilder("""
-                # What Holdpoint knows of %d types of resources
+                # Catalog of %d resource types
 
                 <!-- Generated. Edit operator/app/src/main/catalog, then: mvn -pl operator/app -am test -Dtest=CatalogPageTest -Dholdpoint.write -->
 
-                What a type holds decides what its loss means: data, keys and secrets do not come back by applying again. A type that
-                is not here is judged strictly: two people are asked before one goes. `ChangePolicy.spec.catalog` adds types and may
-                only tighten these. How to add one here: [CONTRIBUTING](../CONTRIBUTING.md#a-type-of-resource).
+                The catalog says what each resource type contains, and which attributes protect or expose it. Data, keys and secrets
+                do not come back by applying again. Destroying a type that is not listed requires two approvals.
+                `ChangePolicy.spec.catalog` can add types and tighten these, or you can [add one here](../CONTRIBUTING.md#add-a-resource-type).
                 """.formatted(catalog.types().size()));
         providers.forEach((provider, types) -> {
             text.append("\n## ").append(provider).append("\n\n| type | holds | watched |\n|---|---|---|\n");
