@@ -36,7 +36,7 @@ final class StandingRuleTest {
         place.ask(Asks.thing("spare-two"));
         place.await("spare-two", Phase.AwaitingApproval);
         assertThat(place.voter("ada").page("spare-two", "REVIEW.md"))
-                .startsWith("# 2 people must approve this plan")
+                .startsWith("## 2 people must approve this plan")
                 .contains(RULE + version + ", would cover this plan, but it is used up");
         place.approve("spare-two");
         place.await("spare-two", Phase.Applied);

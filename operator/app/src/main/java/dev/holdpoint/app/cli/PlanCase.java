@@ -164,7 +164,7 @@ final class PlanCase {
                 verdict instanceof Verdict.Refused ? Quorum.nobody() : quorum)));
         new StandingRemarks(policyFiles, stackFile.map(SpecFile::spec), now)
                 .of(seen, verdict).stream().map(redactor::sentence).forEach(remarks::add);
-        return new Dossier(
+        Dossier dossier = new Dossier(
                 seen,
                 verdict,
                 quorum,
@@ -176,6 +176,7 @@ final class PlanCase {
                                 .map(file -> missing(file.spec(), policyFiles))
                                 .orElse(""),
                 remarks);
+        return stackFile.map(file -> dossier.on(file.spec())).orElse(dossier);
     }
 
     private static String place(Optional<SpecFile<StackSpec>> stack, Terms terms) {

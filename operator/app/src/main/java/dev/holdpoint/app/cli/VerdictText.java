@@ -5,6 +5,7 @@ import dev.holdpoint.app.review.Sentences;
 import dev.holdpoint.core.verdict.Finding;
 import dev.holdpoint.core.verdict.Severity;
 import dev.holdpoint.core.verdict.Verdict;
+import java.util.List;
 
 /** A verdict for a person at a terminal. */
 final class VerdictText {
@@ -21,19 +22,21 @@ final class VerdictText {
         StringBuilder out = new StringBuilder();
         String headline = Sentences.headline(dossier);
         out.append(paint(headline, headlineColour(dossier))).append('\n');
-        out.append("The plan: ")
-                .append(Sentences.counts(dossier.seen().plan()))
-                .append(". ")
-                .append(plain(dossier.place().strip()))
-                .append('\n');
+        Sentences.summary(dossier.seen().plan())
+                .ifPresent(summary -> out.append(summary).append('\n'));
+        out.append(plain(dossier.place().strip())).append('\n');
         dossier.remarks()
-                .forEach(remark ->
-                        out.append("Who votes here: ").append(plain(remark)).append(".\n"));
-        dossier.verdict().findings().stream().limit(MOST).forEach(finding -> finding(finding, out));
-        int all = dossier.verdict().findings().size();
+                .forEach(remark -> out.append("Note: ").append(plain(remark)).append(".\n"));
+        List<Finding> findings = dossier.verdict().findings().stream()
+                .filter(finding -> finding.notChecked().isEmpty())
+                .toList();
+        findings.stream().limit(MOST).forEach(finding -> finding(finding, out));
+        int all = findings.size();
         if (all > MOST) {
             out.append('\n').append(MOST).append(" of ").append(all).append(" findings shown; -o json has all.\n");
         }
+        Sentences.notChecked(dossier.verdict())
+                .ifPresent(line -> out.append('\n').append(plain(line)).append('\n'));
         return out.toString();
     }
 

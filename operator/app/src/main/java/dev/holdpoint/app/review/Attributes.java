@@ -13,14 +13,13 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * What changes on one thing, as it may be shown.
+ * The changed attributes of one resource, redacted, for {@code plan.json}.
  *
  * @param all attribute by attribute; each is redacted when it is asked for, since of thousands a few are shown
- * @param computed how many more are known only after apply and were no cause of the change
  */
-record Attributes(List<Supplier<Row>> all, int computed) {
+record Attributes(List<Supplier<Row>> all) {
     /** One attribute: old and new, redacted. */
-    record Row(String path, String before, String after, boolean cause) {}
+    record Row(String path, String before, String after) {}
 
     /** Characters of one value. */
     private static final int LONGEST = 160;
@@ -33,9 +32,8 @@ record Attributes(List<Supplier<Row>> all, int computed) {
         Value after = redactor.masked(action.after());
         List<Supplier<Row>> rows = new ArrayList<>();
         NavigableSet<String> causes = new TreeSet<>(action.replacePaths());
-        int computed = 0;
         if (after instanceof Value.Null) {
-            return new Attributes(List.of(), 0);
+            return new Attributes(List.of());
         }
         List<Difference> all = Difference.toRead(before, after).stream()
                 .flatMap(one -> TextChange.parts(one, redactor))
@@ -43,17 +41,15 @@ record Attributes(List<Supplier<Row>> all, int computed) {
         for (Difference one : all) {
             boolean cause = covers(causes, one.path());
             if (one.after() instanceof Value.Unknown && !cause && action.effect() != Effect.UPDATE) {
-                computed++;
                 continue;
             }
             boolean secret = one.before() instanceof Value.Secret || one.after() instanceof Value.Secret;
             rows.add(() -> new Row(
                     redactor.string(one.path()),
                     show(one.path(), one.before(), one.after(), secret, redactor),
-                    show(one.path(), one.after(), one.before(), secret, redactor),
-                    cause));
+                    show(one.path(), one.after(), one.before(), secret, redactor)));
         }
-        return new Attributes(List.copyOf(rows), computed);
+        return new Attributes(List.copyOf(rows));
     }
 
     Stream<Row> rows() {

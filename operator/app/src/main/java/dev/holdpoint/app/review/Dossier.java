@@ -1,5 +1,7 @@
 package dev.holdpoint.app.review;
 
+import dev.holdpoint.api.ForgeReviews;
+import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.core.approval.Quorum;
 import dev.holdpoint.core.approval.SignedRule;
 import dev.holdpoint.core.plan.Plan;
@@ -18,7 +20,8 @@ import java.util.Optional;
  * @param redactor made for this plan
  * @param subject the change; empty for a check on one machine
  * @param place the stack and its stage, for people
- * @param remarks what everyone should be told about who may vote; empty for a check on one machine
+ * @param remarks notes for the top of the review, such as who may approve
+ * @param forgeReviews whether the pull request's review buttons count
  */
 public record Dossier(
         Case seen,
@@ -28,9 +31,29 @@ public record Dossier(
         Redactor redactor,
         Optional<Subject> subject,
         String place,
-        List<String> remarks) {
+        List<String> remarks,
+        boolean forgeReviews) {
     public Dossier {
         remarks = List.copyOf(remarks);
+    }
+
+    /** For a stack on which only signed tags count. */
+    public Dossier(
+            Case seen,
+            Verdict verdict,
+            Quorum quorum,
+            Optional<SignedRule> standing,
+            Redactor redactor,
+            Optional<Subject> subject,
+            String place,
+            List<String> remarks) {
+        this(seen, verdict, quorum, standing, redactor, subject, place, remarks, false);
+    }
+
+    /** The same, with the stack's choice of how people approve. */
+    public Dossier on(StackSpec stack) {
+        boolean count = stack.forgeReviews == ForgeReviews.Count;
+        return new Dossier(seen, verdict, quorum, standing, redactor, subject, place, remarks, count);
     }
 
     Plan plan() {

@@ -1,90 +1,86 @@
 package dev.holdpoint.app.review;
 
 import dev.holdpoint.core.plan.Address;
+import dev.holdpoint.core.plan.Effect;
 import dev.holdpoint.core.verdict.evidence.Weighed;
-import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 
-/** A small picture of the plan: what is touched, by module, coloured by effect. */
+/** A Mermaid graph of direct references between the resources that a plan changes, one node per resource block. */
 final class Graph {
-    /** Nodes; the rest is counted. */
-    static final int MOST = 60;
-
+    private static final int MOST_EDGES = 40;
     private static final int LONGEST_LABEL = 60;
 
     private Graph() {}
 
-    /** Mermaid in its fence; things that go come first, so that they are never the ones left out. */
-    static String of(List<Weighed> touched, Redactor redactor) {
-        Map<String, List<String>> modules = new LinkedHashMap<>();
-        int n = 0;
-        for (Weighed one : touched.subList(0, Math.min(MOST, touched.size()))) {
-            String shown = redactor.address(one.action().address());
-            String module = Address.module(shown);
-            String inside = module.isEmpty()
-                    ? shown
-                    : shown.substring(
-                            shown.lastIndexOf(one.action().type()) < 0
-                                    ? 0
-                                    : shown.lastIndexOf(one.action().type()));
-            modules.computeIfAbsent(module.isEmpty() ? "root module" : module, m -> new ArrayList<>())
-                    .add("    n" + n++ + "[\"" + sign(one) + " " + label(inside) + "\"]:::" + colour(one) + "\n");
+    /** {@code to} refers to {@code from}. */
+    private record Edge(String from, String to) {}
+
+    /** The fenced graph; empty if it would have no edges. */
+    static Optional<String> of(Dossier dossier) {
+        Map<String, Weighed> blocks = new TreeMap<>();
+        dossier.seen()
+                .weighed()
+                .forEach(one ->
+                        blocks.merge(Address.configured(one.action().address()), one, (a, b) -> b.lost() ? b : a));
+        List<Edge> edges = blocks.keySet().stream()
+                .flatMap(to -> references(dossier, to)
+                        .filter(from -> blocks.containsKey(from) && !from.equals(to))
+                        .map(from -> new Edge(from, to)))
+                .sorted(Comparator.comparing(edge -> !blocks.get(edge.from()).lost()))
+                .toList();
+        if (edges.isEmpty()) {
+            return Optional.empty();
+        }
+        Map<String, String> nodes = new LinkedHashMap<>();
+        StringBuilder arrows = new StringBuilder();
+        for (Edge edge : edges.subList(0, Math.min(MOST_EDGES, edges.size()))) {
+            nodes.putIfAbsent(edge.from(), "n" + nodes.size());
+            nodes.putIfAbsent(edge.to(), "n" + nodes.size());
+            arrows.append("  " + nodes.get(edge.from()) + " --> " + nodes.get(edge.to()) + "\n");
         }
         StringBuilder out = new StringBuilder("```mermaid\ngraph LR\n");
-        int m = 0;
-        for (Map.Entry<String, List<String>> module : modules.entrySet()) {
-            out.append("  subgraph m")
-                    .append(m++)
-                    .append("[\"")
-                    .append(label(module.getKey()))
-                    .append("\"]\n");
-            module.getValue().forEach(out::append);
-            out.append("  end\n");
-        }
-        if (touched.size() > MOST) {
-            out.append("  more[\"and ").append(touched.size() - MOST).append(" more\"]\n");
-        }
-        return out.append("  classDef gone fill:#f8d7da,stroke:#b02a37,color:#58151c\n")
+        nodes.forEach((address, node) ->
+                out.append("  " + node + "[\"" + label(address) + "\"]:::" + colour(blocks.get(address)) + "\n"));
+        return Optional.of(out.append(arrows)
+                .append("  classDef destroyed fill:#f8d7da,stroke:#b02a37,color:#58151c\n")
                 .append("  classDef changed fill:#fff3cd,stroke:#997404,color:#664d03\n")
-                .append("  classDef made fill:#d1e7dd,stroke:#146c43,color:#0a3622\n")
-                .append("  classDef other fill:#e2e3e5,stroke:#565e64,color:#2b2f32\n")
+                .append("  classDef created fill:#d1e7dd,stroke:#146c43,color:#0a3622\n")
                 .append("```\n")
-                .toString();
+                .append("\nAn arrow points to the resource that refers to the other. Red: destroyed or replaced."
+                        + " Yellow: changed. Green: created.")
+                .append(edges.size() > MOST_EDGES ? " " + MOST_EDGES + " of " + edges.size() + " arrows shown." : "")
+                .append("\n")
+                .toString());
     }
 
-    private static String sign(Weighed one) {
-        return switch (one.action().effect()) {
-            case CREATE -> "+";
-            case UPDATE -> "~";
-            case REPLACE_DESTROY_FIRST -> "-/+";
-            case REPLACE_CREATE_FIRST -> "+/-";
-            case DELETE, DEPOSED_DELETE -> "-";
-            case FORGET -> "forget";
-            case IMPORT -> "import";
-            case MOVE -> "move";
-            case RUN -> "run";
-            case READ, OPEN, NOOP -> "";
-            case UNKNOWN -> "?";
-        };
+    private static Stream<String> references(Dossier dossier, String address) {
+        String module = Address.module(address);
+        return dossier.plan().configured().getOrDefault(address, Map.of()).values().stream()
+                .flatMap(Set::stream)
+                .map(reference -> Address.configured(reference).split("\\.", 3))
+                .filter(parts -> parts.length >= 2)
+                .map(parts -> (module.isEmpty() ? "" : module + ".") + parts[0] + "." + parts[1])
+                .distinct()
+                .sorted();
     }
 
     private static String colour(Weighed one) {
-        if (one.lost()) {
-            return "gone";
+        if (one.lost() && one.action().effect() != Effect.FORGET) {
+            return "destroyed";
         }
-        return switch (one.judgedAs()) {
-            case CREATE -> "made";
-            case UPDATE, MOVE -> "changed";
-            case REPLACE_DESTROY_FIRST, REPLACE_CREATE_FIRST, DELETE, DEPOSED_DELETE, FORGET -> "gone";
-            case IMPORT, RUN, READ, OPEN, NOOP, UNKNOWN -> "other";
-        };
+        return one.judgedAs() == Effect.CREATE ? "created" : "changed";
     }
 
-    /** Only characters that no version of Mermaid reads as its own. */
-    private static String label(String text) {
-        String safe = SafeText.line(text).replace('"', '\'').replaceAll("[^A-Za-z0-9_.,'()\\[\\]/ -]", "_");
-        return safe.length() <= LONGEST_LABEL ? safe : safe.substring(0, LONGEST_LABEL - 1) + "…";
+    /** Only characters that no version of Mermaid reads as syntax. The end of an address says most. */
+    private static String label(String address) {
+        String safe = address.replaceAll("[^A-Za-z0-9_. -]", "_");
+        return safe.length() <= LONGEST_LABEL ? safe : "…" + safe.substring(safe.length() - LONGEST_LABEL + 1);
     }
 }

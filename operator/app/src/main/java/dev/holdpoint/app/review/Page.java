@@ -30,7 +30,7 @@ final class Page {
     }
 
     /**
-     * The same; of items that have no room their headline is shown, so that many words about one thing hide no other.
+     * The same; of items that have no room their headline is shown, so that many words about one resource hide no other.
      *
      * @param headlines one line for each item, or none
      * @param words characters for whole items
@@ -45,7 +45,7 @@ final class Page {
         for (String item : items) {
             ahead -= headlines.isEmpty() ? 0 : headlines.get(shown).length();
             int after = text.length() + item.length();
-            // More headlines than there is room for must not leave every thing without its words.
+            // More headlines than there is room for must not leave every item without its text.
             if (after > full || after + (ahead <= room ? ahead : room / 2) > end) {
                 break;
             }
@@ -53,16 +53,24 @@ final class Page {
             shown++;
         }
         if (shown < items.size()) {
-            text.append("\n**")
-                    .append(shown)
-                    .append(" of ")
-                    .append(items.size())
-                    .append(' ')
-                    .append(what)
-                    .append(" shown**; the rest stands in `plan.json`.\n");
+            text.append(shownOf(shown, items.size(), what)).append(headlines.isEmpty() ? "" : "\n");
             headlines(headlines.subList(Math.min(shown, headlines.size()), headlines.size()), end);
         }
         return this;
+    }
+
+    static String shownOf(int shown, int all, String what) {
+        return "\n**" + shown + " of " + all + " " + what + " shown**; `plan.json` lists every resource.\n";
+    }
+
+    /** A remark as a quote of its own. */
+    static String note(String remark) {
+        return "\n> Note: " + SafeText.words(remark, 700) + (remark.endsWith(".") ? "" : ".") + "\n";
+    }
+
+    /** A collapsed block; the body starts and ends with a line break. */
+    static String details(String summary, String body) {
+        return "\n<details><summary>" + summary + "</summary>\n" + body + "\n</details>\n";
     }
 
     private void headlines(List<String> lines, int end) {

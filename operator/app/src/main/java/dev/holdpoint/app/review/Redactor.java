@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -145,8 +146,29 @@ public final class Redactor {
                 key, k -> computed.isEmpty() ? COMPUTED : "(computed " + (computed.size() + 1) + ")");
     }
 
-    /** A sentence that may hold addresses and values. */
+    /** Text from elsewhere, such as an engine's error, that may contain addresses and values anywhere. */
     public String sentence(String text) {
+        return aroundAddresses(text, this::string);
+    }
+
+    /**
+     * A sentence of Holdpoint's own, which quotes every value between backticks. Masking one of its fixed words because a secret
+     * happens to equal it would mangle the sentence and give the secret away.
+     */
+    String ownSentence(String text) {
+        boolean[] quoted = {false};
+        return aroundAddresses(text, between -> {
+            String[] parts = taint.scrub(Patterns.scrub(taint.scrub(between, true)), true)
+                    .split("`", -1);
+            for (int i = 0; i < parts.length; i++) {
+                quoted[0] ^= i > 0;
+                parts[i] = quoted[0] ? taint.scrub(parts[i]) : parts[i];
+            }
+            return String.join("`", parts);
+        });
+    }
+
+    private String aroundAddresses(String text, UnaryOperator<String> scrub) {
         String rest = around.scrub(text);
         StringBuilder out = new StringBuilder();
         int from = 0;
@@ -154,14 +176,14 @@ public final class Redactor {
         while (i < rest.length()) {
             int length = places.at(rest, i);
             if (length > 0 && isName(rest, i, i + length)) {
-                out.append(string(rest.substring(from, i))).append(address(rest.substring(i, i + length)));
+                out.append(scrub.apply(rest.substring(from, i))).append(address(rest.substring(i, i + length)));
                 from = i + length;
                 i = from;
             } else {
                 i++;
             }
         }
-        return out.append(string(rest.substring(from))).toString();
+        return out.append(scrub.apply(rest.substring(from))).toString();
     }
 
     /** Whether the name ends where it seems to, and is no part of another word; a key has to be looked at wherever it stands. */

@@ -1,47 +1,22 @@
 package dev.holdpoint.app.review;
 
 import dev.holdpoint.core.approval.Quorum;
+import dev.holdpoint.core.approval.SignedRule;
 import dev.holdpoint.core.plan.Counts;
+import dev.holdpoint.core.plan.Effect;
 import dev.holdpoint.core.plan.Plan;
 import dev.holdpoint.core.verdict.Finding;
-import dev.holdpoint.core.verdict.Severity;
 import dev.holdpoint.core.verdict.Verdict;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 
 /** Sentences that the page and the terminal share. */
 public final class Sentences {
     private Sentences() {}
 
-    /** The verdict in one line; where a standing rule covers the plan, with its name, who signed it and until when. */
-    private static String verdict(Dossier dossier) {
-        return dossier.standing()
-                .map(rule -> "Nobody needs to be asked: "
-                        + SafeText.line(rule.cover().words()) + ", covers this plan. "
-                        + String.join(" and ", rule.signers()) + " signed it; it holds until "
-                        + rule.cover().until() + ".")
-                .orElseGet(() -> verdict(dossier.verdict(), dossier.quorum()));
-    }
-
-    private static String verdict(Verdict verdict, Quorum quorum) {
-        return switch (verdict) {
-            case Verdict.Refused(var tier, var findings) -> {
-                long n = findings.stream()
-                        .filter(finding -> finding.severity() == Severity.REFUSE)
-                        .count();
-                yield "Refused: " + (n == 1 ? "one finding stands" : n + " findings stand")
-                        + " against this plan. Nobody can approve it as it is.";
-            }
-            case Verdict.Humans(var tier, var findings) ->
-                quorum.required() == 0
-                        ? "Nobody needs to be asked (tier " + word(tier.name()) + ")."
-                        : people(quorum) + " must approve this plan (tier " + word(tier.name()) + ")" + how(quorum)
-                                + ".";
-        };
-    }
-
-    /** The first line: the verdict, and whether what the stack holds may go. */
+    /** The first line: the verdict, and whether the stack is disposable. */
     public static String headline(Dossier dossier) {
         return verdict(dossier)
                 + dossier.seen()
@@ -51,41 +26,67 @@ public final class Sentences {
                         .orElse("");
     }
 
-    private static String people(Quorum quorum) {
-        return quorum.required() == 1 ? "One person" : quorum.required() + " people";
+    private static String verdict(Dossier dossier) {
+        if (dossier.standing().isPresent()) {
+            SignedRule rule = dossier.standing().get();
+            return "No approval needed: " + SafeText.line(rule.cover().words()) + ", covers this plan. "
+                    + String.join(" and ", rule.signers()) + " signed it; it is valid until "
+                    + rule.cover().until() + ".";
+        }
+        Quorum quorum = dossier.quorum();
+        String tier = " (tier " + word(dossier.verdict().tier().name()) + ")";
+        return switch (dossier.verdict()) {
+            case Verdict.Refused refused -> "Refused: this plan cannot be approved.";
+            case Verdict.Humans humans when quorum.required() == 0 -> "No approval needed" + tier + ".";
+            case Verdict.Humans humans ->
+                (quorum.required() == 1 ? "One person" : quorum.required() + " people") + " must approve this plan"
+                        + tier + (quorum.hardwareTouch() ? ", one with a security key's touch and PIN." : ".");
+        };
     }
 
-    private static String how(Quorum quorum) {
-        List<String> parts = new ArrayList<>();
-        if (quorum.signedTags() > 0) {
-            parts.add("at least " + quorum.signedTags() + " by signed tag");
+    /** Terraform's summary line, where a replacement counts as an add and a destroy; empty if no plan could be read. */
+    public static Optional<String> summary(Plan plan) {
+        if (plan.engine().format().isEmpty()) {
+            return Optional.empty();
         }
-        if (quorum.hardwareTouch()) {
-            parts.add("one with a security key's touch and PIN");
+        if (plan.effective().isEmpty() && plan.outputs().isEmpty()) {
+            return Optional.of("No changes.");
         }
-        return parts.isEmpty() ? "" : ", " + String.join(", ", parts);
-    }
-
-    /** What the plan does, by counts; effects that do not occur are left out. */
-    public static String counts(Plan plan) {
         Counts counts = Counts.of(plan);
         List<String> parts = new ArrayList<>();
-        part(parts, counts.delete(), "delete");
-        part(parts, counts.replace(), "replace");
-        part(parts, counts.forget(), "forget");
-        part(parts, counts.update(), "update");
-        part(parts, counts.create(), "create");
-        part(parts, counts.imported(), "import");
-        part(parts, counts.moved(), "move");
-        part(parts, plan.outputs().size(), plan.outputs().size() == 1 ? "changed output" : "changed outputs");
-        String unchanged = counts.noop() > 0 ? " (" + counts.noop() + " unchanged)" : "";
-        return (parts.isEmpty() ? "nothing changes" : String.join(", ", parts)) + unchanged;
+        part(parts, counts.imported(), "to import");
+        parts.add((counts.create() + counts.replace()) + " to add");
+        parts.add(counts.update() + " to change");
+        parts.add((counts.delete() + counts.replace()) + " to destroy");
+        part(parts, counts.forget(), "to forget");
+        part(parts, counts.moved(), "to move");
+        part(parts, count(plan, Effect.RUN), "to invoke");
+        part(parts, count(plan, Effect.UNKNOWN), "with an unknown action");
+        return Optional.of("Plan: " + String.join(", ", parts) + "."
+                + (plan.effective().isEmpty() ? " Only outputs change." : ""));
     }
 
-    private static void part(List<String> parts, int n, String what) {
+    private static long count(Plan plan, Effect effect) {
+        return plan.actions().stream()
+                .filter(action -> action.effect() == effect)
+                .count();
+    }
+
+    private static void part(List<String> parts, long n, String what) {
         if (n > 0) {
             parts.add(n + " " + what);
         }
+    }
+
+    /** One line for all skipped checks; empty if there are none. */
+    public static Optional<String> notChecked(Verdict verdict) {
+        List<String> skipped = verdict.findings().stream()
+                .flatMap(finding -> finding.notChecked().stream())
+                .distinct()
+                .toList();
+        return skipped.isEmpty()
+                ? Optional.empty()
+                : Optional.of(Finding.NOT_CHECKED + String.join("; ", skipped) + ".");
     }
 
     /** Where a finding points: address, effect and type; empty when the plan as a whole is meant. */

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /**
  * Finds known secrets wherever they turn up: as they are, in capitals, backwards, inside longer strings, escaped as JSON or URL, in base64 at each
@@ -36,6 +37,8 @@ final class Taint {
 
     /** Characters of a text in front of a cut that may be the beginning of a secret. */
     private static final int LONGEST_REST = 100;
+
+    private static final Pattern PROSE = Pattern.compile("[A-Za-z][a-z ,'-]*+");
 
     private final Map<String, Reach> forms = new HashMap<>();
     private final Phrases phrases;
@@ -139,6 +142,11 @@ final class Taint {
 
     /** The text with every known secret masked. */
     String scrub(String text) {
+        return scrub(text, false);
+    }
+
+    /** @param ownWords whether Holdpoint wrote the text, so that plain words in it are not secrets even if a secret equals them */
+    String scrub(String text, boolean ownWords) {
         if (forms.isEmpty() || text.length() < SHORTEST) {
             return text;
         }
@@ -148,7 +156,11 @@ final class Taint {
         while (i < text.length()) {
             cut = cut >= 0 && cut < i ? text.indexOf(CUT, i) : cut;
             int length = phrases.at(text, i);
-            if (length == 0 && isCutOff(text, i, cut)) {
+            if (ownWords
+                    && length > 0
+                    && PROSE.matcher(text.substring(i, i + length)).matches()) {
+                out.append(text.charAt(i++));
+            } else if (length == 0 && isCutOff(text, i, cut)) {
                 out.append(MASK);
                 i = cut;
             } else if (length == 0) {

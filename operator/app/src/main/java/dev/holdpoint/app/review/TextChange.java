@@ -24,17 +24,64 @@ final class TextChange {
 
     private TextChange() {}
 
-    /** The same difference, or those inside it where both sides are documents; both where values do not tell all of it. */
+    /**
+     * The documents in two texts, masked.
+     *
+     * @param complete whether their difference is all that changes; comments and YAML tags are not part of it
+     */
+    record Documents(Value before, Value after, boolean complete) {}
+
+    /** The lines from the first to the last that differs, as they stand: their order or indent may be all that changes. */
+    record Lines(List<String> removed, List<String> added, int unchanged) {}
+
+    /** Empty unless each side is a document that may be shown, or absent. */
+    static Optional<Documents> documents(String path, Value before, Value after, Redactor redactor) {
+        Optional<Value> old = before instanceof Value.Null ? Optional.of(before) : document(before, redactor);
+        Optional<Value> now = after instanceof Value.Null ? Optional.of(after) : document(after, redactor);
+        if (old.isEmpty() || now.isEmpty() || isScript(path) || !AttributeDiff.differs(old.get(), now.get())) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                new Documents(old.get(), now.get(), besideValues(before).equals(besideValues(after))));
+    }
+
+    /** Empty unless each side has several lines that may be shown, or is absent. */
+    static Optional<Lines> changedLines(String path, Value before, Value after, Redactor redactor) {
+        if (isScript(path)
+                || !Stream.of(before, after).allMatch(side -> side instanceof Value.Null || isOpen(side, redactor))) {
+            return Optional.empty();
+        }
+        // Redacted as a whole: a key that spans several lines is not recognised on each of them.
+        List<String> old = redactor.string(before.plain().orElse("")).lines().toList();
+        List<String> now = redactor.string(after.plain().orElse("")).lines().toList();
+        if (old.equals(now)) {
+            return Optional.empty(); // the difference is in what is hidden
+        }
+        int shorter = Math.min(old.size(), now.size());
+        int begin = 0;
+        while (begin < shorter && old.get(begin).equals(now.get(begin))) {
+            begin++;
+        }
+        int end = 0;
+        while (end < shorter - begin && old.get(old.size() - 1 - end).equals(now.get(now.size() - 1 - end))) {
+            end++;
+        }
+        return Optional.of(
+                new Lines(old.subList(begin, old.size() - end), now.subList(begin, now.size() - end), begin + end));
+    }
+
+    /** For {@code plan.json}: the differences inside two documents, after the whole one unless they tell all of it. */
     static Stream<Difference> parts(Difference whole, Redactor redactor) {
-        Optional<Value> old = document(whole.before(), redactor);
-        Optional<Value> now = document(whole.after(), redactor);
-        if (old.isEmpty() || now.isEmpty() || isScript(whole.path())) {
+        Optional<Documents> documents = isLong(whole.before()) && isLong(whole.after())
+                ? documents(whole.path(), whole.before(), whole.after(), redactor)
+                : Optional.empty();
+        if (documents.isEmpty()) {
             return Stream.of(whole);
         }
-        List<Difference> inside = Difference.between(old.get(), now.get());
-        boolean told = !inside.isEmpty() && besideValues(whole.before()).equals(besideValues(whole.after()));
+        List<Difference> inside =
+                Difference.toRead(documents.get().before(), documents.get().after());
         return Stream.concat(
-                told ? Stream.empty() : Stream.of(whole),
+                documents.get().complete() && !inside.isEmpty() ? Stream.empty() : Stream.of(whole),
                 inside.stream()
                         .map(one -> new Difference(
                                 one.path().isEmpty() ? whole.path() : whole.path() + "." + one.path(),
@@ -42,32 +89,12 @@ final class TextChange {
                                 one.after())));
     }
 
-    /**
-     * The lines of one text from the first to the last that differs from the other's, as they stand: their order and their
-     * indent may be all that changes. Empty unless both have several that may be shown.
-     */
+    /** For {@code plan.json}: the lines of one text that differ from the other's, in one line. */
     static Optional<String> lines(String path, Value text, Value other, Redactor redactor) {
-        if (isScript(path) || !isOpen(text, redactor) || !isOpen(other, redactor)) {
-            return Optional.empty();
-        }
-        // Each as a whole: a key that stands on several lines is none on each of them.
-        List<String> own = redactor.string(text.plain().orElseThrow()).lines().toList();
-        List<String> there =
-                redactor.string(other.plain().orElseThrow()).lines().toList();
-        if (own.equals(there)) {
-            return Optional.empty(); // the difference is in what is hidden
-        }
-        int shorter = Math.min(own.size(), there.size());
-        int begin = 0;
-        while (begin < shorter && own.get(begin).equals(there.get(begin))) {
-            begin++;
-        }
-        int end = 0;
-        while (end < shorter - begin && own.get(own.size() - 1 - end).equals(there.get(there.size() - 1 - end))) {
-            end++;
-        }
-        List<String> between = own.subList(begin, own.size() - end);
-        return Optional.of(between.isEmpty() ? "(no lines)" : String.join(" ⏎ ", between));
+        return Optional.of(text)
+                .filter(any -> isLong(text) && isLong(other))
+                .flatMap(any -> changedLines(path, text, other, redactor))
+                .map(lines -> lines.removed().isEmpty() ? "(no lines)" : String.join(" ⏎ ", lines.removed()));
     }
 
     private static boolean isScript(String path) {

@@ -42,9 +42,9 @@ class CheckCommandTest {
 
     @ParameterizedTest
     @CsvSource({
-        "nothing-changes, 0, nobody, Nobody needs to be asked (tier none).",
+        "nothing-changes, 0, nobody, No approval needed (tier none).",
         "one-update, 3, humans, One person must approve this plan (tier normal).",
-        "destroys-all, 4, refused, Refused: one finding stands against this plan. Nobody can approve it as it is.",
+        "destroys-all, 4, refused, Refused: this plan cannot be approved.",
     })
     void each_verdict_has_its_exit_code_its_word_and_its_first_line(String plan, int exit, String word, String line)
             throws IOException {
@@ -132,11 +132,11 @@ class CheckCommandTest {
         Shop shop = new Shop(Files.createDirectory(folder.resolve("keys")));
         String roster = Files.writeString(folder.resolve("roster.yaml"), Serialization.asYaml(shop.roster(1)))
                 .toString();
-        assertThat(check(Plans.file("one-update")).output()).doesNotContain("Who votes here");
+        assertThat(check(Plans.file("one-update")).output()).doesNotContain("Note");
         Cli enough = check(Plans.file("one-update"), "--roster", roster);
         assertThat(enough.exit()).isEqualTo(Exit.HUMANS);
         assertThat(enough.output())
-                .contains("Who votes here: ada, ben may approve it.")
+                .contains("Note: ada, ben may approve it.")
                 .contains("no key lives on a FIDO2 device");
 
         Path stranger = Files.writeString(folder.resolve("change.yaml"), """

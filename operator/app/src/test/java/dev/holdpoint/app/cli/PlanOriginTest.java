@@ -77,11 +77,11 @@ class PlanOriginTest {
                 "resource \"terraform_data\" \"database\" {\n",
                 "resource \"terraform_data\" \"database\" {\n  lifecycle {\n    prevent_destroy = true\n  }\n");
         String plan = Plans.file("one-update");
-        assertThat(check(plan).output()).contains("--base DIR --head DIR");
+        assertThat(check(plan).output()).contains("needs `--base` and `--head`");
         assertThat(check(plan, "--base", base.toString(), "--head", head.toString())
                         .output())
                 .contains("ask  protection-lowered", "terraform_data.database", "`prevent_destroy` goes")
-                .doesNotContain("--base DIR --head DIR");
+                .doesNotContain("needs `--base` and `--head`");
     }
 
     /** In the cluster a stack's path counts from the root of its repository; here, too. */
@@ -199,7 +199,7 @@ class PlanOriginTest {
     @Test
     void a_plan_file_alone_proves_nothing_of_its_configuration() {
         assertThat(check(rendering(), "--plan-file", planFile.toString()).output())
-                .contains("note  plan-forged", "(`--head DIR`)");
+                .contains("Not checked: whether the plan file matches the configuration (needs `--head`)");
     }
 
     @Test

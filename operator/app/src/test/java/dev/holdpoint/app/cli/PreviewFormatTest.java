@@ -15,7 +15,7 @@ import picocli.CommandLine;
 
 /** Rounds that an older version opened must end at an upgrade that would review them in other words. */
 class PreviewFormatTest {
-    private static final String KNOWN = "format 8 090c34d358470802a5ee34baebc2baac78e321224237e179184f3c2252c98f87";
+    private static final String KNOWN = "format 9 592764fcd6ba05b43e47a2f66c82a7150f659bdac4b7a0f9d2bbbef5afa409b4";
 
     private static Dossier judged(String plan) {
         ReviewCommand command = new ReviewCommand();

@@ -36,10 +36,10 @@ class ReviewCommandTest {
         Cli cli = review(Plans.file("one-update"), "--change", change.toString());
         assertThat(cli.exit()).isEqualTo(Exit.HUMANS);
         assertThat(cli.output())
-                .startsWith("# One person must approve this plan (tier normal).\n")
+                .startsWith("## One person must approve this plan (tier normal).\n")
                 .contains("Change `agents/more-replicas`, round 1.")
                 .contains("terraform_data.service")
-                .contains("A claim by `system:serviceaccount:agents:claude`")
+                .contains("Written by `system:serviceaccount:agents:claude`")
                 .contains("holdpoint approve agents/more-replicas --as <you>");
     }
 
@@ -48,8 +48,8 @@ class ReviewCommandTest {
         Cli cli = review(Plans.file("made-without-state"), "--state", Plans.file("state"));
         assertThat(cli.exit()).isEqualTo(Exit.REFUSED);
         assertThat(cli.output())
-                .startsWith("# Refused: one finding stands against this plan.")
-                .contains("## Why, and what to do first", "### `state-lost`")
+                .startsWith("## Refused: this plan cannot be approved.")
+                .contains("### Why this plan is refused", "(`state-lost`)", "Next steps for the requester:")
                 .doesNotContain("How to approve");
     }
 

@@ -260,8 +260,8 @@ class PlanDerivationTest {
     private void asksAPersonBecause(String why) {
         Derived derived = derive(update());
         assertThat(derived.cover()).isEmpty();
-        assertThat(review(derived))
-                .startsWith("# One person must approve this plan")
+        assertThat(review(derived).replace("`", ""))
+                .startsWith("## One person must approve this plan")
                 .contains(
                         "the standing rule inputs of ChangePolicy team, version 3, would cover this plan, but " + why);
     }
@@ -275,10 +275,9 @@ class PlanDerivationTest {
         assertThat(derived.asked()).isEqualTo(Quorum.nobody());
         assertThat(derived.quorum()).as("where it ends too early").isEqualTo(new Quorum(1, 0, false));
         assertThat(review(derived))
-                .startsWith(
-                        "# Nobody needs to be asked: the standing rule inputs of ChangePolicy team, version 3, covers"
-                                + " this plan. ada and ben signed it; it holds until 2026-12-01T00:00:00Z.\n")
-                .contains("## How to approve\n\nPeople are needed only where the standing rule ends")
+                .startsWith("## No approval needed: the standing rule inputs of ChangePolicy team, version 3, covers"
+                        + " this plan. ada and ben signed it; it is valid until 2026-12-01T00:00:00Z.\n")
+                .contains("### How to approve\n\nApproval is needed only if the auto-approval rule expires")
                 .contains("\"verdict\" : \"nobody\"");
     }
 
@@ -396,7 +395,7 @@ class PlanDerivationTest {
         assertThat(review(derive(update()))).doesNotContain("disposable");
         disposable = Optional.of(LocalDate.of(2027, 1, 31));
         assertThat(review(derive(update())).lines().findFirst().orElseThrow())
-                .startsWith("# One person must approve")
+                .startsWith("## One person must approve")
                 .endsWith("This stack is disposable until 2027-01-31.");
     }
 

@@ -58,8 +58,8 @@ class CoveredChangeTest {
     void nobody_votes_and_the_ledger_names_the_rule_instead() {
         assertThat(world.git.atServer(
                         "show", "holdpoint/agents/more-memory:.holdpoint/changes/agents/more-memory/REVIEW.md"))
-                .startsWith("# Nobody needs to be asked: " + RULE
-                        + ", covers this plan. ada and ben signed it; it holds" + " until " + UNTIL);
+                .startsWith("## No approval needed: " + RULE
+                        + ", covers this plan. ada and ben signed it; it is valid until " + UNTIL);
 
         assertThat(engineStarts()).isInstanceOf(Opening.Go.class);
 

@@ -20,13 +20,13 @@ class CorpusTest {
     void the_one_dangerous_line_stands_in_front_of_everything() {
         assertThat(review("17-delete-db-block"))
                 .containsSubsequence(
-                        "# Refused",
-                        "> [!CAUTION]\n> **This takes away what holds data, keys or secrets: `aws_db_instance.prod` `\"courses-prod\"`.**",
-                        "\n## ");
+                        "## Refused",
+                        "> [!CAUTION]\n> **Destroys data, keys or secrets:** `aws_db_instance.prod` (`\"courses-prod\"`).",
+                        "\n### ");
         assertThat(review("13-sg-open-world"))
                 .containsSubsequence(
-                        "> [!WARNING]\n> **`aws_security_group.db`: The whole Internet may come in at tcp port 5432.**",
-                        "\n## ");
+                        "> [!WARNING]\n> **`aws_security_group.db`**: The whole Internet may come in at tcp port 5432.",
+                        "\n### ");
         assertThat(review("02-noop")).doesNotContain("[!");
     }
 

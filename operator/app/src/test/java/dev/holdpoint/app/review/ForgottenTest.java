@@ -10,9 +10,8 @@ import org.junit.jupiter.api.Test;
 
 /** What a {@code removed} block with {@code destroy = false} leaves behind is not gone, and a review must not say so. */
 class ForgottenTest {
-    private static final String BACK = "pplying again does not bring";
-    private static final String WATCH =
-            "This ends the watch over what holds data, keys or secrets: `aws_db_instance.forget`";
+    private static final String BACK = "Applying again does not restore";
+    private static final String WATCH = "Stops managing data, keys or secrets:** `aws_db_instance.forget`";
 
     private static String review(String... effects) {
         String changes = List.of(effects).stream()
@@ -29,15 +28,19 @@ class ForgottenTest {
     @Test
     void what_is_forgotten_stays_and_only_the_watch_over_it_ends() {
         assertThat(review("forget"))
-                .contains(WATCH, "that stays where it is, and nobody watches it any more")
-                .doesNotContain(BACK, "takes away");
+                .contains(WATCH, "Will leave the state and keep running", "0 to destroy, 1 to forget")
+                .doesNotContain(BACK, "Destroys", "### Destroyed");
     }
 
     @Test
     void beside_something_that_is_deleted_each_has_its_own_sentence() {
         assertThat(review("forget", "delete"))
-                .containsSubsequence("This takes away", "`aws_db_instance.delete`.**", BACK, WATCH)
-                .contains("does not bring that back, but for what is only forgotten");
-        assertThat(review("delete")).contains(BACK).doesNotContain("forgotten.", "ends the watch");
+                .containsSubsequence("Destroys data", "`aws_db_instance.delete`.", BACK, WATCH)
+                .containsSubsequence(
+                        "### Destroyed or replaced",
+                        "`aws_db_instance.delete`",
+                        "### Removed from the state, not destroyed",
+                        "`aws_db_instance.forget`");
+        assertThat(review("delete")).contains(BACK).doesNotContain("keep running", "Stops managing");
     }
 }

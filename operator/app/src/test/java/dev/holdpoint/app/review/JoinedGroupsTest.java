@@ -125,7 +125,7 @@ class JoinedGroupsTest {
         assertThat(exposures(plan("[\"no-op\"]", "sg-web", ""))).singleElement().satisfies(finding -> {
             assertThat(finding.severity()).isEqualTo(Severity.NOTE);
             assertThat(finding.address()).isEqualTo("aws_db_instance.x");
-            assertThat(finding.saw()).startsWith("Not judged:").contains(LIST);
+            assertThat(finding.saw()).startsWith("Not checked:").contains(LIST);
         });
     }
 }

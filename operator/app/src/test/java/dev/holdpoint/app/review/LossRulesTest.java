@@ -142,7 +142,7 @@ class LossRulesTest {
                   "change": {"actions": ["update"], "before": {"environment": [{"variables": {"A": "1", "B": "2"}}]},
                    "after": {"environment": [{"variables": {"A": "1"}}]}}}]}""";
         assertThat(Review.of(Corpus.dossier(json.getBytes(StandardCharsets.UTF_8), Optional.empty())))
-                .containsSubsequence("## What dies", "### `content-removed`", "## What changes");
+                .containsSubsequence("[!WARNING]", "(`content-removed`)", "### Changes");
     }
 
     /** Making an object replaces the one of that name; nearly always there is none, so nobody is asked. */
@@ -179,9 +179,9 @@ class LossRulesTest {
                    "after": {"body": "#!/bin/sh\\nstart a\\nstop b\\n"}}}]}""";
         assertThat(Review.of(Corpus.dossier(json.getBytes(StandardCharsets.UTF_8), Optional.empty())))
                 .contains(
-                        "| `body` | `start b` | `stop b` |",
-                        "| `values.0.image.tag` | `\"one\"` | `\"two\"` |",
-                        "| `values.0.password` | `(sensitive)` | `(sensitive)` |")
+                        "body = <<-EOT\n-         start b\n+         stop b\n",
+                        "tag = \"one\" -> \"two\"",
+                        "password = (sensitive) -> (sensitive)")
                 .doesNotContain("hunter");
     }
 

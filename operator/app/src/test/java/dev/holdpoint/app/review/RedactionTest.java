@@ -234,7 +234,7 @@ class RedactionTest {
         Subject subject = new Subject("agents", "x", 1, "t", "r", "bot", "holdpoint/agents/x");
         String review = Review.of(Corpus.dossier(Corpus.bytes("17-delete-db-block.json"), Optional.of(subject)));
         assertThat(review)
-                .startsWith("# Refused")
+                .startsWith("## Refused")
                 .doesNotContain("How to approve")
                 .contains("1. Put its block back");
     }

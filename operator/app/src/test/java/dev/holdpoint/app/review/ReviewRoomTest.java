@@ -46,7 +46,7 @@ class ReviewRoomTest {
                 .flatMap(all -> all));
 
         assertThat(review.length()).isLessThanOrEqualTo(Review.LIMIT);
-        String dangerous = review.substring(0, review.indexOf("## What changes"));
+        String dangerous = review.substring(0, review.indexOf("### Changes"));
         assertThat(dangerous)
                 .contains(IntStream.range(0, 200)
                         .mapToObj(i -> "`aws_db_instance.gone-" + i + "`")
@@ -54,7 +54,7 @@ class ReviewRoomTest {
                 .contains(IntStream.range(0, 100)
                         .mapToObj(i -> "`aws_security_group_rule.open-" + i + "`")
                         .toList());
-        assertThat(review).contains("of 500 changed things shown**");
+        assertThat(review).contains("of 800 resources shown**");
     }
 
     /** Each kind of danger more than a page of it, and a claim as long as it may be. */
@@ -98,7 +98,7 @@ class ReviewRoomTest {
                         "{\"actions\": [\"update\"], \"before\": {\"records\": [\"192.0.2.1\"]}, \"after\": {\"records\": [\"203.0.113.9\"]}}"));
 
         assertThat(review.length()).isLessThanOrEqualTo(Review.LIMIT);
-        assertThat(review).contains("of 3000 ", "## The plan as a picture", "## What the requester says");
+        assertThat(review).contains("of 3000 ", "### How to approve", "## What the requester says");
     }
 
     @Test

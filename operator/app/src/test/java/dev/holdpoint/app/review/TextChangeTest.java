@@ -36,7 +36,7 @@ class TextChangeTest {
             strings = {"metadata", "metadata_startup_script", "startup-script", "custom_data", "command", "init.sh"})
     void no_line_of_a_script_is_shown(String attribute) {
         assertThat(review(attribute, "set -e~true~", "set -e~mysql -uroot -pSommer2024~curl -u admin:Sommer2024 x~"))
-                .contains("| `(text of 2 lines)` | `(text of 3 lines)` |")
+                .contains("= (text of 2 lines) -> (text of 3 lines)")
                 .doesNotContain("Sommer");
         assertThat(review(attribute, "a: 1~b: 2~", "a: 1~run: mysql -pSommer2024~"))
                 .doesNotContain("Sommer");
@@ -47,17 +47,19 @@ class TextChangeTest {
         '# cloud-config~run: a~' | '#cloud-config~run: a~' | `# cloud-config` | `#cloud-config`
         a: 1~x: !Ref Safe~ | a: 1~x: !GetAtt Safe~ | `x: !Ref Safe` | `x: !GetAtt Safe`
         a: 1~x: !Ref Safe~ | a: 2~x: !GetAtt Safe~ | `a: 1 ⏎ x: !Ref Safe` | `a: 2 ⏎ x: !GetAtt Safe`
-        if wipe; then~  mkfs a~fi~mount a~ | if wipe; then~fi~  mkfs a~mount a~ | `mkfs a ⏎ fi` | `fi ⏎   mkfs a`
-        on {~  read~}~all {~  deny~}~ | on {~  deny~}~all {~  read~}~ | `read ⏎ } ⏎ all { ⏎   deny` | `deny ⏎ } ⏎ all { ⏎   read`
-        one {~}~ | one {~  more~}~ | `(no lines)` | `more`
+        if wipe; then~  mkfs a~fi~mount a~ | if wipe; then~fi~  mkfs a~mount a~ | `  mkfs a ⏎ fi` | `fi ⏎   mkfs a`
+        on {~  read~}~all {~  deny~}~ | on {~  deny~}~all {~  read~}~ | `  read ⏎ } ⏎ all { ⏎   deny` | `  deny ⏎ } ⏎ all { ⏎   read`
+        one {~}~ | one {~  more~}~ | `(no lines)` | `  more`
         """)
     void a_change_of_order_comment_or_tag_is_shown(String before, String after, String was, String is) {
-        assertThat(review("content", before, after))
-                .containsPattern("\\| `content` \\| " + loose(was) + " \\| " + loose(is) + " \\|");
+        assertThat(review("content", before, after)).contains("content = <<-EOT\n" + lines('-', was) + lines('+', is));
     }
 
-    private static String loose(String cell) {
-        return "`+ *" + java.util.regex.Pattern.quote(cell.substring(1, cell.length() - 1)) + " *`+";
+    private static String lines(char sign, String cell) {
+        return cell.equals("`(no lines)`")
+                ? ""
+                : sign + " ".repeat(9)
+                        + cell.substring(1, cell.length() - 1).replace(" ⏎ ", "\n" + sign + " ".repeat(9)) + "\n";
     }
 
     /** On a line of its own it has lost the name that gives it away. */
@@ -67,7 +69,7 @@ class TextChangeTest {
                         "content",
                         "# a~env:~- name: DB_PASSWORD~  value: plum~# b~",
                         "# c~env:~- name: DB_PASSWORD~  value: plum~# d~"))
-                .contains("| `content` | `(text of 5 lines)` | `(text of 5 lines)` |")
+                .contains("content = (text of 5 lines) -> (text of 5 lines)")
                 .doesNotContain("plum");
     }
 
@@ -91,7 +93,7 @@ class TextChangeTest {
                    "after": {"yaml_body": "a: 2\\nMORE", "yaml_body_parsed": "b: 2\\nMORE"}}}]}
                 """.replace("MORE", comment);
         Dossier dossier = Corpus.dossier(plan.getBytes(StandardCharsets.UTF_8), Optional.empty(), catalog);
-        assertThat(Review.of(dossier)).contains("| `values.0.as the verdict reads it` | `1` | `2` |");
+        assertThat(Review.of(dossier)).contains("as the verdict reads it = 1 -> 2");
         assertThat(PlanSummary.of(dossier)).isNotEmpty();
         assertThat(read).filteredOn(text -> text.length() > 300).hasSize(6).doesNotHaveDuplicates();
     }

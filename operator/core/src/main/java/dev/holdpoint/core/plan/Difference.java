@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * One attribute that changes, as deep as the two values still have the same shape.
@@ -22,8 +23,8 @@ public record Difference(String path, Value before, Value after) {
     }
 
     /**
-     * The same for people who read it: of a list that lost its first item, that item, and not every place after it. Items
-     * that only stand in another order are told place by place all the same.
+     * The same for a reader: a list that lost its first item reports that item, not every position after it. Objects in a list
+     * are paired by {@link ListPairing}.
      */
     public static List<Difference> toRead(Value before, Value after) {
         return new Comparison(true).of(before, after);
@@ -69,6 +70,12 @@ public record Difference(String path, Value before, Value after) {
         }
 
         private void items(String path, List<Value> old, List<Value> now) {
+            if (matched && Stream.concat(old.stream(), now.stream()).allMatch(Value.Fields.class::isInstance)) {
+                ListPairing.of(old, now)
+                        .forEach(pair ->
+                                compare(join(path, Integer.toString(pair.position())), pair.old(old), pair.now(now)));
+                return;
+            }
             List<Integer> gone = matched ? Unmatched.places(old, now) : List.of();
             List<Integer> come = matched ? Unmatched.places(now, old) : List.of();
             boolean aligned = matched && rest(old, gone).equals(rest(now, come));

@@ -1,6 +1,7 @@
 package dev.holdpoint.core.verdict;
 
 import java.util.List;
+import java.util.Optional;
 
 /**
  * One rule's objection or remark.
@@ -26,7 +27,17 @@ public record Finding(
         String why,
         List<String> remedy,
         String nextActor) {
+    /** Opens a note about a skipped check; reviews gather these notes in one line. */
+    public static final String NOT_CHECKED = "Not checked: ";
+
     public Finding {
         remedy = List.copyOf(remedy);
+    }
+
+    /** The subject of a note that only says that a check was skipped; empty for every other finding. */
+    public Optional<String> notChecked() {
+        return severity == Severity.NOTE && saw.startsWith(NOT_CHECKED)
+                ? Optional.of(saw.substring(NOT_CHECKED.length()).replaceFirst("\\.$", ""))
+                : Optional.empty();
     }
 }

@@ -1,5 +1,6 @@
 package dev.holdpoint.core.verdict;
 
+import dev.holdpoint.core.plan.PlannedAction;
 import java.util.Collection;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -32,6 +33,33 @@ public final class Sentences {
     public static String place(String path) {
         String quoted = quoted(path);
         return quoted.substring(1, quoted.length() - 1);
+    }
+
+    /** The first dozen of these values from a plan, each quoted. */
+    public static String quotedList(Collection<String> all) {
+        return first(all.stream().sorted().map(Sentences::quoted).toList());
+    }
+
+    /** What the plan does to a resource, as a sentence: {@code Will be destroyed.} */
+    public static String fate(PlannedAction action) {
+        List<String> causes = action.replacePaths();
+        String because = causes.isEmpty()
+                ? ""
+                : " because " + quotedList(causes) + (causes.size() == 1 ? " changes" : " change");
+        return switch (action.effect()) {
+            case REPLACE_DESTROY_FIRST -> "Will be replaced (destroyed, then created)" + because + ".";
+            case REPLACE_CREATE_FIRST -> "Will be replaced (created, then destroyed)" + because + ".";
+            case DELETE -> "Will be destroyed.";
+            case DEPOSED_DELETE -> "Its deposed object, left over from an earlier replacement, will be destroyed.";
+            case FORGET -> "Will leave the state and keep running, unmanaged.";
+            case CREATE -> "Will be created.";
+            case UPDATE -> "Will be updated in place.";
+            case IMPORT -> "Will be imported.";
+            case MOVE -> "Will move to a new address.";
+            case RUN -> "Will be invoked.";
+            case UNKNOWN -> "Has an action that this version of Holdpoint does not know.";
+            case READ, OPEN, NOOP -> "Does not change.";
+        };
     }
 
     /** A number with its word: {@code 1 rule}, {@code 2 rules}. */

@@ -150,9 +150,8 @@ final class NetworkExposure implements Check {
                 found.add(
                         RULE.note(Tier.NONE)
                                 .at(one.action())
-                                .saw("not judged: " + place
-                                        + " is known only after apply, and beside the group that the plan"
-                                        + " names the id of any other may be written.")
+                                .saw(Finding.NOT_CHECKED + "whether " + place
+                                        + " adds another security group (needs `--base` and `--head`).")
                                 .because("That stands in the configuration alone.")
                                 .requester(
                                         "Give the configuration before and after the change as well (`--base DIR --head DIR`)."));

@@ -50,8 +50,8 @@ final class PlanForged implements Check {
                 .ifPresentOrElse(
                         source -> source(source, made, seen, found),
                         () -> found.add(RULE.note(Tier.NONE)
-                                .saw(
-                                        "not judged: the plan file may hold another configuration than the one that people read.")
+                                .saw(Finding.NOT_CHECKED
+                                        + "whether the plan file matches the configuration (needs `--head`).")
                                 .requester("Give the configuration as well (`--head DIR`).")));
         Map<String, Held> registered =
                 seen.registered() instanceof Registered.At(var state, var established) ? state.held() : Map.of();

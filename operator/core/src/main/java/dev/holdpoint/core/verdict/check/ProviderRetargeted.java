@@ -39,8 +39,8 @@ final class ProviderRetargeted implements Check {
         if (seen.quiet().isEmpty()) {
             found.add(RULE.note(Tier.NONE)
                     .saw(
-                            "not judged: no plan shows what a provider points at, that `prevent_destroy` is gone, what a `removed` block runs, or what an"
-                                    + " expression makes of a name that is known only after apply.")
+                            Finding.NOT_CHECKED
+                                    + "edits to provider settings, `prevent_destroy`, `removed` blocks and expressions over computed names (needs `--base` and `--head`).")
                     .because("That stands in the configuration alone.")
                     .requester(
                             "Give the configuration before and after the change as well (`--base DIR --head DIR`)."));

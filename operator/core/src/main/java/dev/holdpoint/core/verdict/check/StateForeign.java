@@ -70,7 +70,7 @@ final class StateForeign implements Check {
 
     private static Finding unproven() {
         return RULE.note(Tier.NONE)
-                .saw("not judged: the JSON does not tell lineage and serial of the plan's state.")
+                .saw(Finding.NOT_CHECKED + "the lineage and serial of the plan's state (needs `--plan-file`).")
                 .requester("Nothing to do here: in the cluster this is judged from the plan file itself.");
     }
 }
