@@ -155,10 +155,31 @@ spec:
                     - message: "holdpoint/F1: this names nothing that was pushed; give ref (a branch under agents/), commit, or both (a commit of that branch)"
                       rule: has(self.ref) || has(self.commit)
                       reason: FieldValueForbidden
+                  state:
+                    description: An uploaded state to import into a stack that has none. Set by `holdpoint state import`.
+                    properties:
+                      digest:
+                        description: SHA-256 of the state as UTF-8. Approvals are bound to this digest.
+                        maxLength: 64
+                        pattern: "^[0-9a-f]{64}$"
+                        type: string
+                      secrets:
+                        description: "Names of the Secrets in holdpoint-state that contain the upload, in order."
+                        items:
+                          maxLength: 253
+                          type: string
+                        maxItems: 96
+                        minItems: 1
+                        type: array
+                        x-kubernetes-list-type: atomic
+                    required:
+                    - digest
+                    - secrets
+                    type: object
                 type: object
                 x-kubernetes-validations:
-                - message: "holdpoint/F1: a change has one source; give exactly one of source.git (a pushed branch) or source.files (inline edits)"
-                  rule: has(self.git) != has(self.files)
+                - message: "holdpoint/F1: a change has one source; give exactly one of source.git (a pushed branch), source.files (inline edits) or source.state (an import)"
+                  rule: "(has(self.git) ? 1 : 0) + (has(self.files) ? 1 : 0) + (has(self.state) ? 1 : 0) == 1"
                   reason: FieldValueForbidden
                 - message: "holdpoint/F1: inline edits hold 256 KiB in all; push a branch with the edits and name it in source.git"
                   rule: "!has(self.files) || self.files.map(f, size(f.?content.orValue('')) + size(f.?contentBase64.orValue(''))).sum() <= 350000"

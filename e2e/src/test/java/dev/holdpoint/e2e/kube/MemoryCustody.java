@@ -5,6 +5,7 @@ import dev.holdpoint.api.LockStatus;
 import dev.holdpoint.api.StackState;
 import dev.holdpoint.api.StackStateSpec;
 import dev.holdpoint.api.StackStateStatus;
+import dev.holdpoint.api.StateSource;
 import dev.holdpoint.api.StateVersion;
 import dev.holdpoint.app.port.Stalled;
 import dev.holdpoint.app.port.StateCustody;
@@ -51,6 +52,11 @@ public final class MemoryCustody implements StateCustody {
             throw new Stalled("there are no bytes of digest " + version.digest);
         }
         return found;
+    }
+
+    @Override
+    public byte[] uploaded(String stack, StateSource source) {
+        throw new Stalled("nothing was uploaded for " + stack);
     }
 
     @Override

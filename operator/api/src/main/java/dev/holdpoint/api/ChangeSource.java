@@ -1,16 +1,17 @@
 package dev.holdpoint.api;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Size;
 import io.fabric8.generator.annotation.ValidationRule;
 import java.util.List;
 
-/** Where the edits are: exactly one of a pushed branch or inline files. */
+/** What a change consists of: exactly one of a pushed branch, inline files or an uploaded state. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 @ValidationRule(
-        value = "has(self.git) != has(self.files)",
+        value = "(has(self.git) ? 1 : 0) + (has(self.files) ? 1 : 0) + (has(self.state) ? 1 : 0) == 1",
         message =
-                "holdpoint/F1: a change has one source; give exactly one of source.git (a pushed branch) or source.files (inline edits)")
+                "holdpoint/F1: a change has one source; give exactly one of source.git (a pushed branch), source.files (inline edits) or source.state (an import)")
 @ValidationRule(
         value =
                 "!has(self.files) || self.files.map(f, size(f.?content.orValue('')) + size(f.?contentBase64.orValue(''))).sum() <= 350000",
@@ -23,4 +24,7 @@ public final class ChangeSource {
     /** Small edits inline, 64 files and 256 KiB in all. */
     @Size(min = 1, max = 64)
     public List<FileEditSpec> files;
+
+    @JsonPropertyDescription("An uploaded state to import into a stack that has none. Set by `holdpoint state import`.")
+    public StateSource state;
 }

@@ -1,6 +1,7 @@
 package dev.holdpoint.app.port;
 
 import dev.holdpoint.api.StackState;
+import dev.holdpoint.api.StateSource;
 import dev.holdpoint.api.StateVersion;
 import dev.holdpoint.core.digest.Sha256;
 import java.util.List;
@@ -32,6 +33,13 @@ public interface StateCustody {
      * @throws Stalled if they are missing or are other ones
      */
     byte[] bytes(StateVersion version);
+
+    /**
+     * A state that was uploaded for an import into this stack, verified by its digest. Run accounts cannot read it.
+     *
+     * @throws Stalled if it is missing, is another stack's upload, or has another digest
+     */
+    byte[] uploaded(String stack, StateSource source);
 
     /**
      * Takes the lock for one order: holder, fence + 1 and lastOrder in one write.

@@ -4,6 +4,7 @@ import dev.holdpoint.api.LedgerHead;
 import dev.holdpoint.api.LockStatus;
 import dev.holdpoint.api.StackState;
 import dev.holdpoint.api.StackStateStatus;
+import dev.holdpoint.api.StateSource;
 import dev.holdpoint.api.StateVersion;
 import dev.holdpoint.app.port.Seal;
 import dev.holdpoint.app.port.Stalled;
@@ -34,12 +35,14 @@ public final class KubeStateCustody implements StateCustody {
 
     private final KubernetesClient client;
     private final StateBytes bytes;
+    private final StateUploads uploads;
     private final Clock clock;
 
     /** @param seal closes states; a run's opens none */
     public KubeStateCustody(KubernetesClient client, Clock clock, Seal seal) {
         this.client = client;
         this.bytes = new StateBytes(client, seal);
+        this.uploads = new StateUploads(client, seal);
         this.clock = clock;
     }
 
@@ -71,6 +74,11 @@ public final class KubeStateCustody implements StateCustody {
     @Override
     public byte[] bytes(StateVersion version) {
         return bytes.load(version);
+    }
+
+    @Override
+    public byte[] uploaded(String stack, StateSource source) {
+        return uploads.load(stack, source);
     }
 
     @Override

@@ -15,13 +15,17 @@ public final class StoredState {
     private StoredState() {}
 
     static byte[] of(byte[] state, Seal seal) {
+        return of(state, seal, WHAT);
+    }
+
+    static byte[] of(byte[] state, Seal seal, String context) {
         ByteArrayOutputStream compressed = new ByteArrayOutputStream();
         try (GZIPOutputStream out = new GZIPOutputStream(compressed)) {
             out.write(state);
         } catch (IOException e) {
             throw new UncheckedIOException("memory cannot fail so", e);
         }
-        return seal.close(compressed.toByteArray(), WHAT);
+        return seal.close(compressed.toByteArray(), context);
     }
 
     /**
@@ -32,7 +36,11 @@ public final class StoredState {
      * @throws dev.holdpoint.app.port.Stalled if it was closed with another key
      */
     public static byte[] open(byte[] stored, Seal seal, int limit) throws IOException {
-        try (GZIPInputStream in = new GZIPInputStream(new ByteArrayInputStream(seal.open(stored, WHAT)))) {
+        return open(stored, seal, WHAT, limit);
+    }
+
+    static byte[] open(byte[] stored, Seal seal, String context, int limit) throws IOException {
+        try (GZIPInputStream in = new GZIPInputStream(new ByteArrayInputStream(seal.open(stored, context)))) {
             return in.readNBytes(limit);
         }
     }

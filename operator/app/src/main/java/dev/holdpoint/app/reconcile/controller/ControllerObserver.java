@@ -52,6 +52,7 @@ final class ControllerObserver {
     private final RunBook book;
     private final ApplyRuns applies;
     private final HeldElsewhere elsewhere;
+    private final UploadCheck uploads;
     private final Neighbours neighbours;
     private final Successions successions;
     private final WaitingRenders waiting;
@@ -65,6 +66,7 @@ final class ControllerObserver {
         this.book = parts.book();
         this.applies = new ApplyRuns(ports.runs(), ports.clock(), ports.steady());
         this.elsewhere = new HeldElsewhere(ports);
+        this.uploads = new UploadCheck(ports);
         this.neighbours = parts.neighbours();
         this.successions = parts.successions();
         this.waiting = new WaitingRenders(ports.runs(), System::nanoTime);
@@ -127,7 +129,7 @@ final class ControllerObserver {
         Facts facts =
                 new Facts(stage, new Settings.InForce(scene.settings().digest().hex()));
         int round = facts.round(scene.change());
-        ChangeBranch.Found branch = branches.of(scene);
+        ChangeBranch.Found branch = uploads.checked(scene, branches.of(scene));
         facts.source = branch.source();
         if (stage == Stage.REFUSED
                 && branch.source() instanceof Source.Refused refused

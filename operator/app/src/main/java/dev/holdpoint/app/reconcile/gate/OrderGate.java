@@ -6,6 +6,7 @@ import dev.holdpoint.api.OrderStatus;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.PolicySpec;
 import dev.holdpoint.api.StackState;
+import dev.holdpoint.api.StateSource;
 import dev.holdpoint.api.StateVersion;
 import dev.holdpoint.app.derive.Calendars;
 import dev.holdpoint.app.derive.KnownSecrets;
@@ -87,12 +88,24 @@ final class OrderGate implements ApplyGate {
     public Opening open(byte[] planJson) {
         rendered = Optional.of(planJson);
         try {
-            return judge(planJson)
-                    .<Opening>map(Opening.Stop::new)
-                    .orElseGet(() -> new Opening.Go(held.getStatus().lock.order, held.getStatus().lock.fence));
+            return judge(planJson).<Opening>map(Opening.Stop::new).orElseGet(this::proceed);
         } catch (Unavailable | Stalled e) {
             return stop(e.getMessage());
         }
+    }
+
+    /** The plan of an import is never applied: its order consists of storing the approved state. */
+    private Opening proceed() {
+        if (!sight.isImport()) {
+            return new Opening.Go(held.getStatus().lock.order, held.getStatus().lock.fence);
+        }
+        byte[] state = assignment.state().orElseThrow();
+        if (!patiently(() -> store(state))) {
+            return stop("the imported state was not stored: this pod lost the state lock");
+        }
+        patiently(() -> finish(
+                new ApplyOutcome.Applied(0, StateHead.read(state).orElseThrow().serial())));
+        return new Opening.Stop("the state is imported; an import runs no apply");
     }
 
     /** Why the engine may not start; empty when the order is claimed and everything held twice. */
@@ -150,7 +163,7 @@ final class OrderGate implements ApplyGate {
      * What does not answer is asked again: an outage of seconds must not end an order that people approved. Nor must a refusal: an
      * API server that was just started permits nothing until it has read its roles.
      */
-    private OrderSight.Look patiently(Supplier<OrderSight.Look> look) {
+    private <T> T patiently(Supplier<T> look) {
         Instant end = ports.steady().instant().plus(LONGEST);
         int refused = 0;
         for (int left = TRIES;
@@ -309,13 +322,32 @@ final class OrderGate implements ApplyGate {
         if (held == null) {
             return isConcluded();
         }
+        boolean imported = isImported();
         long serialAfter =
                 new StateView(held).current().map((StateVersion v) -> v.serial).orElse(0L);
-        parts.outcomes().ended(subject, scrubbed(outcome), serialBefore, serialAfter);
+        if (imported) {
+            parts.outcomes().imported(subject, serialAfter);
+        } else {
+            parts.outcomes().ended(subject, scrubbed(outcome), serialBefore, serialAfter);
+        }
         // What stands in the status counts: it may have been written by this pod's companion before it was killed.
         ports.custody().release(held, subject.podUid(), sight.change().getStatus().phase == Phase.Applied);
         held = null;
         return true;
+    }
+
+    /** Read from the StackState, because the write may be one whose answer was lost, or one from before a restart. */
+    private boolean isImported() {
+        StateSource upload = sight.change().getSpec().source.state;
+        if (upload == null) {
+            return false;
+        }
+        held = ports.custody().find(subject.stack()).filter(this::isMine).orElse(held);
+        return new StateView(held)
+                .current()
+                .filter(current ->
+                        current.digest.equals(upload.digest) && current.fence.equals(held.getStatus().lock.fence))
+                .isPresent();
     }
 
     /** Started again, the companion knows neither plan nor state any more, so it cannot tell what is secret in words. */

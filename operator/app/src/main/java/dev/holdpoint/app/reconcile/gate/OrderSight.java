@@ -13,6 +13,7 @@ import dev.holdpoint.app.reconcile.scene.ChangeBranch;
 import dev.holdpoint.app.reconcile.scene.RoundJudge;
 import dev.holdpoint.app.reconcile.scene.Scene;
 import dev.holdpoint.app.reconcile.scene.Scenery;
+import dev.holdpoint.app.reconcile.scene.StateImports;
 import dev.holdpoint.app.reconcile.scene.StateView;
 import dev.holdpoint.app.scan.StaticScan;
 import dev.holdpoint.core.approval.Approval;
@@ -31,6 +32,7 @@ final class OrderSight {
     private final GateSubject subject;
     private final RunDesk.Assignment assignment;
     private Optional<Set<String>> secrets = Optional.empty();
+    private boolean isImport;
 
     OrderSight(Ports ports, GateParts parts, GateSubject subject, RunDesk.Assignment assignment) {
         this.ports = ports;
@@ -69,7 +71,13 @@ final class OrderSight {
         };
     }
 
+    /** Whether the change, as last read by {@link #look}, imports a state. */
+    boolean isImport() {
+        return isImport;
+    }
+
     private Look look(Scene scene, byte[] planJson) {
+        isImport = StateImports.source(scene).isPresent();
         // The status may be that of a restored etcd; the ledger is not restored with it.
         if (scene.history().ended(subject.uid())) {
             return Look.stops("the ledger says that this change has ended; its status is an older one");
@@ -117,7 +125,7 @@ final class OrderSight {
     }
 
     private Optional<String> stateProblem(Scene scene) {
-        Optional<String> registered = new StateView(scene.state()).current().map(v -> v.digest);
+        Optional<String> registered = StateImports.plannedDigest(scene);
         Optional<String> served = assignment.state().map(Sha256::of).map(Sha256::hex);
         return registered.equals(served)
                 ? Optional.empty()

@@ -56,6 +56,19 @@ final class OutcomeReporter {
         });
     }
 
+    /** Writes that the state of an import is stored; safe to repeat. */
+    void imported(GateSubject subject, long serial) {
+        OutcomeStatus status = new OutcomeStatus();
+        status.result = OutcomeResult.Applied;
+        status.serialBefore = 0L;
+        status.serialAfter = serial;
+        status.message = "state imported at serial " + serial;
+        write(subject, Phase.Applying, Actor.HOLDPOINT, status.message, s -> {
+            s.phase = Phase.Applied;
+            s.outcome = status;
+        });
+    }
+
     private static Actor next(Phase phase) {
         return phase == Phase.Applied ? Actor.HOLDPOINT : Actor.REQUESTER;
     }

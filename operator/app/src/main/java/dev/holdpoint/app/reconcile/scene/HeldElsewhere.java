@@ -2,20 +2,24 @@ package dev.holdpoint.app.reconcile.scene;
 
 import dev.holdpoint.api.StackState;
 import dev.holdpoint.api.StateVersion;
+import dev.holdpoint.app.derive.ImportDerivation;
 import dev.holdpoint.app.derive.Preview;
 import dev.holdpoint.app.port.Stalled;
+import dev.holdpoint.app.port.StateHead;
 import dev.holdpoint.app.reconcile.Ports;
 import dev.holdpoint.core.flow.Objection;
 import dev.holdpoint.core.plan.Address;
 import dev.holdpoint.core.plan.Thing;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * What a plan imports although the state of another stack has it: two stacks with one thing undo each other's work, and either
- * can destroy it. Other stacks move on while people read, so no review can say this and be derived again (ADR 0038).
+ * Finds imported resources that another stack already manages. Two stacks with one resource undo each other's work, and either
+ * can destroy it. Other stacks change during a review, so this check cannot be part of the reproducible review text.
  */
 public final class HeldElsewhere {
     private static final String RULE = "adopts";
@@ -27,50 +31,69 @@ public final class HeldElsewhere {
     }
 
     /**
-     * One for each thing that is taken; none, and nothing is read, when the plan imports nothing.
+     * One objection for each such resource. Reads nothing when the change imports nothing.
      *
-     * @throws Stalled when another stack's state cannot be read: it may have the thing
+     * @throws Stalled when another stack's state cannot be read, since it may contain the resource
      */
     public List<Objection> of(Scene scene, Preview preview) {
         Map<String, Thing> imported = preview.derived().imported();
-        return imported.isEmpty()
-                ? List.of()
-                : ports.custody().all().stream()
-                        .filter(other -> !other.getSpec().stack.equals(scene.stack()))
-                        .flatMap(other -> in(other, imported))
-                        .toList();
+        if (imported.isEmpty()) {
+            return List.of();
+        }
+        Optional<String> lineage = StateImports.source(scene)
+                .flatMap(upload -> StateHead.read(ports.custody().uploaded(scene.stack(), upload)))
+                .map(StateHead::lineage);
+        return ports.custody().all().stream()
+                .filter(other -> !other.getSpec().stack.equals(scene.stack()))
+                .flatMap(other -> in(other, imported, lineage))
+                .toList();
     }
 
-    private Stream<Objection> in(StackState other, Map<String, Thing> imported) {
+    /** @param lineage of the uploaded state; empty for {@code import} blocks */
+    private Stream<Objection> in(StackState other, Map<String, Thing> imported, Optional<String> lineage) {
         Optional<StateVersion> version = new StateView(other).current();
         if (version.isEmpty()) {
             return Stream.empty();
         }
         String stack = other.getSpec().stack;
-        Map<String, Thing> things = ports.rounds()
+        Map<String, Thing> theirs = ports.rounds()
                 .things(ports.custody().bytes(version.get()))
                 .orElseThrow(
                         () -> new Stalled(
                                 "the state of the stack " + stack
                                         + " cannot be read, so nobody knows whether it has what is imported here; mend that state, or leave the import out"));
+        Map<String, List<String>> byKey = new HashMap<>();
+        theirs.forEach((address, resource) -> resource.keys()
+                .forEach(key ->
+                        byKey.computeIfAbsent(key, any -> new ArrayList<>()).add(address)));
+        // Two accounts may give out the same id, so an id alone counts only between copies of one state.
+        boolean copy = lineage.equals(Optional.of(version.get().lineage));
         return imported.entrySet().stream()
                 .sorted(Map.Entry.comparingByKey())
-                .flatMap(one -> things.entrySet().stream()
-                        .filter(there -> isOne(one.getValue(), there.getValue()))
-                        .map(Map.Entry::getKey)
+                .flatMap(one -> one.getValue()
+                        .keys()
+                        .flatMap(key -> byKey.getOrDefault(key, List.of()).stream())
+                        .filter(address -> one.getValue().is(theirs.get(address))
+                                && (copy || one.getValue().isSure(theirs.get(address))))
                         .sorted()
                         .limit(1)
-                        .map(address -> objection(one.getKey(), stack, address)));
+                        // Instance keys may be secret.
+                        .map(Address::configured)
+                        .map(there -> lineage.isPresent()
+                                ? inUpload(Address.configured(one.getKey()), stack, there)
+                                : inImportBlock(one.getKey(), stack, there)));
     }
 
-    /** An id alone may be given out by two accounts, or by two clusters: people are asked about that, as of every import. */
-    private static boolean isOne(Thing one, Thing other) {
-        return one.isSure(other) && one.is(other);
+    private static Objection inUpload(String address, String stack, String there) {
+        return new Objection(
+                ImportDerivation.RULE.name(),
+                address,
+                "the stack " + stack + " already manages this resource, as " + there + ".",
+                "Check that this is the right state. If so, remove the resource from a copy of it with `tofu state rm`, or"
+                        + " from " + stack + " with a `removed` block, and import again.");
     }
 
-    private static Objection objection(String address, String stack, String there) {
-        // Keys of instances are no one else's to read.
-        String place = Address.configured(there);
+    private static Objection inImportBlock(String address, String stack, String place) {
         return new Objection(
                 RULE,
                 address,

@@ -70,7 +70,7 @@ public final class RoundReader {
                 standing.baseTree(),
                 standing.base(),
                 standing.changeCommit(),
-                current.map(ports.custody()::bytes),
+                StateImports.plannedState(scene, ports.custody()),
                 state.established()));
     }
 

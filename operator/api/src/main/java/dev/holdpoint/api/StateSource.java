@@ -1,0 +1,23 @@
+package dev.holdpoint.api;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import io.fabric8.generator.annotation.Pattern;
+import io.fabric8.generator.annotation.Required;
+import io.fabric8.generator.annotation.Size;
+import java.util.List;
+
+/** An uploaded state that a change asks to import. */
+@JsonInclude(JsonInclude.Include.NON_NULL)
+public final class StateSource {
+    @JsonPropertyDescription("SHA-256 of the state as UTF-8. Approvals are bound to this digest.")
+    @Required
+    @Pattern("^[0-9a-f]{64}$")
+    @Size(max = 64)
+    public String digest;
+
+    @JsonPropertyDescription("Names of the Secrets in holdpoint-state that contain the upload, in order.")
+    @Required
+    @Size(min = 1, max = 96)
+    public List<@Size(max = 253) String> secrets;
+}
