@@ -20,7 +20,7 @@ spec:
       name: Stack
       priority: 0
       type: string
-    - jsonPath: .status.branch.name
+    - jsonPath: .status.reviewAt
       name: PR
       priority: 0
       type: string
@@ -501,6 +501,49 @@ spec:
                     - Normal
                     type: string
                 type: object
+              pullRequest:
+                description: "The pull request, where the repository names a forge."
+                properties:
+                  comment:
+                    description: The id of the comment that shows the plan.
+                    minimum: 1.0
+                    type: integer
+                  nextActor:
+                    description: "Who must act on the problem: platform, or holdpoint when it retries by itself."
+                    maxLength: 64
+                    type: string
+                  number:
+                    description: Its number on the forge; absent until it is opened.
+                    minimum: 1.0
+                    type: integer
+                  problem:
+                    description: Why the pull request is not up to date.
+                    maxLength: 1024
+                    type: string
+                  reviewersRound:
+                    description: The last round for which reviewers were requested.
+                    minimum: 1.0
+                    type: integer
+                  state:
+                    description: Open until Holdpoint has made its last update to the pull request.
+                    enum:
+                    - Closed
+                    - Merged
+                    - Open
+                    type: string
+                  url:
+                    description: Its web page.
+                    maxLength: 1024
+                    type: string
+                  withdrawal:
+                    description: "Set when the pull request was closed or merged by hand before the apply, which withdraws the change."
+                    maxLength: 1024
+                    type: string
+                type: object
+              reviewAt:
+                description: "Where to review the change: the pull request's URL, or without a forge the branch."
+                maxLength: 1024
+                type: string
               round:
                 maximum: 1000.0
                 minimum: 1.0
@@ -551,6 +594,10 @@ spec:
                     person:
                       maxLength: 63
                       type: string
+                    review:
+                      description: "The id of the pull request review, for an approval or rejection made on the forge."
+                      minimum: 1.0
+                      type: integer
                     tag:
                       maxLength: 255
                       type: string

@@ -81,10 +81,32 @@ spec:
                       maxItems: 8
                       type: array
                       x-kubernetes-list-type: atomic
+                    forgeAccounts:
+                      description: "Accounts whose pull request reviews count, on stacks with forgeReviews: Count."
+                      items:
+                        properties:
+                          forge:
+                            description: "The forge's address without https://, such as git.example.com."
+                            maxLength: 253
+                            pattern: "^[a-z0-9][-a-z0-9.]*(:[0-9]+)?(/[-A-Za-z0-9._~]+)*$"
+                            type: string
+                          id:
+                            description: The account's numeric id on that forge.
+                            minimum: 1.0
+                            type: integer
+                        required:
+                        - forge
+                        - id
+                        type: object
+                      maxItems: 8
+                      minItems: 1
+                      type: array
+                      x-kubernetes-list-type: atomic
                     fullName:
                       maxLength: 200
                       type: string
                     keys:
+                      description: SSH keys for signed tags and settings. A person who only reviews on a forge needs none.
                       items:
                         properties:
                           added:
@@ -121,7 +143,6 @@ spec:
                       type: array
                       x-kubernetes-list-type: atomic
                   required:
-                  - keys
                   - name
                   type: object
                 maxItems: 256

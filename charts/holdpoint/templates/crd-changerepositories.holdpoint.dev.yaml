@@ -46,6 +46,23 @@ spec:
               caBundle:
                 maxLength: 65536
                 type: string
+              forge:
+                description: "The forge that hosts the repository. With it, every change gets a pull request."
+                properties:
+                  type:
+                    description: The forge's software.
+                    enum:
+                    - Forgejo
+                    - Gitea
+                    type: string
+                  url:
+                    description: "The repository's web page, as https://HOST/OWNER/NAME. Needed only when spec.url is an ssh URL."
+                    maxLength: 512
+                    pattern: "^https://[^ @?#]+$"
+                    type: string
+                required:
+                - type
+                type: object
               hostKey:
                 maxLength: 4096
                 type: string
@@ -75,7 +92,7 @@ spec:
             - version
             type: object
             x-kubernetes-validations:
-            - rule: self.version == oldSelf.version + 1 || (self.version == oldSelf.version && self.attestorKey == oldSelf.attestorKey && self.baseBranch == oldSelf.baseBranch && has(self.caBundle) == has(oldSelf.caBundle) && (!has(self.caBundle) || self.caBundle == oldSelf.caBundle) && has(self.hostKey) == has(oldSelf.hostKey) && (!has(self.hostKey) || self.hostKey == oldSelf.hostKey) && self.operatorKey == oldSelf.operatorKey && self.url == oldSelf.url)
+            - rule: self.version == oldSelf.version + 1 || (self.version == oldSelf.version && self.attestorKey == oldSelf.attestorKey && self.baseBranch == oldSelf.baseBranch && has(self.caBundle) == has(oldSelf.caBundle) && (!has(self.caBundle) || self.caBundle == oldSelf.caBundle) && has(self.forge) == has(oldSelf.forge) && (!has(self.forge) || self.forge == oldSelf.forge) && has(self.hostKey) == has(oldSelf.hostKey) && (!has(self.hostKey) || self.hostKey == oldSelf.hostKey) && self.operatorKey == oldSelf.operatorKey && self.url == oldSelf.url)
               message: "holdpoint/S1: raise spec.version by one with every edit; within a version only signatures may change"
               reason: FieldValueForbidden
           status:

@@ -1,6 +1,7 @@
 package dev.holdpoint.api;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Max;
 import io.fabric8.generator.annotation.Min;
 import io.fabric8.generator.annotation.Size;
@@ -44,6 +45,13 @@ public final class ChangeStatus {
     public String message;
 
     public BranchStatus branch;
+
+    @JsonPropertyDescription("The pull request, where the repository names a forge.")
+    public PullRequestStatus pullRequest;
+
+    @Size(max = 1024)
+    @JsonPropertyDescription("Where to review the change: the pull request's URL, or without a forge the branch.")
+    public String reviewAt;
 
     public PlanStatus plan;
 

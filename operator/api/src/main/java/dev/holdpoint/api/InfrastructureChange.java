@@ -15,7 +15,7 @@ import io.fabric8.kubernetes.model.annotation.Version;
 @Plural("infrastructurechanges")
 @ShortNames("ichg")
 @AdditionalPrinterColumn(name = "Stack", jsonPath = ".status.stack")
-@AdditionalPrinterColumn(name = "PR", jsonPath = ".status.branch.name")
+@AdditionalPrinterColumn(name = "PR", jsonPath = ".status.reviewAt")
 @AdditionalPrinterColumn(name = "Plan", jsonPath = ".status.summary")
 @AdditionalPrinterColumn(name = "Tier", jsonPath = ".status.tier")
 @AdditionalPrinterColumn(name = "Approvals", jsonPath = ".status.approvals")

@@ -1,6 +1,7 @@
 package dev.holdpoint.api;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Pattern;
 import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
@@ -26,9 +27,13 @@ public final class PersonSpec {
     @Size(max = 8)
     public List<@Size(max = 253) String> accounts;
 
-    @Required
     @Size(min = 1, max = 8)
+    @JsonPropertyDescription("SSH keys for signed tags and settings. A person who only reviews on a forge needs none.")
     public List<PersonKey> keys;
+
+    @Size(min = 1, max = 8)
+    @JsonPropertyDescription("Accounts whose pull request reviews count, on stacks with forgeReviews: Count.")
+    public List<ForgeAccountSpec> forgeAccounts;
 
     /** Stacks this person may vote on; all when absent. */
     @Size(max = 64)

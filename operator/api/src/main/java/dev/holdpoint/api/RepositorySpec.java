@@ -1,6 +1,7 @@
 package dev.holdpoint.api;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Max;
 import io.fabric8.generator.annotation.Min;
 import io.fabric8.generator.annotation.Pattern;
@@ -48,4 +49,7 @@ public final class RepositorySpec {
     @Required
     @Size(max = 2048)
     public String attestorKey;
+
+    @JsonPropertyDescription("The forge that hosts the repository. With it, every change gets a pull request.")
+    public ForgeSpec forge;
 }

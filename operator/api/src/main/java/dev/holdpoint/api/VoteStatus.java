@@ -1,6 +1,8 @@
 package dev.holdpoint.api;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import io.fabric8.generator.annotation.Min;
 import io.fabric8.generator.annotation.Pattern;
 import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
@@ -25,6 +27,10 @@ public final class VoteStatus {
     @Pattern("^[0-9a-f]{40}$")
     @Size(max = 40)
     public String object;
+
+    @Min(1)
+    @JsonPropertyDescription("The id of the pull request review, for an approval or rejection made on the forge.")
+    public Long review;
 
     /** Why it does not count. */
     @Size(max = 512)

@@ -65,7 +65,7 @@ class CrdsTest {
         assertThat(columns)
                 .containsExactly(
                         "Stack .status.stack",
-                        "PR .status.branch.name",
+                        "PR .status.reviewAt",
                         "Plan .status.summary",
                         "Tier .status.tier",
                         "Approvals .status.approvals",

@@ -8,6 +8,7 @@ import dev.holdpoint.core.approval.Parsed;
 import dev.holdpoint.core.approval.Poll;
 import dev.holdpoint.core.approval.Quorum;
 import dev.holdpoint.core.approval.Recorded;
+import dev.holdpoint.core.approval.ReviewVerifier;
 import dev.holdpoint.core.approval.Roster;
 import dev.holdpoint.core.approval.RoundFacts;
 import dev.holdpoint.core.approval.Template;
@@ -21,6 +22,7 @@ import dev.holdpoint.core.record.History;
 import dev.holdpoint.core.record.PlanApproved;
 import dev.holdpoint.core.record.PodIntended;
 import dev.holdpoint.core.record.Proven;
+import dev.holdpoint.core.record.ReviewWitnessed;
 import dev.holdpoint.core.record.SettingsRecorded;
 import dev.holdpoint.core.record.VoteRecorded;
 import dev.holdpoint.core.verdict.Tier;
@@ -38,11 +40,13 @@ import java.util.Set;
  * Judges every recorded decision once more, from what is attached to it and the roster of that time: each vote by all
  * steps, each approval by the settings that it rests on and by a ballot with the quorum that they ask for. What cannot
  * be judged without the cluster (that the verdict on the plan gives this tier; that plan, inputs and state were current
- * when the attestor looked) is not: there the entry is the attestor's signed word.
+ * when the attestor looked) is not: there the entry is the attestor's signed word. So is the fact that a
+ * forge review existed; who may give one, and for which commit, is checked.
  */
 public final class DecisionAudit {
     private final RecordedSettings settings;
     private final Map<Round, List<VoteRecorded>> heard = new HashMap<>();
+    private final Map<Round, List<ReviewWitnessed>> witnessed = new HashMap<>();
     private List<Proven> before = List.of();
 
     private record Round(String changeUid, int round) {
@@ -86,6 +90,8 @@ public final class DecisionAudit {
                         ? Optional.of("no roster was in force")
                         : problem(judged(vote, vote.poll(), roster.get(), time));
             }
+            case ReviewWitnessed seen ->
+                roster.isEmpty() ? Optional.of("no roster was in force") : review(seen, roster.get(), time);
             case PlanApproved approved ->
                 roster.isEmpty() ? Optional.of("no roster was in force") : approval(approved, roster.get(), time);
             case SettingsRecorded it -> Optional.empty();
@@ -93,6 +99,37 @@ public final class DecisionAudit {
             case ChangeRefused it -> Optional.empty();
             case ChangeEnded it -> Optional.empty();
         };
+    }
+
+    private Optional<String> review(ReviewWitnessed seen, Roster roster, Instant time) {
+        List<ReviewWitnessed> standing =
+                witnessed.computeIfAbsent(Round.of(seen.poll().template()), round -> new ArrayList<>());
+        standing.removeIf(
+                earlier -> earlier.review().digest().equals(seen.review().digest()));
+        if (seen.review().dismissed()) {
+            return Optional.empty();
+        }
+        standing.add(seen);
+        return problem(judged(seen, seen.poll(), roster, time));
+    }
+
+    private static Parsed<Vote> judged(ReviewWitnessed seen, Poll poll, Roster roster, Instant time) {
+        return switch (new ReviewVerifier(poll, roster, seen.published())
+                .verify(seen.review(), asNamed(poll.template()), time)) {
+            case ReviewVerifier.Result.Ignored ignored ->
+                new Parsed.Bad<>(
+                        "the review does not count: " + ignored.finding().message());
+            case ReviewVerifier.Result.Counts(var review, var vote) ->
+                vote.person().equals(seen.person())
+                        ? new Parsed.Ok<>(vote)
+                        : new Parsed.Bad<>("the entry says " + seen.person() + ", but " + review.account() + " is "
+                                + vote.person() + "'s");
+        };
+    }
+
+    private static RoundFacts asNamed(Template template) {
+        Template.Pins pins = template.pins();
+        return new RoundFacts(template.round(), pins.plan(), pins.inputs(), pins.settings(), template.state());
     }
 
     private static Optional<String> problem(Parsed<Vote> vote) {
@@ -103,14 +140,8 @@ public final class DecisionAudit {
     }
 
     private static Parsed<Vote> judged(VoteRecorded recorded, Poll poll, Roster roster, Instant time) {
-        Template template = poll.template();
-        RoundFacts asNamed = new RoundFacts(
-                template.round(),
-                template.pins().plan(),
-                template.pins().inputs(),
-                template.pins().settings(),
-                template.state());
-        return switch (new VoteVerifier(poll, roster).verify(recorded.tag(), asNamed, time)) {
+
+        return switch (new VoteVerifier(poll, roster).verify(recorded.tag(), asNamed(poll.template()), time)) {
             case VoteCheck.Unsound unsound ->
                 new Parsed.Bad<>(
                         "the vote does not verify: " + unsound.finding().message());
@@ -174,14 +205,18 @@ public final class DecisionAudit {
         List<VoteRecorded> votes = heard.getOrDefault(Round.of(approved.template()), List.of());
         List<Vote> sound = new ArrayList<>();
         for (VoteRecorded vote : votes) {
-            Poll poll = new Poll(
-                    approved.template(),
-                    approved.previewCommit(),
-                    approved.place().stack(),
-                    vote.poll().origin());
-            judged(vote, poll, roster, time).ok().ifPresent(sound::add);
+            judged(vote, poll(approved, vote.poll()), roster, time).ok().ifPresent(sound::add);
         }
-        Ballot ballot = Ballot.judge(approved.template(), sound, recorded(votes), quorum);
+        // The recorded settings are those that the approval names: quorum() has compared their digest.
+        boolean countsReviews = StackDocuments.recorded(before, approved.place().stack())
+                .filter(StackDocuments::countsReviews)
+                .isPresent();
+        List<ReviewWitnessed> reviews =
+                countsReviews ? witnessed.getOrDefault(Round.of(approved.template()), List.of()) : List.of();
+        for (ReviewWitnessed seen : reviews) {
+            judged(seen, poll(approved, seen.poll()), roster, time).ok().ifPresent(sound::add);
+        }
+        Ballot ballot = Ballot.judge(approved.template(), sound, recorded(votes, reviews), quorum);
         return switch (ballot) {
             case Ballot.Pending pending ->
                 Optional.of("its quorum is not there: " + String.join(", ", pending.missing()));
@@ -197,8 +232,15 @@ public final class DecisionAudit {
         };
     }
 
-    private static Recorded recorded(List<VoteRecorded> votes) {
+    private static Poll poll(PlanApproved approved, Poll voted) {
+        return new Poll(
+                approved.template(), approved.previewCommit(), approved.place().stack(), voted.origin());
+    }
+
+    /** A rejection by review needs no entry here: the chain itself refuses an approval after one. */
+    private static Recorded recorded(List<VoteRecorded> votes, List<ReviewWitnessed> reviews) {
         Set<Sha256> digests = new HashSet<>();
+        reviews.forEach(seen -> digests.add(seen.review().digest()));
         Set<String> rejected = new HashSet<>();
         Set<String> withdrawn = new HashSet<>();
         for (VoteRecorded vote : votes) {

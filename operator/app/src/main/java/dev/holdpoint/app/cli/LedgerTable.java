@@ -8,6 +8,7 @@ import dev.holdpoint.core.record.ChangeRefused;
 import dev.holdpoint.core.record.PlanApproved;
 import dev.holdpoint.core.record.PodIntended;
 import dev.holdpoint.core.record.Proven;
+import dev.holdpoint.core.record.ReviewWitnessed;
 import dev.holdpoint.core.record.SettingsRecorded;
 import dev.holdpoint.core.record.VoteRecorded;
 import java.time.temporal.ChronoUnit;
@@ -34,7 +35,15 @@ final class LedgerTable {
             case VoteRecorded vote ->
                 vote.person() + ": " + vote.decision().word() + " "
                         + change(vote.poll().template()) + ", plan "
-                        + brief(vote.poll().template().pins().plan());
+                        + brief(vote.poll().template().pins().plan()) + " (signed by " + vote.person() + ")";
+            case ReviewWitnessed seen ->
+                seen.person() + ": "
+                        + (seen.review().dismissed()
+                                ? "approval dismissed,"
+                                : seen.review().decision().word()) + " "
+                        + change(seen.poll().template()) + ", plan "
+                        + brief(seen.poll().template().pins().plan())
+                        + " (review of pull request " + seen.review().pullRequest() + ", witnessed by the attestor)";
             case PlanApproved approved ->
                 change(approved.template()) + ", plan " + brief(approved.plan()) + ": order "
                         + approved.place().order() + " of " + approved.place().stack() + ", by "

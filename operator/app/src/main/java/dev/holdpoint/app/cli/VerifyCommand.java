@@ -1,5 +1,6 @@
 package dev.holdpoint.app.cli;
 
+import dev.holdpoint.app.audit.ApprovalProof;
 import dev.holdpoint.app.audit.DecisionAudit;
 import dev.holdpoint.app.audit.LedgerProof;
 import dev.holdpoint.core.digest.Sha256;
@@ -52,10 +53,18 @@ public final class VerifyCommand implements Callable<Integer> {
      * @param entries how many, when they hold
      * @param head digest of the last one, in hexadecimal
      * @param brokenAt the first file or entry that does not hold
+     * @param approvals whether each was signed by the person or witnessed by the attestor
      */
-    record Answer(String format, String result, Long entries, String head, String brokenAt, String why) {
-        Answer(String result, Long entries, String head, String brokenAt, String why) {
-            this("holdpoint.dev/ledger/v1", result, entries, head, brokenAt, why);
+    record Answer(
+            String format,
+            String result,
+            Long entries,
+            String head,
+            String brokenAt,
+            String why,
+            List<ApprovalProof> approvals) {
+        Answer(String result, Long entries, String head, String brokenAt, String why, List<ApprovalProof> approvals) {
+            this("holdpoint.dev/ledger/v1", result, entries, head, brokenAt, why, approvals);
         }
     }
 
@@ -84,7 +93,7 @@ public final class VerifyCommand implements Callable<Integer> {
 
     private int broken(String file, String why) {
         if (results.areJson()) {
-            results.print(new Answer("broken", null, null, file, why));
+            results.print(new Answer("broken", null, null, file, why, null));
         } else {
             out().println("BROKEN at " + file + ": " + why);
             out().flush();
@@ -112,8 +121,10 @@ public final class VerifyCommand implements Callable<Integer> {
                     sound.history().number(),
                     sound.history().head().hex(),
                     null,
-                    null));
+                    null,
+                    ApprovalProof.of(sound.history())));
         } else {
+            witnessed(ApprovalProof.of(sound.history()));
             conclude(sound, pinned, noted);
         }
         return anchored ? Exit.DONE : Exit.STALLED;
@@ -125,6 +136,16 @@ public final class VerifyCommand implements Callable<Integer> {
             objections.stream()
                     .filter(objection -> objection.entry() == proven.entry().number())
                     .forEach(objection -> out().println("       DOES NOT HOLD: " + objection.why()));
+        }
+    }
+
+    private void witnessed(List<ApprovalProof> approvals) {
+        long witnessed = approvals.stream()
+                .filter(it -> it.proof().equals(ApprovalProof.WITNESSED))
+                .count();
+        if (witnessed > 0) {
+            out().println("Approvals: " + (approvals.size() - witnessed) + " signed by the person, " + witnessed
+                    + " given on the forge and proven only by the attestor's signature.");
         }
     }
 

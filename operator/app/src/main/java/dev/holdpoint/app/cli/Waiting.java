@@ -15,6 +15,7 @@ import dev.holdpoint.core.record.Fact;
 import dev.holdpoint.core.record.PlanApproved;
 import dev.holdpoint.core.record.PodIntended;
 import dev.holdpoint.core.record.Proven;
+import dev.holdpoint.core.record.ReviewWitnessed;
 import dev.holdpoint.core.record.SettingsRecorded;
 import dev.holdpoint.core.record.VoteRecorded;
 import java.nio.charset.StandardCharsets;
@@ -120,6 +121,7 @@ final class Waiting {
             case ChangeEnded ended -> Optional.of(ended.subject());
             case ChangeRefused refused -> Optional.of(refused.subject());
             case VoteRecorded vote -> Optional.empty();
+            case ReviewWitnessed review -> Optional.empty();
             case PlanApproved approved -> Optional.empty();
             case PodIntended intended -> Optional.empty();
             case SettingsRecorded settings -> Optional.empty();
@@ -219,6 +221,12 @@ final class Waiting {
                 satisfied(vote.person() + ": " + vote.decision().word() + ", recorded as entry "
                         + proven.entry().number());
             }
+        }
+        for (ReviewWitnessed seen : ledger.history()
+                .reviews(round.template().subject().uid(), round.template().round())) {
+            rejected |= seen.review().decision() == Decision.REJECT;
+            satisfied(seen.person() + ": " + seen.review().decision().word() + ", by review of pull request "
+                    + seen.review().pullRequest());
         }
         Optional<Roster> roster = ledger.settings().rosterAt(Long.MAX_VALUE);
         for (SignedTag tag : round.tags()) {

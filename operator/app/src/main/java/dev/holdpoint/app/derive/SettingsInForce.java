@@ -3,6 +3,7 @@ package dev.holdpoint.app.derive;
 import dev.holdpoint.api.ChangePolicy;
 import dev.holdpoint.api.ChangeRepository;
 import dev.holdpoint.api.DeletionGuard;
+import dev.holdpoint.api.ForgeReviews;
 import dev.holdpoint.api.GuardSpec;
 import dev.holdpoint.api.InfrastructureStack;
 import dev.holdpoint.api.PolicySpec;
@@ -34,6 +35,16 @@ public record SettingsInForce(
     /** What the policies and the stack's floor say, without the Kubernetes objects around it. */
     public List<PolicySpec> policySpecs() {
         return Floor.under(policies.stream().map(ChangePolicy::getSpec).toList(), stack.getSpec());
+    }
+
+    /** Whether changes get pull requests. */
+    public boolean hasForge() {
+        return repository.getSpec().forge != null;
+    }
+
+    /** Whether reviews of the pull request count as approvals and rejections. */
+    public boolean countsReviews() {
+        return hasForge() && stack.getSpec().forgeReviews == ForgeReviews.Count;
     }
 
     /** The same without one policy. */

@@ -1,12 +1,14 @@
 package dev.holdpoint.app.intake;
 
 import dev.holdpoint.api.InfrastructureChange;
+import dev.holdpoint.core.text.ForgeReferences;
 import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
  * Messages of our commits. The requester's words are claims: quoted line by line, so that none of them is a trailer, and
- * without square brackets, since forges read "[skip ci]" anywhere in a message.
+ * without square brackets, since forges read "[skip ci]" anywhere in a message, or issue references, which would
+ * close issues at the merge.
  */
 final class ChangeMessage {
     private static final int TITLE = 72;
@@ -54,7 +56,7 @@ final class ChangeMessage {
                 .limit(most)
                 .collect(StringBuilder::new, StringBuilder::appendCodePoint, StringBuilder::append)
                 .toString();
-        return plain.strip();
+        return ForgeReferences.disarm(plain.strip());
     }
 
     private static boolean isShown(int c) {

@@ -5,6 +5,7 @@ import dev.holdpoint.app.port.Repository;
 import dev.holdpoint.app.reconcile.RoleParts;
 import dev.holdpoint.app.reconcile.attestor.AttestorAssembly;
 import dev.holdpoint.core.approval.SshSigner;
+import java.util.Map;
 import picocli.CommandLine.Command;
 
 /** The attestor: derives again, verifies votes, approves and records. */
@@ -28,6 +29,6 @@ final class AttestorCommand extends RoleCommand {
         SshSigner signer = files.signer(RoleFiles.KEY);
         AttestorAssembly attestor = new AttestorAssembly(
                 parts, repository -> outside.ledger(repository, signer, serverTime()), outside.docket());
-        return new Working(attestor.reconciler(), attestor.desk(), attestor.watch());
+        return new Working(Map.of("changes", attestor.reconciler()), attestor.desk(), attestor.watch());
     }
 }

@@ -6,6 +6,7 @@ import dev.holdpoint.app.port.Repository;
 import dev.holdpoint.app.reconcile.RoleParts;
 import dev.holdpoint.app.reconcile.controller.ControllerAssembly;
 import java.time.Duration;
+import java.util.Map;
 import picocli.CommandLine.Command;
 
 /** The controller: branches, plans, previews and merges. */
@@ -28,6 +29,9 @@ final class OperatorCommand extends RoleCommand {
     Working assemble(RoleParts parts, Outside outside, RoleFiles files) {
         ControllerAssembly controller = new ControllerAssembly(parts, files.signer(RoleFiles.KEY));
         ReaderDesk desk = new ReaderDesk(controller.desk(), files.reader(RoleFiles.GIT));
-        return new Working(controller.reconciler(), desk, controller.watch());
+        return new Working(
+                Map.of("changes", controller.reconciler(), "pull-requests", controller.pullRequests()),
+                desk,
+                controller.watch());
     }
 }

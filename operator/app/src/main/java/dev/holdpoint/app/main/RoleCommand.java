@@ -22,6 +22,7 @@ import io.javaoperatorsdk.operator.Operator;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicReference;
 import org.slf4j.Logger;
@@ -44,8 +45,8 @@ abstract class RoleCommand implements Callable<Integer> {
         this.asker = asker;
     }
 
-    /** What a role puts to work. */
-    record Working(ChangeReconciler reconciler, RunDesk desk, Runnable watch) {}
+    /** What a role puts to work; the reconcilers are keyed by name. */
+    record Working(Map<String, ChangeReconciler> reconcilers, RunDesk desk, Runnable watch) {}
 
     /** What this role sees of a repository. */
     abstract Repository view(Repository source);
@@ -90,10 +91,15 @@ abstract class RoleCommand implements Callable<Integer> {
         try (HandoverServer handover = new HandoverServer(DESK, Instant.now())) {
             Desk desk = handover.desk(asker, podIp());
             OwnJobs own = new OwnJobs();
-            Working working = assemble(outside.parts(new KubeRuns(client, installation, desk, own)), outside, files);
+            Working working = assemble(
+                    outside.parts(new KubeRuns(client, installation, desk, own))
+                            .with(new RoleForges(
+                                    files.login(RoleFiles.GIT).url(), () -> files.forgeToken(RoleFiles.GIT))),
+                    outside,
+                    files);
             handover.serve(new KubePodProof(client, desk, own), working.desk());
             Operator operator = new Operator(o -> o.withKubernetesClient(client).withCloseClientOnStop(false));
-            operator.register(working.reconciler());
+            working.reconcilers().forEach((name, reconciler) -> operator.register(reconciler, it -> it.withName(name)));
             operator.start();
             Thread watch = Thread.ofVirtual().name("watch").start(working.watch());
             Thread memory = Thread.ofVirtual().name("memory").start(new SpareHeap());

@@ -88,6 +88,19 @@ final class RoleFiles {
         return reader;
     }
 
+    /** The role's token for the forge's API: the key {@code token} or, over https, the Git password. */
+    String forgeToken(Path folder) {
+        Path token = folder.resolve("token");
+        if (Files.exists(token) || Files.exists(stored(token))) {
+            return secret(token).strip();
+        }
+        if (isSsh(url(folder))) {
+            throw new Stalled("an SSH key cannot call the forge's API: add the key token" + ending
+                    + " to the Secrets operator-git and attestor-git (docs/pull-requests.md)");
+        }
+        return login(folder).secret();
+    }
+
     private GitLogin login(Path folder, String whose) {
         String url = url(folder);
         Path file = folder.resolve(whose + secretName(url));

@@ -62,7 +62,16 @@ final class ChangeStatusRule {
                                 variables.edge != 'Rejected>Planning' || variables.attestor
                                   || object.?status.?round.orValue(0) > oldObject.?status.?round.orValue(0)""", "holdpoint/F5: a rejected round is not planned again; a new round must begin"),
                         only("attestor", "approval", "votes"),
-                        only("controller", "branch", "plan", "round", "run", "findings", "tier", "summary"),
+                        only(
+                                "controller",
+                                "branch",
+                                "plan",
+                                "round",
+                                "run",
+                                "findings",
+                                "tier",
+                                "summary",
+                                "pullRequest"),
                         only("apply", "order"),
                         order(),
                         outcome()));

@@ -2,11 +2,13 @@ package dev.holdpoint.app.reconcile;
 
 import dev.holdpoint.api.ChangeStatus;
 import dev.holdpoint.api.InfrastructureChange;
+import dev.holdpoint.api.PullRequestStatus;
 import dev.holdpoint.core.flow.Actor;
 import dev.holdpoint.core.text.Excerpt;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.time.Clock;
+import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
@@ -56,12 +58,20 @@ public final class Reporter {
     }
 
     /** Writes the status if the edit changes it. Returns true when something was written. */
-    public boolean report(InfrastructureChange seen, Actor next, String message, Consumer<ChangeStatus> edit) {
+    public boolean report(InfrastructureChange seen, Actor actor, String message, Consumer<ChangeStatus> edit) {
         InfrastructureChange copy = json.clone(seen);
         ChangeStatus status = copy.getStatus() == null ? new ChangeStatus() : copy.getStatus();
         copy.setStatus(status);
         apply(edit, status);
-        status.message = Excerpt.marked(message, MAX_MESSAGE);
+        Optional<PullRequestStatus> troubled =
+                Optional.ofNullable(status.pullRequest).filter(pull -> pull.problem != null);
+        boolean administrator = troubled.filter(pull -> Actor.PLATFORM.word().equals(pull.nextActor))
+                .isPresent();
+        Actor next = administrator && actor != Actor.REQUESTER ? Actor.PLATFORM : actor;
+        String problem = troubled.filter(pull -> !message.contains(pull.problem))
+                .map(pull -> "; pull request: " + pull.problem)
+                .orElse("");
+        status.message = Excerpt.marked(message + problem, MAX_MESSAGE);
         status.nextActor = next.word();
         status.observedGeneration = seen.getMetadata().getGeneration();
         status.stack = seen.getSpec().stacks.getFirst();

@@ -1,5 +1,6 @@
 package dev.holdpoint.app.reconcile;
 
+import dev.holdpoint.app.port.Forges;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Duration;
 import java.util.concurrent.Executor;
@@ -11,4 +12,24 @@ import java.util.concurrent.Executor;
  * @param beside does what no pass waits for, one after the other
  */
 public record RoleParts(
-        KubernetesClient client, Ports ports, CommitSignatures signatures, Duration watchInterval, Executor beside) {}
+        KubernetesClient client,
+        Ports ports,
+        CommitSignatures signatures,
+        Duration watchInterval,
+        Executor beside,
+        Forges forges) {
+    /** For a process that uses no forge. */
+    public RoleParts(
+            KubernetesClient client,
+            Ports ports,
+            CommitSignatures signatures,
+            Duration watchInterval,
+            Executor beside) {
+        this(client, ports, signatures, watchInterval, beside, Forges.NONE);
+    }
+
+    /** The same parts with these forges. */
+    public RoleParts with(Forges others) {
+        return new RoleParts(client, ports, signatures, watchInterval, beside, others);
+    }
+}

@@ -1,12 +1,14 @@
 package dev.holdpoint.app.settings;
 
 import dev.holdpoint.api.AgentSpec;
+import dev.holdpoint.api.ForgeAccountSpec;
 import dev.holdpoint.api.PersonKey;
 import dev.holdpoint.api.PersonSpec;
 import dev.holdpoint.api.RosterSpec;
 import dev.holdpoint.api.SettingsQuorum;
 import dev.holdpoint.api.TierName;
 import dev.holdpoint.core.approval.Agent;
+import dev.holdpoint.core.approval.ForgeAccount;
 import dev.holdpoint.core.approval.Parsed;
 import dev.holdpoint.core.approval.Person;
 import dev.holdpoint.core.approval.Roster;
@@ -57,9 +59,12 @@ final class RosterReader {
                     required(spec.name, at + ".name"),
                     set(orEmpty(spec.emails), at + ".emails"),
                     set(orEmpty(spec.accounts), at + ".accounts"),
-                    keys(required(spec.keys, at + ".keys"), at + ".keys"),
+                    keys(
+                            spec.forgeAccounts == null ? required(spec.keys, at + ".keys") : orEmpty(spec.keys),
+                            at + ".keys"),
                     Optional.ofNullable(spec.stacks).map(stacks -> set(stacks, at + ".stacks")),
-                    spec.maxTier == null ? Tier.CRITICAL : tier(spec.maxTier)));
+                    spec.maxTier == null ? Tier.CRITICAL : tier(spec.maxTier),
+                    forgeAccounts(orEmpty(spec.forgeAccounts), at + ".forgeAccounts")));
         }
         return people;
     }
@@ -77,6 +82,16 @@ final class RosterReader {
             keys.add(new Person.Key(key, instant(required(spec.added, at + ".added"), at + ".added")));
         }
         return keys;
+    }
+
+    private static Set<ForgeAccount> forgeAccounts(List<ForgeAccountSpec> specs, String where) {
+        Set<ForgeAccount> accounts = new HashSet<>();
+        for (int i = 0; i < specs.size(); i++) {
+            String at = where + "[" + i + "]";
+            ForgeAccountSpec spec = required(specs.get(i), at);
+            accounts.add(new ForgeAccount(required(spec.forge, at + ".forge"), required(spec.id, at + ".id")));
+        }
+        return accounts;
     }
 
     private static Instant instant(String text, String at) {

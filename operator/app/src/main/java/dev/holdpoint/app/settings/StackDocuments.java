@@ -1,5 +1,6 @@
 package dev.holdpoint.app.settings;
 
+import dev.holdpoint.api.ForgeReviews;
 import dev.holdpoint.api.GuardSpec;
 import dev.holdpoint.api.PolicySpec;
 import dev.holdpoint.api.StackSpec;
@@ -83,6 +84,15 @@ public record StackDocuments(
         all.addAll(policies);
         all.addAll(guards);
         return SettingsDigest.of(all);
+    }
+
+    /** Whether the signed stack lets forge reviews count. */
+    public boolean countsReviews() {
+        return new CanonicalSettings()
+                .stack(stack)
+                .ok()
+                .filter(spec -> spec.forgeReviews == ForgeReviews.Count)
+                .isPresent();
     }
 
     /** What the policies and the stack's floor say; bad when one of them cannot be read. */

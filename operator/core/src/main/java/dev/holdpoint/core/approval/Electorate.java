@@ -24,8 +24,15 @@ public record Electorate(List<String> people, Optional<String> lacking) {
      *
      * @param stack empty when nobody said; then everyone may vote on it
      * @param requester the account that asked for the change; empty when there is no change yet
+     * @param reviews whether forge reviews count on the stack
      */
-    public record Question(Optional<String> stack, Optional<String> requester, Tier tier, Quorum quorum) {}
+    public record Question(
+            Optional<String> stack, Optional<String> requester, Tier tier, Quorum quorum, boolean reviews) {
+        /** For a stack on which only signed tags count. */
+        public Question(Optional<String> stack, Optional<String> requester, Tier tier, Quorum quorum) {
+            this(stack, requester, tier, quorum, false);
+        }
+    }
 
     /** Who it is. */
     public static Electorate of(Roster roster, Question asked, Instant now) {
@@ -43,9 +50,14 @@ public record Electorate(List<String> people, Optional<String> lacking) {
                 .filter(person -> !behind.contains(person.name()))
                 .filter(person -> asked.stack().map(person::mayVoteOn).orElse(true))
                 .filter(person -> asked.tier().compareTo(person.maxTier()) <= 0)
-                .filter(person -> person.keys().stream().anyMatch(key -> counts(key, asked, now)))
+                .filter(person -> signs(person, asked, now)
+                        || (asked.reviews() && !person.forgeAccounts().isEmpty()))
                 .toList();
         return new Electorate(people.stream().map(Person::name).toList(), lacking(people, asked, now));
+    }
+
+    private static boolean signs(Person person, Question asked, Instant now) {
+        return person.keys().stream().anyMatch(key -> counts(key, asked, now));
     }
 
     private static boolean counts(Person.Key key, Question asked, Instant now) {
@@ -57,6 +69,12 @@ public record Electorate(List<String> people, Optional<String> lacking) {
         if (people.size() < required) {
             return Optional.of(required + (required == 1 ? " person" : " people") + " must approve, and the roster has "
                     + (people.isEmpty() ? "nobody" : "only " + people.getFirst().name()) + " who may");
+        }
+        long signers =
+                people.stream().filter(person -> signs(person, asked, now)).count();
+        if (signers < asked.quorum().signedTags()) {
+            return Optional.of(asked.quorum().signedTags() + " of them must sign a tag, and " + signers
+                    + " have a key that counts");
         }
         boolean touch = people.stream()
                 .flatMap(person -> person.keys().stream())

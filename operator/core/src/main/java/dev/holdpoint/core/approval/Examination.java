@@ -2,7 +2,6 @@ package dev.holdpoint.core.approval;
 
 import static dev.holdpoint.core.approval.VoteFinding.NextActor.APPROVERS;
 import static dev.holdpoint.core.approval.VoteFinding.NextActor.PLATFORM;
-import static dev.holdpoint.core.approval.VoteFinding.NextActor.REQUESTER;
 
 import java.time.Instant;
 import java.util.ArrayList;
@@ -218,21 +217,11 @@ final class Examination {
     }
 
     private StepResult right(Roster roster) {
-        if (known.template().tier().compareTo(holder.person().maxTier()) > 0) {
-            return fails(
-                    VoteStep.RIGHT,
-                    "tier-too-high",
-                    person() + " may vote up to " + holder.person().maxTier() + ", this is "
-                            + known.template().tier(),
-                    APPROVERS);
-        }
-        if (known.stack().isPresent()
-                && !holder.person().mayVoteOn(known.stack().get())) {
-            return fails(
-                    VoteStep.RIGHT,
-                    "not-this-stack",
-                    person() + " may not vote on the stack " + known.stack().get(),
-                    APPROVERS);
+        Person person = holder.person();
+        Optional<VoteFinding> limited = Eligibility.tier(person, known.template())
+                .or(() -> known.stack().flatMap(stack -> Eligibility.stack(person, stack)));
+        if (limited.isPresent()) {
+            return fails(limited.get());
         }
         if (known.origin().isEmpty() || known.stack().isEmpty()) {
             return partly(
@@ -240,55 +229,36 @@ final class Examination {
                     "not known here: " + (known.stack().isEmpty() ? "the stack; " : "")
                             + (known.origin().isEmpty() ? "who stands behind the change" : ""));
         }
-        return switch (roster.barred(known.origin().get())) {
-            case Parsed.Bad<Set<String>>(var reason) -> fails(VoteStep.RIGHT, "requester-unowned", reason, PLATFORM);
-            case Parsed.Ok<Set<String>>(var barred) -> independent(barred);
-        };
-    }
-
-    private StepResult independent(Set<String> barred) {
-        if (barred.contains(person())) {
-            return fails(
-                    VoteStep.RIGHT,
-                    "voter-in-chain",
-                    person()
-                            + " asked for this change, wrote part of it or owns the agent that did: somebody else must vote",
-                    APPROVERS);
-        }
-        return holds(VoteStep.RIGHT, barred.isEmpty() ? "nobody is barred" : "barred are " + String.join(", ", barred));
+        Origin origin = known.origin().get();
+        return Eligibility.independence(person, roster, origin).map(this::fails).orElseGet(() -> {
+            Set<String> barred = roster.barred(origin).orThrow();
+            return holds(
+                    VoteStep.RIGHT, barred.isEmpty() ? "nobody is barred" : "barred are " + String.join(", ", barred));
+        });
     }
 
     private StepResult current() {
-        Optional<String> expired = known.template().expiredAt(now);
+        Optional<VoteFinding> expired = Eligibility.expiry(known.template(), now);
         if (expired.isPresent()) {
-            return fails(VoteStep.CURRENT, "round-expired", expired.get(), REQUESTER);
+            return fails(expired.get());
         }
         if (known.facts().isEmpty()) {
             return partly(
                     VoteStep.CURRENT, "not expired; plan, inputs, settings and state as of now are not known here");
         }
         RoundFacts facts = known.facts().get();
-        Template.Pins pins = known.template().pins();
-        List<String> changed = new ArrayList<>();
-        note(changed, facts.round() == known.template().round(), "the round is over, current is " + facts.round());
-        note(changed, facts.plan().equals(pins.plan()), "the plan's bytes have another digest");
-        note(changed, facts.inputs().equals(pins.inputs()), "what the plan was made from has changed");
-        note(changed, facts.settings().equals(pins.settings()), "the settings in force have changed");
-        note(changed, facts.state().equals(known.template().state()), "the state has moved");
-        return changed.isEmpty()
-                ? holds(VoteStep.CURRENT, "round " + facts.round() + ", nothing moved")
-                : fails(VoteStep.CURRENT, "round-stale", String.join("; ", changed), REQUESTER);
-    }
-
-    private static void note(List<String> changed, boolean same, String otherwise) {
-        if (!same) {
-            changed.add(otherwise);
-        }
+        return Eligibility.staleness(known.template(), facts)
+                .map(this::fails)
+                .orElseGet(() -> holds(VoteStep.CURRENT, "round " + facts.round() + ", nothing moved"));
     }
 
     private StepResult fails(VoteStep step, String rule, String message, VoteFinding.NextActor nextActor) {
-        finding = new VoteFinding(step, rule, message, nextActor);
-        return new StepResult(step, StepResult.Status.FAILS, rule + ": " + message);
+        return fails(new VoteFinding(step, rule, message, nextActor));
+    }
+
+    private StepResult fails(VoteFinding why) {
+        finding = why;
+        return new StepResult(why.step(), StepResult.Status.FAILS, why.rule() + ": " + why.message());
     }
 
     private static StepResult holds(VoteStep step, String note) {

@@ -18,6 +18,7 @@ import java.util.stream.Collectors;
  * @param keys what this person signs with
  * @param stacks the stacks that this person may vote on; empty when all
  * @param maxTier the highest tier that this person may vote on
+ * @param forgeAccounts whose reviews are this person's
  */
 public record Person(
         String name,
@@ -25,7 +26,8 @@ public record Person(
         Set<String> accounts,
         List<Key> keys,
         Optional<Set<String>> stacks,
-        Tier maxTier) {
+        Tier maxTier,
+        Set<ForgeAccount> forgeAccounts) {
 
     /** A key that joined the roster counts for the critical tier only after this time, so that its theft can be seen. */
     public static final Duration CRITICAL_KEY_AGE = Duration.ofHours(24);
@@ -36,6 +38,23 @@ public record Person(
         accounts = Set.copyOf(accounts);
         keys = List.copyOf(keys);
         stacks = stacks.map(Set::copyOf);
+        forgeAccounts = Set.copyOf(forgeAccounts);
+    }
+
+    /** A person without a forge account. */
+    public Person(
+            String name,
+            Set<String> emails,
+            Set<String> accounts,
+            List<Key> keys,
+            Optional<Set<String>> stacks,
+            Tier maxTier) {
+        this(name, emails, accounts, keys, stacks, maxTier, Set.of());
+    }
+
+    /** Whether this person approves on a forge only, and signs nothing. */
+    boolean onlyReviews() {
+        return keys.isEmpty() && !forgeAccounts.isEmpty();
     }
 
     /**
@@ -58,7 +77,7 @@ public record Person(
         }
     }
 
-    boolean mayVoteOn(String stack) {
+    public boolean mayVoteOn(String stack) {
         return stacks.map(names -> names.contains(stack)).orElse(true);
     }
 }

@@ -57,6 +57,13 @@ public final class Roster {
         return Optional.empty();
     }
 
+    /** Whose forge account this is; a valid roster gives an account to one person at most. */
+    public Optional<Person> holderOf(ForgeAccount account) {
+        return content.people().stream()
+                .filter(p -> p.forgeAccounts().contains(account))
+                .findFirst();
+    }
+
     /** A person and one key of theirs. */
     record Holder(Person person, Person.Key key) {}
 

@@ -49,15 +49,17 @@ final class RosterRemoval {
                 .collect(Collectors.toSet());
     }
 
-    /** Each person who stays is who they were, with the keys they had or fewer. */
+    /** Each person who stays is who they were, with the keys and forge accounts they had or fewer. */
     private static boolean fewer(List<Person> old, List<Person> next) {
         return next.stream().allMatch(person -> old.stream().anyMatch(was -> isLess(was, person)));
     }
 
     private static boolean isLess(Person was, Person is) {
-        Person withTheseKeys =
-                new Person(was.name(), was.emails(), was.accounts(), is.keys(), was.stacks(), was.maxTier());
-        return is.equals(withTheseKeys) && was.keys().containsAll(is.keys());
+        Person withTheseKeys = new Person(
+                was.name(), was.emails(), was.accounts(), is.keys(), was.stacks(), was.maxTier(), is.forgeAccounts());
+        return is.equals(withTheseKeys)
+                && was.keys().containsAll(is.keys())
+                && was.forgeAccounts().containsAll(is.forgeAccounts());
     }
 
     /** An agent whose last owner left is gone too: nobody answers for it, so it is refused. */

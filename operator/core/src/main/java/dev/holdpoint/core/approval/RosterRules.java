@@ -24,6 +24,7 @@ final class RosterRules {
         rules.names(content);
         rules.keys(content);
         rules.accounts(content);
+        rules.forgeAccounts(content);
         rules.emails(content);
         rules.agents(content);
         rules.settings(content);
@@ -74,6 +75,18 @@ final class RosterRules {
         for (Agent agent : content.agents()) {
             String other = holders.put(agent.account(), "an agent");
             demand(other == null, "the agent's account " + agent.account() + " is also " + other + "'s");
+        }
+    }
+
+    private void forgeAccounts(RosterContent content) {
+        Map<ForgeAccount, String> holders = new HashMap<>();
+        for (Person person : content.people()) {
+            for (ForgeAccount account : person.forgeAccounts()) {
+                String other = holders.put(account, person.name());
+                demand(
+                        other == null,
+                        "one forge account under two people, " + other + " and " + person.name() + ": " + account);
+            }
         }
     }
 

@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 
 /**
  * When settings are in force: enough signatures by people whom the roster in force lets sign settings. A roster comes
- * into force under the one before it (the rule that TUF uses for its root), the first one by all its members and a
+ * into force under the one before it (the rule that TUF uses for its root), the first one by all its members who sign and a
  * fingerprint pinned at installation.
  */
 public final class SettingsLaw {
@@ -48,8 +48,11 @@ public final class SettingsLaw {
         if (!document.fingerprint().equals(pinned)) {
             reasons.add("the first roster's fingerprint is " + document.fingerprint() + ", pinned is " + pinned);
         }
-        Set<String> members =
-                roster.content().people().stream().map(Person::name).collect(Collectors.toCollection(TreeSet::new));
+        Set<String> members = roster.content().people().stream()
+                .filter(person -> !person.onlyReviews()
+                        || roster.content().settingsSigners().contains(person.name()))
+                .map(Person::name)
+                .collect(Collectors.toCollection(TreeSet::new));
         Signers signers = Signers.of(document, roster);
         reasons.addAll(signers.enough(members.size(), members));
         return standing(reasons, signers, members);

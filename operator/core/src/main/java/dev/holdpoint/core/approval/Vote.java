@@ -4,8 +4,8 @@ import dev.holdpoint.core.digest.Sha256;
 import java.util.List;
 
 /**
- * One person's verified vote for one round. Only {@link VoteVerifier} makes one, so that holding a {@code Vote} means
- * that every step held. It counts when a {@link Ballot} is judged, not before.
+ * One person's verified vote for one round. Only {@link VoteVerifier} and {@link ReviewVerifier} make one, so that
+ * holding a {@code Vote} means that every check passed. It counts when a {@link Ballot} is judged, not before.
  */
 public final class Vote {
 
@@ -25,9 +25,9 @@ public final class Vote {
     /**
      * What a vote rests on, for the ledger.
      *
-     * @param ref where its tag stands
-     * @param digest of the tag's raw bytes: the vote's name
-     * @param fingerprint of the key
+     * @param ref where its tag stands; empty for a review
+     * @param digest of the tag's raw bytes, or {@link ForgeReview#digest()}
+     * @param fingerprint of the key; empty for a review
      * @param presence what the signature tells of the human
      * @param answers as typed, not judged in this version
      */
@@ -64,7 +64,7 @@ public final class Vote {
         return evidence;
     }
 
-    /** The digest of the tag's raw bytes. */
+    /** Identifies the vote in the ledger. */
     public Sha256 digest() {
         return evidence.digest();
     }

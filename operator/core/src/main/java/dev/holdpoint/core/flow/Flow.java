@@ -354,4 +354,9 @@ public final class Flow {
     private static Decision<Step> decision(Step step, String because, Actor next) {
         return new Decision<>(step, because, next);
     }
+
+    /** How a change that has ended came to its end, in one sentence. */
+    public static String outcome(Snapshot ended) {
+        return EndFlow.end(ended);
+    }
 }

@@ -10,6 +10,8 @@ public enum EntryKind {
     SETTINGS,
     /** A vote, before it counts. */
     VOTE,
+    /** A forge review that the attestor saw, before it counts. */
+    REVIEW,
     /** A round was refused. */
     REFUSED,
     /** A plan was approved and its order numbered. */

@@ -9,7 +9,7 @@ import java.util.Map;
  * makes a fact; whoever reads an entry gets the same fact back, or the reason why the entry says nothing.
  */
 public sealed interface Fact
-        permits SettingsRecorded, VoteRecorded, ChangeRefused, PlanApproved, PodIntended, ChangeEnded {
+        permits SettingsRecorded, VoteRecorded, ReviewWitnessed, ChangeRefused, PlanApproved, PodIntended, ChangeEnded {
 
     /** Which kind of entry holds it. */
     EntryKind kind();
@@ -37,6 +37,7 @@ public sealed interface Fact
             Fact fact = switch (entry.kind()) {
                 case SETTINGS -> SettingsRecorded.read(in);
                 case VOTE -> VoteRecorded.read(in);
+                case REVIEW -> ReviewWitnessed.read(in);
                 case REFUSED -> ChangeRefused.read(in);
                 case APPROVED -> PlanApproved.read(in);
                 case INTENT -> PodIntended.read(in);

@@ -36,6 +36,9 @@ public interface History {
     /** What is recorded about the votes of one round. */
     Recorded recorded(String changeUid, int round);
 
+    /** The forge reviews of one round that were recorded and not dismissed since, oldest first. */
+    List<ReviewWitnessed> reviews(String changeUid, int round);
+
     /** The order number that this approval got: this change, round and plan. */
     Optional<Long> order(String changeUid, int round, Sha256 plan);
 

@@ -1,5 +1,6 @@
 package dev.holdpoint.core.record;
 
+import dev.holdpoint.core.approval.Decision;
 import dev.holdpoint.core.approval.Recorded;
 import dev.holdpoint.core.approval.SettingsDocument;
 import dev.holdpoint.core.digest.Sha256;
@@ -21,6 +22,7 @@ final class ProvenHistory implements History {
 
     private final List<Proven> proven = new ArrayList<>();
     private final Map<Round, Notes> rounds = new HashMap<>();
+    private final Map<Round, List<ReviewWitnessed>> reviews = new HashMap<>();
     private final Map<OrderKey, Long> orders = new HashMap<>();
     private final Map<PlanApproved.Place, PlanApproved> approvals = new HashMap<>();
     private final Map<PlanApproved.Place, String> intents = new HashMap<>();
@@ -38,6 +40,7 @@ final class ProvenHistory implements History {
     ProvenHistory(ProvenHistory before) {
         proven.addAll(before.proven);
         rounds.putAll(before.rounds);
+        reviews.putAll(before.reviews);
         orders.putAll(before.orders);
         approvals.putAll(before.approvals);
         intents.putAll(before.intents);
@@ -90,6 +93,7 @@ final class ProvenHistory implements History {
                         it.poll().template().round());
                 rounds.put(round, rounds.getOrDefault(round, Notes.NONE).with(it));
             }
+            case ReviewWitnessed it -> add(it);
             case PlanApproved it -> {
                 orders.put(
                         new OrderKey(
@@ -103,6 +107,23 @@ final class ProvenHistory implements History {
                 refused.add(new Round(it.subject().uid(), it.subject().round()));
             case ChangeEnded it -> add(it);
         }
+    }
+
+    private void add(ReviewWitnessed seen) {
+        String uid = seen.poll().template().subject().uid();
+        int round = seen.poll().template().round();
+        List<ReviewWitnessed> standing = new ArrayList<>(reviews(uid, round));
+        standing.removeIf(
+                before -> before.review().digest().equals(seen.review().digest()));
+        if (!seen.review().dismissed()) {
+            standing.add(seen);
+        }
+        reviews.put(new Round(uid, round), List.copyOf(standing));
+    }
+
+    @Override
+    public List<ReviewWitnessed> reviews(String changeUid, int round) {
+        return reviews.getOrDefault(new Round(changeUid, round), List.of());
     }
 
     private void add(ChangeEnded end) {
@@ -124,8 +145,9 @@ final class ProvenHistory implements History {
     Set<String> standingApprovals(String changeUid, int round) {
         Notes notes = rounds.getOrDefault(new Round(changeUid, round), Notes.NONE);
         Set<String> standing = new HashSet<>(notes.approved);
+        reviews(changeUid, round).forEach(seen -> standing.add(seen.person()));
         standing.removeAll(notes.withdrawn);
-        standing.removeAll(notes.rejected);
+        standing.removeAll(recorded(changeUid, round).rejected());
         return standing;
     }
 
@@ -175,7 +197,15 @@ final class ProvenHistory implements History {
     @Override
     public Recorded recorded(String changeUid, int round) {
         Notes notes = rounds.getOrDefault(new Round(changeUid, round), Notes.NONE);
-        return new Recorded(notes.votes, notes.rejected, notes.withdrawn);
+        Set<Sha256> votes = new HashSet<>(notes.votes);
+        Set<String> rejected = new HashSet<>(notes.rejected);
+        for (ReviewWitnessed seen : reviews(changeUid, round)) {
+            votes.add(seen.review().digest());
+            if (seen.review().decision() == Decision.REJECT) {
+                rejected.add(seen.person());
+            }
+        }
+        return new Recorded(votes, rejected, notes.withdrawn);
     }
 
     @Override

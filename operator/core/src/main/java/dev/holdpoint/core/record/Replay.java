@@ -2,6 +2,7 @@ package dev.holdpoint.core.record;
 
 import dev.holdpoint.core.approval.Decision;
 import dev.holdpoint.core.approval.SettingsDocument;
+import dev.holdpoint.core.approval.Template;
 import dev.holdpoint.core.digest.Sha256;
 import java.time.Instant;
 import java.util.HashSet;
@@ -41,6 +42,7 @@ final class Replay {
         Optional<String> problem = switch (next.fact()) {
             case SettingsRecorded it -> settings(it.document());
             case VoteRecorded it -> vote(it);
+            case ReviewWitnessed it -> review(it);
             case PlanApproved it -> approved(it);
             case PodIntended it -> intent(it);
             case ChangeRefused it -> refused(it);
@@ -62,6 +64,14 @@ final class Replay {
         return wrongUnless(
                 vote.tag().ref().startsWith(vote.poll().template().tagPrefix()),
                 "its tag stands in another round or change than its template");
+    }
+
+    private Optional<String> review(ReviewWitnessed seen) {
+        Template template = seen.poll().template();
+        boolean recorded = history.recorded(template.subject().uid(), template.round())
+                .votes()
+                .contains(seen.review().digest());
+        return wrongUnless(recorded || !seen.review().dismissed(), "it dismisses a review that is not recorded");
     }
 
     private Optional<String> approved(PlanApproved approved) {

@@ -1,19 +1,12 @@
 package dev.holdpoint.core.record;
 
 import dev.holdpoint.core.approval.Decision;
-import dev.holdpoint.core.approval.Origin;
 import dev.holdpoint.core.approval.Poll;
 import dev.holdpoint.core.approval.SignedTag;
 import dev.holdpoint.core.approval.Template;
 import dev.holdpoint.core.approval.Vote;
 import dev.holdpoint.core.digest.Sha256;
-import java.nio.charset.StandardCharsets;
-import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.TreeMap;
-import java.util.TreeSet;
 
 /**
  * A verified vote, with all that is needed to verify it again without the repository's branches and tags.
@@ -51,20 +44,9 @@ public record VoteRecorded(Poll poll, String person, Decision decision, String k
     }
 
     static VoteRecorded read(FactReader in) {
-        Template template = in.template(TEMPLATE);
-        Poll poll = new Poll(
-                template,
-                in.text("Preview-Commit"),
-                in.text("Stack"),
-                origin(new String(in.attachment(ORIGIN), StandardCharsets.UTF_8)));
+        Poll poll = PollRecord.read(in);
         SignedTag tag = new SignedTag(in.text("Tag"), in.attachment(TAG));
         return new VoteRecorded(poll, in.text("Person"), in.decision("Decision"), in.text("Key"), tag);
-    }
-
-    private static Origin origin(String text) {
-        String[] lines = text.split("\n", -1);
-        Set<String> emails = new HashSet<>(List.of(lines).subList(1, Math.max(1, lines.length - 1)));
-        return new Origin(lines[0], emails);
     }
 
     @Override
@@ -74,10 +56,7 @@ public record VoteRecorded(Poll poll, String person, Decision decision, String k
 
     @Override
     public Map<String, String> fields() {
-        Map<String, String> fields = new TreeMap<>(subject(poll.template()));
-        fields.put("Stack", poll.stack());
-        fields.put("Preview-Commit", poll.previewCommit());
-        fields.put("Plan-SHA256", poll.template().pins().plan().hex());
+        Map<String, String> fields = PollRecord.fields(poll);
         fields.put("Person", person);
         fields.put("Decision", decision.word());
         fields.put("Key", key);
@@ -98,15 +77,8 @@ public record VoteRecorded(Poll poll, String person, Decision decision, String k
 
     @Override
     public Map<String, byte[]> attachments() {
-        StringBuilder origin = new StringBuilder(poll.origin().requester()).append('\n');
-        new TreeSet<>(poll.origin().emails())
-                .forEach(email -> origin.append(email).append('\n'));
-        return Map.of(
-                TAG,
-                tag.raw(),
-                TEMPLATE,
-                poll.template().render(),
-                ORIGIN,
-                origin.toString().getBytes(StandardCharsets.UTF_8));
+        Map<String, byte[]> files = PollRecord.attachments(poll);
+        files.put(TAG, tag.raw());
+        return files;
     }
 }

@@ -15,10 +15,15 @@ import javax.net.ssl.SSLSocketFactory;
 import javax.net.ssl.TrustManagerFactory;
 
 /** Trust in exactly the authorities of a PEM bundle, and in none of the Java platform's. */
-final class Trust {
+public final class Trust {
     private Trust() {}
 
     static SSLSocketFactory in(String pem) {
+        return context(pem).getSocketFactory();
+    }
+
+    /** @throws Stalled if the bundle contains no certificate */
+    public static SSLContext context(String pem) {
         Collection<? extends Certificate> authorities = read(pem);
         try {
             KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
@@ -31,7 +36,7 @@ final class Trust {
             factory.init(store);
             SSLContext context = SSLContext.getInstance("TLS");
             context.init(null, factory.getTrustManagers(), null);
-            return context.getSocketFactory();
+            return context;
         } catch (GeneralSecurityException | IOException e) {
             throw new IllegalStateException("this Java platform lacks X.509", e);
         }

@@ -5,10 +5,12 @@ import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.InfrastructurePlan;
 import dev.holdpoint.app.derive.Preview;
 import dev.holdpoint.app.derive.RoundSources;
+import dev.holdpoint.app.port.Forges;
 import dev.holdpoint.app.port.Grants;
 import dev.holdpoint.app.port.RunKind;
 import dev.holdpoint.app.reconcile.Phases;
 import dev.holdpoint.app.reconcile.Ports;
+import dev.holdpoint.app.reconcile.Withdrawals;
 import dev.holdpoint.app.reconcile.runs.ApplyRuns;
 import dev.holdpoint.app.reconcile.runs.RunRoles;
 import dev.holdpoint.app.reconcile.scene.ChangeBranch;
@@ -41,7 +43,15 @@ final class AttestObserver {
     private final ApplyRuns applies;
     private final HeldElsewhere elsewhere;
 
+    private final ReviewReader reviews;
+
+    /** For repositories without a forge. */
     AttestObserver(Ports ports, AttestParts parts) {
+        this(ports, parts, new ReviewReader(Forges.NONE, change -> {}, ports.steady()));
+    }
+
+    AttestObserver(Ports ports, AttestParts parts, ReviewReader reviews) {
+        this.reviews = reviews;
         this.ports = ports;
         this.scenery = new Scenery(ports);
         this.parts = parts;
@@ -51,6 +61,9 @@ final class AttestObserver {
 
     AttestSeen observe(InfrastructureChange change) {
         Stage stage = Phases.stage(change.getStatus() == null ? null : change.getStatus().phase);
+        if (stage.isEnd()) {
+            reviews.forget(change);
+        }
         return switch (stage) {
             case NEW, PENDING, OPEN, PLANNING -> early(change, stage);
             case REFUSED,
@@ -138,7 +151,7 @@ final class AttestObserver {
         if (stage == Stage.AWAITING_APPROVAL || stage == Stage.REJECTED) {
             return attested(scene, facts, plan);
         }
-        facts.withdrawn = scene.change().getSpec().withdrawal != null;
+        facts.withdrawn = Withdrawals.reason(scene.change()).isPresent();
         if (scene.change().getStatus().plan != null) {
             facts.apply = facts.order.isPresent() ? applies.of(scene, stage, round) : new ApplyRun.NotStarted();
         }
@@ -147,24 +160,34 @@ final class AttestObserver {
         facts.mergedSeen = scene.history().ended(scene.uid()) || merged(scene, round);
         facts.unmerged = facts.order.isPresent()
                 && new StateView(scene.state()).unmerged().equals(facts.order);
-        Optional<RoundJudge.Counted> late = stage == Stage.APPROVED ? late(scene, facts) : Optional.empty();
+        Optional<RoundJudge.Counted> late =
+                stage == Stage.APPROVED ? plan.flatMap(it -> late(scene, it, facts)) : Optional.empty();
         return new AttestSeen(
                 facts.snapshot(), scene.change(), Optional.of(scene), Optional.empty(), plan, Optional.empty(), late);
     }
 
-    private Optional<RoundJudge.Counted> late(Scene scene, Facts facts) {
+    private Optional<RoundJudge.Counted> late(Scene scene, InfrastructurePlan plan, Facts facts) {
         Optional<RoundJudge.Counted> late = facts.order
                 .flatMap(order -> scene.history().approval(new PlanApproved.Place(scene.stack(), order)))
                 .map(approved -> parts.judge()
                         .late(
                                 scene,
                                 approved,
+                                isRelease(facts) ? reviews.now(scene, plan) : reviews.ifUpdated(scene, plan),
                                 scene.history().timeOfNext(ports.clock().instant())));
-        facts.unrecorded = late.map(counted -> counted.votes()
-                        .unrecorded(scene.history().recorded(scene.uid(), facts.round))
-                        .size())
+        facts.unrecorded = late.map(
+                        counted -> counted.unrecorded(scene.history().recorded(scene.uid(), facts.round))
+                                .size())
                 .orElse(0);
         return late;
+    }
+
+    /** Whether this reconcile may name the apply pod in the ledger, which lets it take the lock. */
+    private static boolean isRelease(Facts facts) {
+        return facts.intent.isEmpty()
+                && (facts.apply instanceof ApplyRun.Starting starting
+                        ? !starting.podUid().isEmpty()
+                        : facts.apply instanceof ApplyRun.Started || facts.apply instanceof ApplyRun.Idle);
     }
 
     /** Whether the commit that was approved, in the ledger's words, is on the base branch. */
@@ -207,9 +230,9 @@ final class AttestObserver {
                             standing.get(),
                             sources.get(),
                             preview.get(),
+                            reviews.now(scene, plan.get()),
                             scene.history().timeOfNext(ports.clock().instant()));
-            facts.unrecorded = count.votes()
-                    .unrecorded(scene.history().recorded(scene.uid(), facts.round))
+            facts.unrecorded = count.unrecorded(scene.history().recorded(scene.uid(), facts.round))
                     .size();
             int required = preview.get().derived().quorum().required();
             facts.ballot = count.votes()

@@ -30,7 +30,6 @@ import dev.holdpoint.core.record.Fact;
 import dev.holdpoint.core.record.History;
 import dev.holdpoint.core.record.PlanApproved;
 import dev.holdpoint.core.record.PodIntended;
-import dev.holdpoint.core.record.VoteRecorded;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
@@ -156,8 +155,7 @@ final class AttestPerformer {
         RoundJudge.Counted counted = seen.votes().orElseThrow();
         others.demand(scene);
         History history = scene.history();
-        for (VoteRecorded fact :
-                counted.votes().toRecord(counted.poll(), counted.tags(), history.recorded(scene.uid(), round(seen)))) {
+        for (Fact fact : counted.unrecorded(history.recorded(scene.uid(), round(seen)))) {
             Optional<History> next = ledger(scene).append(history, draft(fact));
             if (next.isEmpty()) {
                 return Outcome.DONE;

@@ -1,7 +1,9 @@
 package dev.holdpoint.app.reconcile.attestor;
 
 import dev.holdpoint.api.ChangeStatus;
+import dev.holdpoint.api.ForgeReviews;
 import dev.holdpoint.api.InfrastructureChange;
+import dev.holdpoint.app.derive.SettingsInForce;
 import dev.holdpoint.app.reconcile.Cadence;
 import dev.holdpoint.app.reconcile.Outcome;
 import dev.holdpoint.app.reconcile.Phases;
@@ -9,7 +11,9 @@ import dev.holdpoint.app.reconcile.Reporter;
 import dev.holdpoint.app.reconcile.Role;
 import dev.holdpoint.app.reconcile.Speaker;
 import dev.holdpoint.app.reconcile.runs.RunRoles;
+import dev.holdpoint.app.reconcile.scene.Scene;
 import dev.holdpoint.app.reconcile.scene.StateView;
+import dev.holdpoint.core.approval.Ballot;
 import dev.holdpoint.core.flow.Actor;
 import dev.holdpoint.core.flow.ApplyRun;
 import dev.holdpoint.core.flow.AttestFlow;
@@ -21,6 +25,7 @@ import dev.holdpoint.core.flow.Run;
 import dev.holdpoint.core.flow.Stage;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.Optional;
 
 /** The attestor: it believes nothing that the controller wrote, and neither plans nor applies. */
 final class AttestRole implements Role {
@@ -105,7 +110,7 @@ final class AttestRole implements Role {
             outcome.trouble().filter(trouble -> !outcome.isAlarm()).ifPresent(why -> cannotGoOn(change, why));
             return;
         }
-        String message = outcome.trouble().orElse(decision.because()) + evaluation(seen);
+        String message = outcome.trouble().orElse(decision.because()) + aboutReviews(seen) + evaluation(seen);
         Actor next = outcome.until().isPresent()
                 ? Actor.HOLDPOINT
                 : outcome.trouble().isPresent() ? Actor.PLATFORM : decision.next();
@@ -113,6 +118,20 @@ final class AttestRole implements Role {
             votes(status, seen);
             outcome.edit().ifPresent(edit -> edit.accept(status));
         });
+    }
+
+    /** With forge reviews, "2 of 2" may still lack a signed tag. */
+    private static String aboutReviews(AttestSeen seen) {
+        Optional<SettingsInForce> settings =
+                seen.scene().map(Scene::settings).filter(it -> it.stack().getSpec().forgeReviews == ForgeReviews.Count);
+        if (settings.isEmpty()
+                || !(seen.votes().map(it -> it.votes().ballot()).orElse(null) instanceof Ballot.Pending pending)
+                || seen.snapshot().stage() != Stage.AWAITING_APPROVAL) {
+            return "";
+        }
+        return settings.get().hasForge()
+                ? "; missing: " + String.join(", ", pending.missing())
+                : "; the stack counts forge reviews, but its ChangeRepository has no spec.forge, so only signed tags count";
     }
 
     /** Nobody shall take what one person tries out for what two must sign. */

@@ -47,8 +47,9 @@ public final class AttestorAssembly {
         RenderCache renders = new RenderCache();
         RunBook book = new RunBook();
         RoundReader rounds = new RoundReader(ports, renders);
-        AttestObserver observer =
-                new AttestObserver(ports, new AttestParts(branches, rounds, book, new RoundJudge(parts.signatures())));
+        ReviewReader reviews = new ReviewReader(parts.forges(), this::wake, ports.steady());
+        AttestObserver observer = new AttestObserver(
+                ports, new AttestParts(branches, rounds, book, new RoundJudge(parts.signatures())), reviews);
         Announcer announcer = new Announcer(parts.client(), ports.clock(), parts.beside());
         Reporter reporter = new Reporter(parts.client(), ports.clock(), announcer::announce);
         Turns turns = new Turns(this::wake, this::exists, ports.steady());
@@ -63,6 +64,7 @@ public final class AttestorAssembly {
         Chores chores = Chores.of(
                 // First: the others ask the outside, which may be slow to answer.
                 new Chores.Chore("turns", turns::remind),
+                new Chores.Chore("reviews", reviews::poll),
                 new Chores.Chore("confirmations", confirmations::tell),
                 new Chores.Chore("ledgers", recorder::record),
                 new Chores.Chore("merges", merges::clear),

@@ -4,11 +4,13 @@ import dev.holdpoint.api.ChangeStatus;
 import dev.holdpoint.api.VoteStatus;
 import dev.holdpoint.app.derive.VoteCount;
 import dev.holdpoint.core.approval.Ballot;
+import dev.holdpoint.core.approval.ReviewVerifier;
 import dev.holdpoint.core.approval.Vote;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.text.Excerpt;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 
 /** Writes the votes of a round into a change's status: also those that do not count, each with its reason. */
@@ -25,10 +27,17 @@ final class VoteReport {
         VoteCount count = seen.votes().get().votes();
         List<VoteStatus> votes = new ArrayList<>();
         for (Vote vote : count.sound()) {
-            VoteStatus one = vote(vote.evidence().ref(), vote.person());
-            one.decision = vote.decision().word();
-            votes.add(one);
+            if (vote.evidence().channel() == Vote.Channel.SIGNED_TAG) {
+                VoteStatus one = vote(vote.evidence().ref(), vote.person());
+                one.decision = vote.decision().word();
+                votes.add(one);
+            }
         }
+        // Reviews that count come first: on a public repository strangers could fill the list.
+        count.reviews().stream()
+                .map(VoteReport::review)
+                .sorted(Comparator.comparing((VoteStatus one) -> one.decision == null))
+                .forEach(votes::add);
         for (VoteCount.Unsound unsound : count.unsound()) {
             VoteStatus one = vote(unsound.tag().ref(), personIn(unsound.tag().ref()));
             String message = unsound.finding().rule() + ": " + unsound.finding().message();
@@ -37,6 +46,23 @@ final class VoteReport {
         }
         status.votes = votes.isEmpty() ? null : votes.subList(0, Math.min(votes.size(), MAX_VOTES));
         status.approvals = counted(count.ballot()) + "/" + required(seen);
+    }
+
+    private static VoteStatus review(ReviewVerifier.Result result) {
+        VoteStatus status = new VoteStatus();
+        switch (result) {
+            case ReviewVerifier.Result.Counts(var review, var vote) -> {
+                status.review = review.id();
+                status.person = vote.person();
+                status.decision = vote.decision().word();
+            }
+            case ReviewVerifier.Result.Ignored(var review, var person, var finding) -> {
+                status.review = review.id();
+                status.person = person.orElse("unknown-" + review.account().id());
+                status.finding = Excerpt.of(finding.rule() + ": " + finding.message(), MAX_TEXT);
+            }
+        }
+        return status;
     }
 
     private static VoteStatus vote(String ref, String person) {

@@ -13,6 +13,7 @@ import dev.holdpoint.app.reconcile.ThriftyRole;
 import dev.holdpoint.app.reconcile.chores.Chores;
 import dev.holdpoint.app.reconcile.chores.LeftRefs;
 import dev.holdpoint.app.reconcile.chores.Orphans;
+import dev.holdpoint.app.reconcile.pullrequest.PullRequestRole;
 import dev.holdpoint.app.reconcile.runs.DeskParts;
 import dev.holdpoint.app.reconcile.runs.RunBook;
 import dev.holdpoint.app.reconcile.scene.ChangeBranch;
@@ -21,6 +22,7 @@ import dev.holdpoint.app.reconcile.scene.RenderCache;
 import dev.holdpoint.app.reconcile.scene.RoundReader;
 import dev.holdpoint.app.reconcile.settings.RecentSettings;
 import dev.holdpoint.app.reconcile.settings.SettingsReporter;
+import dev.holdpoint.app.reconcile.watch.ForgePoller;
 import dev.holdpoint.app.reconcile.watch.WatchEyes;
 import dev.holdpoint.app.reconcile.watch.WorldWatch;
 import dev.holdpoint.core.approval.SshSigner;
@@ -28,6 +30,7 @@ import dev.holdpoint.core.approval.SshSigner;
 /** The controller, put together. */
 public final class ControllerAssembly {
     private final ChangeReconciler reconciler;
+    private final ChangeReconciler pullRequests;
     private final RunDesk desk;
     private final Runnable watch;
 
@@ -51,6 +54,8 @@ public final class ControllerAssembly {
         Role role = new ControllerRole(observer, performer, reporter, successions, ports.clock());
         this.reconciler = new ChangeReconciler(new ThriftyRole(role, rounds.headroom()), changes);
         this.desk = new ControllerDesk(ports, changes, branches, new DeskParts(renders, book, this::wake));
+        ForgePoller poller = new ForgePoller(this::wakePullRequest, ports.steady());
+        this.pullRequests = new ChangeReconciler(new PullRequestRole(parts, ports, operator, poller), changes);
         SettingsReporter settings = new SettingsReporter(parts.client(), parts.ports());
         Orphans orphans = new Orphans(ports, changes, book);
         LeftRefs left = new LeftRefs(parts.client(), parts.ports(), changes, parts.signatures());
@@ -58,6 +63,7 @@ public final class ControllerAssembly {
                 new Chores.Chore("settings", settings::report),
                 new Chores.Chore("orphans", orphans::runs),
                 new Chores.Chore("next-runs", next::tend),
+                new Chores.Chore("pull-requests", poller),
                 // Last: nobody waits for it, and a Git server may be slow.
                 new Chores.Chore("left-refs", left::remove));
         this.watch = new WorldWatch(
@@ -82,6 +88,16 @@ public final class ControllerAssembly {
     /** To be registered with the operator SDK. */
     public ChangeReconciler reconciler() {
         return reconciler;
+    }
+
+    /** Keeps the pull requests in step; to be registered with the operator SDK under a name of its own. */
+    public ChangeReconciler pullRequests() {
+        return pullRequests;
+    }
+
+    private void wakePullRequest(InfrastructureChange change) {
+        pullRequests.wake(
+                change.getMetadata().getNamespace(), change.getMetadata().getName());
     }
 
     /** What this role's run pods talk to. */

@@ -10,6 +10,7 @@ import dev.holdpoint.app.port.RunKind;
 import dev.holdpoint.app.port.Runs;
 import dev.holdpoint.app.reconcile.Phases;
 import dev.holdpoint.app.reconcile.Ports;
+import dev.holdpoint.app.reconcile.Withdrawals;
 import dev.holdpoint.app.reconcile.runs.ApplyRuns;
 import dev.holdpoint.app.reconcile.runs.RunBook;
 import dev.holdpoint.app.reconcile.runs.RunRoles;
@@ -305,7 +306,7 @@ final class ControllerObserver {
             return new Snapshot(
                     stage,
                     round(change),
-                    Optional.ofNullable(change.getSpec().withdrawal).map(w -> w.reason),
+                    Withdrawals.reason(change),
                     stage == Stage.NEW ? Optional.empty() : successions.supersededBy(change),
                     Optional.ofNullable(status).flatMap(s -> WhyFailed.of(s, said)),
                     expires(change),

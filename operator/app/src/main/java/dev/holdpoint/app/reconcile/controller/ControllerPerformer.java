@@ -19,6 +19,7 @@ import dev.holdpoint.app.reconcile.runs.RunBook;
 import dev.holdpoint.app.reconcile.runs.RunRoles;
 import dev.holdpoint.app.reconcile.scene.ChangeBranch;
 import dev.holdpoint.app.reconcile.scene.EditsOfChange;
+import dev.holdpoint.app.reconcile.scene.PlaceholderCommit;
 import dev.holdpoint.app.reconcile.scene.PreviewCommit;
 import dev.holdpoint.app.reconcile.scene.Scene;
 import dev.holdpoint.core.approval.SshSigner;
@@ -138,6 +139,10 @@ final class ControllerPerformer {
                 ? Optional.of(scene.repository().write(ready.draft().signedBy(operator)))
                 : Optional.empty();
         Optional<String> stands = scene.refs().at(scene.branchRef());
+        if (commit.isEmpty() && stands.isPresent() && scene.settings().hasForge()) {
+            // Deleting the branch would close its pull request.
+            commit = Optional.of(PlaceholderCommit.write(scene, operator));
+        }
         return commit.isEmpty() && stands.isEmpty()
                 ? Outcome.DONE
                 : push(scene, List.of(new RefMove(scene.branchRef(), stands, commit)));

@@ -25,6 +25,7 @@ import dev.holdpoint.core.flow.Step;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Optional;
 
 /** The controller: it makes branches, plans, previews and merges, and can approve, lock and record nothing. */
 final class ControllerRole implements Role {
@@ -58,6 +59,13 @@ final class ControllerRole implements Role {
         ControllerSeen seen = observer.observe(change);
         Instant now = clock.instant();
         Decision<Step> decision = Flow.decide(seen.snapshot(), now);
+        Optional<Decision<Step>> waiting =
+                seen.scene().flatMap(scene -> PullRequestWait.before(decision, seen.snapshot(), scene));
+        if (waiting.isPresent()) {
+            // The update of status.pullRequest wakes the change.
+            report(change, seen, waiting.get(), Outcome.DONE);
+            return Cadence.BEHIND;
+        }
         Outcome outcome = performer.perform(decision.step(), seen);
         report(change, seen, decision, outcome);
         return again(seen.snapshot(), decision.step(), outcome, now);
@@ -105,6 +113,9 @@ final class ControllerRole implements Role {
             branch.previewCommit = standing.head().equals(standing.changeCommit()) ? null : standing.head();
             branch.sourceCommit = standing.sourceCommit().orElse(null);
             status.branch = branch;
+            if (status.pullRequest == null || status.pullRequest.url == null) {
+                status.reviewAt = branch.name;
+            }
         });
     }
 

@@ -57,6 +57,9 @@ final class OrderGate implements ApplyGate {
     /** Ten seconds: an API server knows its roles by then. */
     private static final int REFUSALS = 40;
 
+    /** The attestor names the pod only after reading the reviews again, and a forge's rate limit can last an hour. */
+    private static final int FORGE_PATIENCE = 35;
+
     private final Ports ports;
     private final GateParts parts;
     private final GateSubject subject;
@@ -114,7 +117,8 @@ final class OrderGate implements ApplyGate {
         if (before.problem().isPresent()) {
             return before.problem();
         }
-        ApplyOrder order = awaitIntent(before.approval());
+        ApplyOrder order =
+                awaitIntent(before.approval(), before.scene().settings().countsReviews());
         if (order == null) {
             return Optional.of("the ledger names no order, or another pod for it");
         }
@@ -198,8 +202,8 @@ final class OrderGate implements ApplyGate {
     }
 
     /** The attestor names the pod in the ledger when it exists; only then may it claim. Null when it never does. */
-    private ApplyOrder awaitIntent(Approval approval) {
-        Instant end = ports.steady().instant().plus(parts.intentLimit());
+    private ApplyOrder awaitIntent(Approval approval, boolean readsForge) {
+        Instant end = ports.steady().instant().plus(parts.intentLimit().multipliedBy(readsForge ? FORGE_PATIENCE : 1));
         Stalled refused = null;
         while (ports.steady().instant().isBefore(end)) {
             try {

@@ -9,6 +9,7 @@ import dev.holdpoint.app.port.RunDesk;
 import dev.holdpoint.app.port.Stalled;
 import dev.holdpoint.app.port.Unavailable;
 import dev.holdpoint.app.reconcile.Ports;
+import dev.holdpoint.app.reconcile.Withdrawals;
 import dev.holdpoint.app.reconcile.scene.ChangeBranch;
 import dev.holdpoint.app.reconcile.scene.RoundJudge;
 import dev.holdpoint.app.reconcile.scene.Scene;
@@ -62,8 +63,9 @@ final class OrderSight {
                 || change.get().getStatus().round != subject.round()) {
             return Look.stops("the change is not " + expected + " in round " + subject.round() + " any more");
         }
-        if (change.get().getSpec().withdrawal != null) {
-            return Look.stops("withdrawn: " + change.get().getSpec().withdrawal.reason);
+        Optional<String> withdrawal = Withdrawals.reason(change.get());
+        if (withdrawal.isPresent()) {
+            return Look.stops("withdrawn: " + withdrawal.get());
         }
         return switch (new Scenery(ports).of(change.get())) {
             case Scenery.Found.Missing missing -> Look.stops(missing.why());

@@ -78,7 +78,8 @@ public final class ChangeBranch {
         if (!refused.isEmpty()) {
             return Found.only(new Source.Refused(refused));
         }
-        Optional<String> head = scene.refs().at(scene.branchRef());
+        Optional<String> head =
+                scene.refs().at(scene.branchRef()).filter(commit -> !PlaceholderCommit.is(scene, commit));
         return head.isEmpty() ? unbuilt(scene) : built(scene, head.get());
     }
 

@@ -11,12 +11,16 @@ import dev.holdpoint.app.reconcile.CommitSignatures;
 import dev.holdpoint.core.approval.Cover;
 import dev.holdpoint.core.approval.Origin;
 import dev.holdpoint.core.approval.Poll;
+import dev.holdpoint.core.approval.Recorded;
+import dev.holdpoint.core.approval.ReviewVerifier;
 import dev.holdpoint.core.approval.RoundFacts;
 import dev.holdpoint.core.approval.SignedTag;
 import dev.holdpoint.core.approval.Template;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.flow.Derived;
+import dev.holdpoint.core.record.Fact;
 import dev.holdpoint.core.record.PlanApproved;
+import dev.holdpoint.core.record.ReviewWitnessed;
 import dev.holdpoint.core.record.VoteRecorded;
 import dev.holdpoint.core.verdict.Verdict;
 import java.time.Instant;
@@ -74,8 +78,18 @@ public final class RoundJudge {
         return new Derived.Same();
     }
 
-    /** The votes of a round, with what they were verified against. */
-    public record Counted(Poll poll, List<SignedTag> tags, VoteCount votes) {}
+    /**
+     * The votes of a round, with what they were verified against.
+     *
+     * @param reviews the entries about forge reviews that the ledger lacks
+     */
+    public record Counted(Poll poll, List<SignedTag> tags, VoteCount votes, List<ReviewWitnessed> reviews) {
+        /** All that the attestor must append to the ledger before the count is final. */
+        public List<Fact> unrecorded(Recorded recorded) {
+            return Stream.<Fact>concat(votes.toRecord(poll, tags, recorded).stream(), reviews.stream())
+                    .toList();
+        }
+    }
 
     /**
      * A vote that cannot be read may be a reject, so it is never counted as not there.
@@ -91,9 +105,20 @@ public final class RoundJudge {
         }
     }
 
-    /** Verifies and counts all tags of the round. */
+    /** Verifies and counts all tags of the round, and the forge reviews that the ledger records. */
     public Counted count(
             Scene scene, ChangeBranch.Standing standing, RoundSources sources, Preview preview, Instant now) {
+        return count(scene, standing, sources, preview, RoundReviews.recorded(scene, sources.plan()), now);
+    }
+
+    /** Verifies and counts all tags of the round, and these forge reviews. */
+    public Counted count(
+            Scene scene,
+            ChangeBranch.Standing standing,
+            RoundSources sources,
+            Preview preview,
+            RoundReviews reviews,
+            Instant now) {
         InfrastructurePlan plan = sources.plan();
         Poll poll = new Poll(
                 preview.template(),
@@ -109,45 +134,59 @@ public final class RoundJudge {
                 RoundReader.inputs(scene, standing, plan),
                 scene.settings().digest(),
                 new StateView(scene.state()).templateState());
-        VoteCount votes = VoteCount.of(
+        return counted(
+                scene,
                 poll,
-                scene.settings().roster(),
                 tags,
+                reviews,
                 new VoteCount.Standing(
                         facts,
                         scene.history().recorded(scene.uid(), plan.getSpec().round),
                         preview.derived().quorum(),
                         cover(scene, preview, facts, now)),
                 now);
-        return new Counted(poll, tags, votes);
+    }
+
+    private static Counted counted(
+            Scene scene,
+            Poll poll,
+            List<SignedTag> tags,
+            RoundReviews reviews,
+            VoteCount.Standing standing,
+            Instant now) {
+        List<ReviewVerifier.Result> verified = reviews.verify(scene, poll, standing.facts(), now);
+        VoteCount votes = VoteCount.of(poll, scene.settings().roster(), tags, verified, standing, now);
+        return new Counted(poll, tags, votes, reviews.unrecorded(scene, poll, verified));
     }
 
     /**
      * Votes that came after the approval, by what was approved. A reject that was seen once holds even when its tag is
      * deleted, and an order may wait long behind others: so it has to come into the ledger before its pod looks.
      */
-    public Counted late(Scene scene, PlanApproved approved, Instant now) {
+    public Counted late(Scene scene, PlanApproved approved, RoundReviews reviews, Instant now) {
         Template template = approved.template();
         Poll poll = new Poll(template, approved.previewCommit(), scene.stack(), origin(scene, template));
         List<SignedTag> tags = scene.repository().tags(scene.refs(), template.tagPrefix());
         Template.Pins pins = template.pins();
-        VoteCount votes = VoteCount.of(
+        return counted(
+                scene,
                 poll,
-                scene.settings().roster(),
                 tags,
+                reviews,
                 new VoteCount.Standing(
                         new RoundFacts(template.round(), pins.plan(), pins.inputs(), pins.settings(), template.state()),
                         scene.history().recorded(scene.uid(), template.round()),
                         approved.ballot().quorum(),
                         Optional.empty()),
                 now);
-        return new Counted(poll, tags, votes);
     }
 
     /** From the votes before: the branch may be unreadable by now, and an order has to come to its end all the same. */
     private static Origin origin(Scene scene, Template template) {
         return scene.history().proven().stream()
-                .flatMap(entry -> entry.fact() instanceof VoteRecorded vote ? Stream.of(vote.poll()) : Stream.empty())
+                .flatMap(entry -> entry.fact() instanceof VoteRecorded vote
+                        ? Stream.of(vote.poll())
+                        : entry.fact() instanceof ReviewWitnessed review ? Stream.of(review.poll()) : Stream.empty())
                 .filter(poll -> poll.template().equals(template))
                 .map(Poll::origin)
                 .findFirst()

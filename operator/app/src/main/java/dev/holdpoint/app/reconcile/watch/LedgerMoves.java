@@ -59,7 +59,7 @@ final class LedgerMoves {
             case SETTINGS -> false;
             // It names an order, no change; who waits for it is being applied and looks again every moment.
             case INTENT -> true;
-            case VOTE, REFUSED, APPROVED, APPLIED, FAILED, ENDED -> {
+            case VOTE, REVIEW, REFUSED, APPROVED, APPLIED, FAILED, ENDED -> {
                 names.add(entry.field("Change"));
                 yield !entry.field("Change").isEmpty();
             }

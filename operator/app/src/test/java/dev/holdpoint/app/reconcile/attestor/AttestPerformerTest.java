@@ -127,7 +127,7 @@ class AttestPerformerTest {
                 Optional.empty(),
                 Optional.empty(),
                 Optional.of(new Preview(derived, template, new TreeMap<>())),
-                Optional.of(new RoundJudge.Counted(world.shop.poll(1), tags, votes)));
+                Optional.of(new RoundJudge.Counted(world.shop.poll(1), tags, votes, List.of())));
     }
 
     private Optional<Long> order() {

@@ -1,0 +1,8 @@
+package dev.holdpoint.api;
+
+/** The state of a pull request on its forge. */
+public enum PullRequestState {
+    Open,
+    Closed,
+    Merged
+}

@@ -1,0 +1,42 @@
+package dev.holdpoint.api;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import io.fabric8.generator.annotation.Min;
+import io.fabric8.generator.annotation.Size;
+
+/** The pull request of a change. */
+@JsonInclude(JsonInclude.Include.NON_NULL)
+public final class PullRequestStatus {
+    @Min(1)
+    @JsonPropertyDescription("Its number on the forge; absent until it is opened.")
+    public Long number;
+
+    @Size(max = 1024)
+    @JsonPropertyDescription("Its web page.")
+    public String url;
+
+    @JsonPropertyDescription("Open until Holdpoint has made its last update to the pull request.")
+    public PullRequestState state;
+
+    @Min(1)
+    @JsonPropertyDescription("The id of the comment that shows the plan.")
+    public Long comment;
+
+    @Min(1)
+    @JsonPropertyDescription("The last round for which reviewers were requested.")
+    public Integer reviewersRound;
+
+    @Size(max = 1024)
+    @JsonPropertyDescription(
+            "Set when the pull request was closed or merged by hand before the apply, which withdraws the change.")
+    public String withdrawal;
+
+    @Size(max = 1024)
+    @JsonPropertyDescription("Why the pull request is not up to date.")
+    public String problem;
+
+    @Size(max = 64)
+    @JsonPropertyDescription("Who must act on the problem: platform, or holdpoint when it retries by itself.")
+    public String nextActor;
+}

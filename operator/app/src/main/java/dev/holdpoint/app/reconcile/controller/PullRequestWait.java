@@ -1,0 +1,35 @@
+package dev.holdpoint.app.reconcile.controller;
+
+import dev.holdpoint.api.PullRequestState;
+import dev.holdpoint.api.PullRequestStatus;
+import dev.holdpoint.app.reconcile.scene.Scene;
+import dev.holdpoint.core.flow.Actor;
+import dev.holdpoint.core.flow.Decision;
+import dev.holdpoint.core.flow.Flow;
+import dev.holdpoint.core.flow.Snapshot;
+import dev.holdpoint.core.flow.Step;
+import java.util.Optional;
+
+/** The two steps of the controller that must wait for the pull request. All others go on while the forge is down. */
+final class PullRequestWait {
+    private PullRequestWait() {}
+
+    /** The decision to wait instead; empty if the step may be taken. */
+    static Optional<Decision<Step>> before(Decision<Step> decision, Snapshot seen, Scene scene) {
+        PullRequestStatus pull = scene.change().getStatus().pullRequest;
+        if (pull == null || !scene.settings().hasForge()) {
+            return Optional.empty();
+        }
+        // Somebody may have closed it to stop the apply.
+        if (decision.step() instanceof Step.StartApply && pull.problem != null) {
+            return Optional.of(new Decision<>(
+                    new Step.Wait(), "approved; the apply waits until the pull request can be read", Actor.HOLDPOINT));
+        }
+        // Deleting the branch closes the pull request, which can then no longer be marked as merged.
+        if (decision.step() instanceof Step.CleanUp && pull.state == PullRequestState.Open) {
+            Actor next = decision.next() == Actor.NOBODY ? Actor.HOLDPOINT : decision.next();
+            return Optional.of(new Decision<>(new Step.Wait(), Flow.outcome(seen), next));
+        }
+        return Optional.empty();
+    }
+}

@@ -1,0 +1,51 @@
+package dev.holdpoint.core.approval;
+
+import dev.holdpoint.core.digest.Sha256;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * An "Approve" or "Request changes" review of a pull request, as the forge reports it. Nobody signed it.
+ *
+ * @param id rises with each review of the pull request
+ * @param decision approve or reject
+ * @param commit the commit that the forge says was reviewed; empty when it names none
+ */
+public record ForgeReview(
+        ForgeAccount account,
+        long pullRequest,
+        long id,
+        Decision decision,
+        String commit,
+        Instant submitted,
+        boolean dismissed) {
+
+    /** @throws IllegalArgumentException for a withdrawal, which only a signed tag can express */
+    public ForgeReview {
+        if (decision == Decision.WITHDRAW) {
+            throw new IllegalArgumentException("a review approves or rejects");
+        }
+    }
+
+    /** Each account's latest review, oldest first. Earlier ones never count, even when the latest is dismissed. */
+    public static List<ForgeReview> latest(List<ForgeReview> all) {
+        Map<ForgeAccount, ForgeReview> latest = new HashMap<>();
+        for (ForgeReview review : all) {
+            latest.merge(review.account, review, (one, other) -> one.id > other.id ? one : other);
+        }
+        return latest.values().stream()
+                .sorted(Comparator.comparingLong(ForgeReview::id))
+                .toList();
+    }
+
+    /** Identifies the review in the ledger, as the digest of its bytes identifies a tag. */
+    public Sha256 digest() {
+        String text = "holdpoint review v1\n" + account + "\n" + pullRequest + "\n" + id + "\n" + decision.word() + "\n"
+                + commit + "\n" + submitted + "\n";
+        return Sha256.of(text.getBytes(StandardCharsets.UTF_8));
+    }
+}
