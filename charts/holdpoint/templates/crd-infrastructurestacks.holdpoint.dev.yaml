@@ -256,6 +256,15 @@ spec:
                 maxItems: 64
                 type: array
                 x-kubernetes-list-type: atomic
+              outputReaders:
+                description: "X25519 public keys in base64. The stack's outputs, sensitive ones included, are published encrypted to each key, for `holdpoint output --key`."
+                items:
+                  maxLength: 44
+                  pattern: "^[A-Za-z0-9+/]{43}=$"
+                  type: string
+                maxItems: 16
+                type: array
+                x-kubernetes-list-type: atomic
               path:
                 maxLength: 512
                 type: string
@@ -369,7 +378,7 @@ spec:
                           pattern: "^[A-Za-z_][A-Za-z0-9_-]*$"
                           type: string
                         secret:
-                          description: Name of the Secret.
+                          description: Name of a Secret in the namespace holdpoint-secrets.
                           maxLength: 253
                           pattern: "^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$"
                           type: string
@@ -396,7 +405,7 @@ spec:
                           pattern: "^[A-Za-z_][A-Za-z0-9_-]*$"
                           type: string
                         secret:
-                          description: Name of the Secret.
+                          description: Name of a Secret in the namespace holdpoint-secrets.
                           maxLength: 253
                           pattern: "^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$"
                           type: string
@@ -423,7 +432,7 @@ spec:
                           pattern: "^[A-Za-z_][A-Za-z0-9_-]*$"
                           type: string
                         secret:
-                          description: Name of the Secret.
+                          description: Name of a Secret in the namespace holdpoint-secrets.
                           maxLength: 253
                           pattern: "^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$"
                           type: string
@@ -507,7 +516,7 @@ spec:
             - message: "holdpoint/S1: production is never disposable; take the mark off, or say which other stage this is"
               rule: '!has(self.disposable) || self.stage != ''Production'''
               reason: FieldValueForbidden
-            - rule: self.version == oldSelf.version + 1 || (self.version == oldSelf.version && self.accounts == oldSelf.accounts && has(self.cloud) == has(oldSelf.cloud) && (!has(self.cloud) || self.cloud == oldSelf.cloud) && has(self.disposable) == has(oldSelf.disposable) && (!has(self.disposable) || self.disposable == oldSelf.disposable) && self.engine == oldSelf.engine && has(self.floor) == has(oldSelf.floor) && (!has(self.floor) || self.floor == oldSelf.floor) && has(self.forgeReviews) == has(oldSelf.forgeReviews) && (!has(self.forgeReviews) || self.forgeReviews == oldSelf.forgeReviews) && has(self.gate) == has(oldSelf.gate) && (!has(self.gate) || self.gate == oldSelf.gate) && has(self.limits) == has(oldSelf.limits) && (!has(self.limits) || self.limits == oldSelf.limits) && has(self.modules) == has(oldSelf.modules) && (!has(self.modules) || self.modules == oldSelf.modules) && has(self.path) == has(oldSelf.path) && (!has(self.path) || self.path == oldSelf.path) && has(self.permits) == has(oldSelf.permits) && (!has(self.permits) || self.permits == oldSelf.permits) && self.policies == oldSelf.policies && has(self.providerDownloads) == has(oldSelf.providerDownloads) && (!has(self.providerDownloads) || self.providerDownloads == oldSelf.providerDownloads) && has(self.providers) == has(oldSelf.providers) && (!has(self.providers) || self.providers == oldSelf.providers) && has(self.remoteStates) == has(oldSelf.remoteStates) && (!has(self.remoteStates) || self.remoteStates == oldSelf.remoteStates) && self.repository == oldSelf.repository && self.requesters == oldSelf.requesters && has(self.secrets) == has(oldSelf.secrets) && (!has(self.secrets) || self.secrets == oldSelf.secrets) && has(self.sharedPaths) == has(oldSelf.sharedPaths) && (!has(self.sharedPaths) || self.sharedPaths == oldSelf.sharedPaths) && self.stage == oldSelf.stage && has(self.varFiles) == has(oldSelf.varFiles) && (!has(self.varFiles) || self.varFiles == oldSelf.varFiles) && has(self.variables) == has(oldSelf.variables) && (!has(self.variables) || self.variables == oldSelf.variables) && has(self.workspace) == has(oldSelf.workspace) && (!has(self.workspace) || self.workspace == oldSelf.workspace))
+            - rule: self.version == oldSelf.version + 1 || (self.version == oldSelf.version && self.accounts == oldSelf.accounts && has(self.cloud) == has(oldSelf.cloud) && (!has(self.cloud) || self.cloud == oldSelf.cloud) && has(self.disposable) == has(oldSelf.disposable) && (!has(self.disposable) || self.disposable == oldSelf.disposable) && self.engine == oldSelf.engine && has(self.floor) == has(oldSelf.floor) && (!has(self.floor) || self.floor == oldSelf.floor) && has(self.forgeReviews) == has(oldSelf.forgeReviews) && (!has(self.forgeReviews) || self.forgeReviews == oldSelf.forgeReviews) && has(self.gate) == has(oldSelf.gate) && (!has(self.gate) || self.gate == oldSelf.gate) && has(self.limits) == has(oldSelf.limits) && (!has(self.limits) || self.limits == oldSelf.limits) && has(self.modules) == has(oldSelf.modules) && (!has(self.modules) || self.modules == oldSelf.modules) && has(self.outputReaders) == has(oldSelf.outputReaders) && (!has(self.outputReaders) || self.outputReaders == oldSelf.outputReaders) && has(self.path) == has(oldSelf.path) && (!has(self.path) || self.path == oldSelf.path) && has(self.permits) == has(oldSelf.permits) && (!has(self.permits) || self.permits == oldSelf.permits) && self.policies == oldSelf.policies && has(self.providerDownloads) == has(oldSelf.providerDownloads) && (!has(self.providerDownloads) || self.providerDownloads == oldSelf.providerDownloads) && has(self.providers) == has(oldSelf.providers) && (!has(self.providers) || self.providers == oldSelf.providers) && has(self.remoteStates) == has(oldSelf.remoteStates) && (!has(self.remoteStates) || self.remoteStates == oldSelf.remoteStates) && self.repository == oldSelf.repository && self.requesters == oldSelf.requesters && has(self.secrets) == has(oldSelf.secrets) && (!has(self.secrets) || self.secrets == oldSelf.secrets) && has(self.sharedPaths) == has(oldSelf.sharedPaths) && (!has(self.sharedPaths) || self.sharedPaths == oldSelf.sharedPaths) && self.stage == oldSelf.stage && has(self.varFiles) == has(oldSelf.varFiles) && (!has(self.varFiles) || self.varFiles == oldSelf.varFiles) && has(self.variables) == has(oldSelf.variables) && (!has(self.variables) || self.variables == oldSelf.variables) && has(self.workspace) == has(oldSelf.workspace) && (!has(self.workspace) || self.workspace == oldSelf.workspace))
               message: "holdpoint/S1: raise spec.version by one with every edit; within a version only signatures may change"
               reason: FieldValueForbidden
           status:

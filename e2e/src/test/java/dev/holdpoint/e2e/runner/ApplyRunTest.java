@@ -159,7 +159,10 @@ class ApplyRunTest {
         pod("resource \"terraform_data\" \"a\" { input = 2 }", Optional.of(newer), Optional.of(plan));
         run();
 
-        assertThat(pod.gate.outcomes).containsExactly(new NothingDone("error: Saved plan is stale"));
+        assertThat(pod.gate.outcomes)
+                .containsExactly(new NothingDone(
+                        "error: Saved plan is stale: The given plan file can no longer be applied because the state was"
+                                + " changed by another operation after the plan was created."));
     }
 
     @Test

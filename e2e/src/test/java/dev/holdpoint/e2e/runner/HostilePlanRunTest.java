@@ -158,8 +158,12 @@ class HostilePlanRunTest {
         run(pod);
 
         assertThat(pod.product())
-                .isEqualTo(new Delivery.Rejected(
-                        List.of(new Diagnostic("error", "Reference to undeclared local value", "main.tf", 2))));
+                .isEqualTo(new Delivery.Rejected(List.of(new Diagnostic(
+                        "error",
+                        "Reference to undeclared local value",
+                        "stacks/shop/main.tf",
+                        2,
+                        "A local value with the name \"nothing\" has not been declared."))));
     }
 
     @Test

@@ -3,6 +3,9 @@ package dev.holdpoint.e2e.runner;
 import dev.holdpoint.api.EngineName;
 import dev.holdpoint.app.port.RunDesk.Assignment;
 import dev.holdpoint.core.digest.Sha256;
+import dev.holdpoint.e2e.cluster.Cache;
+import dev.holdpoint.e2e.cluster.Conda;
+import dev.holdpoint.e2e.cluster.Progress;
 import dev.holdpoint.e2e.image.EngineProgram;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -33,6 +36,19 @@ record RealEngine(EngineName name, String version, Path binary, String sha256) {
     static Optional<RealEngine> terraform() throws IOException {
         Optional<EngineProgram> found = EngineProgram.terraform();
         return found.isEmpty() ? Optional.empty() : Optional.of(of(found.get()));
+    }
+
+    /** A release from conda-forge; empty where the machine has no conda client. */
+    static Optional<RealEngine> ofConda(EngineName name, String version) throws IOException {
+        Optional<Conda> conda = Conda.find(System.getenv());
+        if (conda.isEmpty()) {
+            return Optional.empty();
+        }
+        Cache cache = Cache.ofThisMachine();
+        boolean tofu = name == EngineName.OpenTofu;
+        Path prefix =
+                conda.get().install(tofu ? "opentofu" : "terraform", version, cache, new Progress(System.out, cache));
+        return Optional.of(of(EngineProgram.at(prefix.resolve(tofu ? "bin/tofu" : "bin/terraform"))));
     }
 
     private static RealEngine of(EngineProgram program) throws IOException {

@@ -18,7 +18,7 @@ public final class SecretValue {
     @Required
     @Pattern("^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$")
     @Size(max = 253)
-    @JsonPropertyDescription("Name of the Secret.")
+    @JsonPropertyDescription("Name of a Secret in the namespace holdpoint-secrets.")
     public String secret;
 
     @Required

@@ -108,6 +108,11 @@ public final class StackSpec {
     @JsonPropertyDescription("Kubernetes Secrets as variables or environment. Requires encrypted plans and state.")
     public StackSecrets secrets;
 
+    @Size(max = 16)
+    @JsonPropertyDescription("X25519 public keys in base64. The stack's outputs, sensitive ones included, are published"
+            + " encrypted to each key, for `holdpoint output --key`.")
+    public List<@Size(max = 44) @Pattern("^[A-Za-z0-9+/]{43}=$") String> outputReaders;
+
     @JsonPropertyDescription("Where providers that name no image are downloaded from.")
     public ProviderDownloads providerDownloads;
 

@@ -2,6 +2,8 @@ package dev.holdpoint.app.derive;
 
 import dev.holdpoint.api.PolicySpec;
 import dev.holdpoint.api.StackSpec;
+import dev.holdpoint.app.port.PlanBundle;
+import dev.holdpoint.app.port.SecretValues;
 import dev.holdpoint.app.review.Dossier;
 import dev.holdpoint.app.review.PlanSummary;
 import dev.holdpoint.app.review.Redactor;
@@ -61,10 +63,20 @@ public final class PlanDerivation implements Derivation {
                 .disposable(evidence.disposable());
         String place = "Stack " + settings.stack().getMetadata().getName() + " ("
                 + (terms.production() ? "production" : "not production") + "). ";
+        Optional<PlanBundle> stored = PlanBundle.read(evidence.planFile());
+        if (stored.isEmpty()) {
+            return withoutPlan(evidence, SecretValues.NONE, terms, seen -> Checks.unopenable(seen, "it is damaged"));
+        }
+        PlanBundle bundle = stored.get();
+        Optional<String> foreign = BundleEvidence.problem(bundle, stack);
+        if (foreign.isPresent()) {
+            return withoutPlan(evidence, bundle.secrets(), terms, seen -> Checks.unopenable(seen, foreign.get()));
+        }
         return switch (formats.plan(evidence.planJson())) {
             case PlanReading.Unreadable(var where, var why) ->
-                withoutPlan(evidence, terms, seen -> Checks.unreadable(seen, where, why));
-            case PlanReading.Sound(var plan) -> withPlan(evidence, terms, plan, place);
+                withoutPlan(evidence, bundle.secrets(), terms, seen -> Checks.unreadable(seen, where, why));
+            case PlanReading.Sound(var plan) ->
+                withPlan(evidence, bundle, terms, BundleEvidence.masking(plan, bundle.secrets()), place);
         };
     }
 
@@ -118,12 +130,12 @@ public final class PlanDerivation implements Derivation {
         return Redactor.of(catalog, plan, secrets, addresses)::sentence;
     }
 
-    private Derived withPlan(Evidence evidence, Terms terms, Plan plan, String place) {
+    private Derived withPlan(Evidence evidence, PlanBundle bundle, Terms terms, Plan plan, String place) {
         PlanContents contents;
         StackSpec stack = evidence.settings().stack().getSpec();
-        switch (formats.planFile(evidence.planFile(), stack.path == null ? "" : stack.path)) {
+        switch (formats.planFile(bundle.planFile(), stack.path == null ? "" : stack.path)) {
             case Formats.PlanFileReading.Refused(var why) -> {
-                return withoutPlan(evidence, terms, seen -> Checks.unopenable(seen, why));
+                return withoutPlan(evidence, bundle.secrets(), terms, seen -> Checks.unopenable(seen, why));
             }
             case Formats.PlanFileReading.Opened(var made) -> contents = made;
         }
@@ -132,14 +144,17 @@ public final class PlanDerivation implements Derivation {
             switch (formats.state(evidence.state().get())) {
                 case StateReading.Unreadable(var where, var why) -> {
                     return withoutPlan(
-                            evidence, terms, seen -> Checks.unreadable(seen, "the registered state, " + where, why));
+                            evidence,
+                            bundle.secrets(),
+                            terms,
+                            seen -> Checks.unreadable(seen, "the registered state, " + where, why));
                 }
                 case StateReading.Sound(var state) -> registered = new Registered.At(state, evidence.established());
             }
         }
         Case seen = Case.of(plan, terms)
                 .on(registered, Optional.of(contents.madeOn()))
-                .from(contents, Optional.of(evidence.source()))
+                .from(contents, Optional.of(BundleEvidence.giving(evidence.source(), bundle.secrets())))
                 .declaring(Optional.of(SettingsTerms.intent(evidence.change().intent())))
                 .scanned(evidence.scan());
         if (evidence.quiet().isPresent()) {
@@ -150,8 +165,9 @@ public final class PlanDerivation implements Derivation {
     }
 
     /** The same dossier over an empty plan: the finding says that there is none to show. */
-    private Derived withoutPlan(Evidence evidence, Terms terms, Function<Case, Verdict> judge) {
-        Case seen = Case.of(Plan.nothing(), terms).scanned(evidence.scan());
+    private Derived withoutPlan(Evidence evidence, SecretValues secrets, Terms terms, Function<Case, Verdict> judge) {
+        Case seen =
+                Case.of(BundleEvidence.masking(Plan.nothing(), secrets), terms).scanned(evidence.scan());
         // The requester's words are shown all the same, and may hold what the state marks.
         Optional<StateReading> state = evidence.state().map(formats::state);
         if (state.isPresent() && state.get() instanceof StateReading.Sound(var known)) {
@@ -193,7 +209,7 @@ public final class PlanDerivation implements Derivation {
                 new Template.Actions(
                         counts.create(), counts.update(), counts.replace(), counts.delete(), counts.forget()),
                 seen.plan().imported(),
-                Review.of(dossier).getBytes(StandardCharsets.UTF_8),
+                Review.of(dossier.on(evidence.settings().stack().getSpec())).getBytes(StandardCharsets.UTF_8),
                 PlanSummary.of(dossier));
     }
 }

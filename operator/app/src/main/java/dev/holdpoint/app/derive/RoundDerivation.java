@@ -4,6 +4,7 @@ import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.PlanSpec;
 import dev.holdpoint.api.PolicySpec;
 import dev.holdpoint.api.StackSpec;
+import dev.holdpoint.app.port.PlanBundle;
 import dev.holdpoint.app.scan.StaticScan;
 import dev.holdpoint.core.apply.Calendar;
 import dev.holdpoint.core.approval.Template;
@@ -24,6 +25,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -63,15 +65,16 @@ public final class RoundDerivation {
     /** Digest of all that a plan is made from but for the state. */
     public static Sha256 inputs(InfrastructureChange change, SettingsInForce settings, Tree tree, String lockFile) {
         StackSpec stack = settings.stack().getSpec();
-        return new Inputs(
+        Sha256 others = new Inputs(
                         tree.digest(),
                         settings.stack().getMetadata().getUid(),
                         change.getMetadata().getUid(),
                         stack.path == null ? "" : stack.path,
-                        stack.engine.name + " " + stack.engine.version,
-                        Sha256.parse(stack.engine.sha256),
+                        StackEngine.of(stack).label(),
+                        Sha256.parse(StackEngine.of(stack).sha256()),
                         Sha256.of(lockFile.getBytes(StandardCharsets.UTF_8)))
                 .digest();
+        return StackVariables.digest(others, stack);
     }
 
     /**
@@ -153,6 +156,12 @@ public final class RoundDerivation {
     }
 
     private Evidence evidence(RoundSources sources) {
+        StackSpec stack = sources.settings().stack().getSpec();
+        List<ScanFinding> findings =
+                new ArrayList<>(scan.apply(sources.tree(), stack).toJudge());
+        findings.addAll(ProviderNotes.of(stack, sources.plan().getSpec().lockFile, sources.baseTree(), sources.tree()));
+        PlanBundle.read(sources.planFile())
+                .ifPresent(bundle -> findings.addAll(BundleEvidence.files(bundle, sources.tree())));
         InfrastructureChange change = sources.change();
         return new Evidence(
                 new ChangeFacts(
@@ -176,14 +185,14 @@ public final class RoundDerivation {
                 sources.planFile(),
                 sources.state(),
                 sources.established(),
-                StaticScan.source(sources.tree(), sources.settings().stack().getSpec()),
+                StaticScan.source(StackVariables.tree(sources.tree(), stack), stack),
                 Optional.of(sources.baseTree()
                         .map(before -> StaticScan.quiet(
                                 before,
                                 sources.tree(),
                                 sources.settings().stack().getSpec()))
                         .orElse(List.of(new QuietChange.Unread()))),
-                scan.apply(sources.tree(), sources.settings().stack().getSpec()).toJudge());
+                findings);
     }
 
     /** Nobody may read this change, so what only readers would notice is looked for; where no rule stands, they read it. */

@@ -9,6 +9,7 @@ import dev.holdpoint.app.adapter.git.JGitRepository;
 import dev.holdpoint.app.adapter.git.RefScope;
 import dev.holdpoint.app.adapter.kube.KubeGrants;
 import dev.holdpoint.app.adapter.kube.KubePlans;
+import dev.holdpoint.app.adapter.kube.KubeSecrets;
 import dev.holdpoint.app.adapter.kube.KubeSettings;
 import dev.holdpoint.app.adapter.kube.KubeStateCustody;
 import dev.holdpoint.app.adapter.kube.KubeVigil;
@@ -119,7 +120,8 @@ final class Outside {
                         new PlanDerivation(new EngineFormats(), CatalogFiles.load(), new CelRules()), StaticScan::of),
                 Clock.systemUTC(),
                 new SteadyClock(),
-                new KubeVigil(client, Clock.systemUTC()));
+                new KubeVigil(client, Clock.systemUTC()),
+                new KubeSecrets(client, seal));
         return new RoleParts(client, ports, OperatorSignatures::good, WATCH, beside);
     }
 

@@ -7,6 +7,7 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -40,30 +41,54 @@ public interface Engine {
     /** The engine's whole environment. */
     Map<String, String> environment(Places places);
 
+    /** Options for each command of one run, which depend on the engine's version and the stack's variables. */
+    record Options(List<String> init, List<String> plan, List<String> apply) {
+        public static final Options NONE = new Options(List.of(), List.of(), List.of());
+    }
+
+    /** @param secretFile file with {@link #variableFile} of the secret variables; empty if there are none */
+    Options options(RunDesk.Assignment assignment, Optional<Path> secretFile);
+
+    /** The content of a {@code .tfvars.json} file with these strings. */
+    byte[] variableFile(Map<String, String> values);
+
     /** Sets a plan run up: backend, modules, providers; the dependency lock loses what the tree does not use. */
-    List<String> init();
+    List<String> init(Options options);
 
     /**
      * Sets rendering or applying up, without a backend: what the plan file stores decides.
      *
      * @param locked whether there is a dependency lock, which must not change
      */
-    List<String> initWithoutBackend(boolean locked);
+    List<String> initWithoutBackend(boolean locked, Options options);
 
-    List<String> plan(Path planFile);
+    List<String> plan(Path planFile, Options options);
 
     /** Writes the plan as JSON on standard output. */
     List<String> show(Path planFile);
 
-    List<String> apply(Path planFile);
+    List<String> apply(Path planFile, Options options);
+
+    /**
+     * What is needed to redact an engine's errors.
+     *
+     * @param stackPath folder that the engine worked in, from the repository's root
+     * @param secrets values to mask
+     */
+    record Context(String stackPath, Set<String> secrets) {
+        public static final Context NONE = new Context("", Set.of());
+    }
 
     /**
      * Reads an event stream, whole or cut off; lines that are none of the engine's events are passed over.
      *
      * @throws IOException if the stream cannot be read
      */
-    EngineReport read(InputStream events) throws IOException;
+    EngineReport read(InputStream events, Context context) throws IOException;
 
-    /** Addresses of the managed things in a state; none when it cannot be read. */
+    /** The errors in what a command printed as plain text on standard error, redacted. */
+    List<RunDesk.Diagnostic> errors(String printed, Context context);
+
+    /** Addresses of the managed resources in a state; none when it cannot be read. */
     Set<String> managed(byte[] state);
 }

@@ -67,7 +67,7 @@ public interface RunDesk {
      * @param manifest digest of the tree's manifest, to be compared after it is materialised
      * @param lockFile the stack's dependency lock as text; empty when it needs no provider
      * @param state bytes of the registered state; empty when there is none yet
-     * @param plan the plan file; for render and apply
+     * @param plan the plan file for a render; the whole {@link PlanBundle} for an apply
      * @param limitSeconds after which the run has failed
      * @param environment what the engine's environment holds for its cloud; for plan and apply
      * @param reader reads the repository and can push nothing; for the companion of an apply, which keeps it in memory alone
@@ -225,7 +225,7 @@ public interface RunDesk {
 
     /** What a run hands over. */
     sealed interface Delivery {
-        /** A plan file and the dependency lock that the run ended with. */
+        /** A {@link PlanBundle} and the dependency lock that the run ended with. */
         record Plan(byte[] plan, String lockFile) implements Delivery {}
 
         /** A plan as JSON, made from the plan file alone. */
@@ -271,7 +271,7 @@ public interface RunDesk {
 
         /** One line for people. */
         public String text() {
-            return severity + ": " + summary + (file.isEmpty() ? "" : " (" + file + ":" + line + ")")
+            return severity + ": " + summary + (file.isEmpty() ? "" : " (" + file + (line > 0 ? ":" + line : "") + ")")
                     + (detail.isEmpty() ? "" : ": " + detail);
         }
     }

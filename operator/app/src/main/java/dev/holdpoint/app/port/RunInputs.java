@@ -8,7 +8,7 @@ import java.util.Map;
  *
  * @param varFiles relative to the stack's folder, in order
  * @param variables plain values, as after {@code -var NAME=}
- * @param secrets values from Kubernetes Secrets; an apply takes its secret variables from the stored plan instead
+ * @param secrets values from Kubernetes Secrets; an apply takes its secret variables from the {@link PlanBundle} instead
  */
 public record RunInputs(List<String> varFiles, Map<String, String> variables, SecretValues secrets) {
     public static final RunInputs NONE = new RunInputs(List.of(), Map.of(), SecretValues.NONE);

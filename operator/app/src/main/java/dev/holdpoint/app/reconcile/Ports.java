@@ -7,6 +7,7 @@ import dev.holdpoint.app.port.LedgerReader;
 import dev.holdpoint.app.port.Plans;
 import dev.holdpoint.app.port.Repository;
 import dev.holdpoint.app.port.Runs;
+import dev.holdpoint.app.port.SecretStore;
 import dev.holdpoint.app.port.SettingsSource;
 import dev.holdpoint.app.port.StateCustody;
 import dev.holdpoint.app.port.Vigil;
@@ -21,6 +22,7 @@ import java.util.function.Function;
  * @param clock shows dates
  * @param steady for waiting: see {@link dev.holdpoint.app.port.SteadyClock}
  * @param vigil whether the rules that an apply rests on are in force
+ * @param secrets that stacks name; only the controller may read them
  */
 public record Ports(
         SettingsSource settings,
@@ -34,7 +36,38 @@ public record Ports(
         RoundDerivation rounds,
         Clock clock,
         Clock steady,
-        Vigil vigil) {
+        Vigil vigil,
+        SecretStore secrets) {
+    /** Ports without the Secrets that stacks name. */
+    public Ports(
+            SettingsSource settings,
+            SettingsCourt court,
+            Function<ChangeRepository, Repository> repositories,
+            Function<ChangeRepository, LedgerReader> ledgers,
+            Plans plans,
+            Grants grants,
+            Runs runs,
+            StateCustody custody,
+            RoundDerivation rounds,
+            Clock clock,
+            Clock steady,
+            Vigil vigil) {
+        this(
+                settings,
+                court,
+                repositories,
+                ledgers,
+                plans,
+                grants,
+                runs,
+                custody,
+                rounds,
+                clock,
+                steady,
+                vigil,
+                SecretStore.NONE);
+    }
+
     /** The same, with settings as they are read elsewhere. */
     public Ports with(SettingsSource elsewhere) {
         return new Ports(
@@ -49,6 +82,7 @@ public record Ports(
                 rounds,
                 clock,
                 steady,
-                vigil);
+                vigil,
+                secrets);
     }
 }

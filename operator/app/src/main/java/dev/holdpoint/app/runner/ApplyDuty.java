@@ -46,7 +46,7 @@ final class ApplyDuty implements Duty {
         this.gate = gate;
         this.courier = courier;
         this.log = parts.log();
-        this.files = new EngineFiles(paths, parts.engine());
+        this.files = new EngineFiles(paths, parts.engine(), assignment);
         this.errored = new ErroredState(files, assignment.stackPath(), gate, courier, log);
         this.again = wasOpened(paths);
         if (again) {

@@ -1,16 +1,23 @@
 package dev.holdpoint.app.runner;
 
+import dev.holdpoint.app.port.Engine;
+import dev.holdpoint.app.port.PlanBundle;
 import dev.holdpoint.app.port.RunDesk.Assignment;
 import dev.holdpoint.core.digest.Sha256;
 import java.io.IOException;
+import java.net.URLDecoder;
+import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /**
  * What the companion tells the processes that start the engine: one {@code key=value} a line, so that they need no JSON
@@ -25,7 +32,8 @@ import java.util.Map;
  * @param stackPath folder of the stack in the tree; empty for the root
  * @param providers whether there is a dependency lock
  * @param limitSeconds how long a plan or render may take
- * @param environment what the engine's environment holds for its cloud
+ * @param environment the stack's cloud settings and secret environment
+ * @param options of the engine's commands
  */
 record Brief(
         String stop,
@@ -37,7 +45,8 @@ record Brief(
         String stackPath,
         boolean providers,
         int limitSeconds,
-        Map<String, String> environment) {
+        Map<String, String> environment,
+        Engine.Options options) {
     /** What a variable's line begins with. */
     private static final String VARIABLE = "cloud.";
 
@@ -45,21 +54,28 @@ record Brief(
 
     /** A brief that says there is nothing to do. */
     static Brief stop(String why) {
-        return new Brief(why.replace('\n', ' '), 0, "", "", "", "", "", false, 0, Map.of());
+        return new Brief(why.replace('\n', ' '), 0, "", "", "", "", "", false, 0, Map.of(), Engine.Options.NONE);
     }
 
-    static Brief of(Assignment assignment, String statePassword, String controlToken) {
+    static Brief of(Assignment assignment, Engine.Options options, String statePassword, String controlToken) {
+        Map<String, String> environment = new HashMap<>(assignment.environment());
+        environment.putAll(assignment.inputs().secrets().environment());
         return new Brief(
                 "",
                 0,
                 statePassword,
                 controlToken,
                 assignment.engineSha256(),
-                assignment.plan().map(plan -> Sha256.of(plan).hex()).orElse(""),
+                assignment
+                        .plan()
+                        .flatMap(PlanBundle::read)
+                        .map(bundle -> Sha256.of(bundle.planFile()).hex())
+                        .orElse(""),
                 assignment.stackPath(),
                 !assignment.lockFile().isEmpty(),
                 assignment.limitSeconds(),
-                assignment.environment());
+                environment,
+                options);
     }
 
     Brief withPort(int open) {
@@ -73,7 +89,8 @@ record Brief(
                 stackPath,
                 providers,
                 limitSeconds,
-                environment);
+                environment,
+                options);
     }
 
     /** Appears whole or not at all: the wrapper may be waiting for it. */
@@ -82,8 +99,13 @@ record Brief(
                 + "\ncontrolToken="
                 + controlToken + "\nengineSha256=" + engineSha256 + "\nplanSha256=" + planSha256 + "\nstackPath="
                 + stackPath + "\nproviders=" + providers + "\nlimitSeconds=" + limitSeconds + "\n");
-        environment.forEach((name, value) ->
-                text.append(VARIABLE).append(name).append('=').append(value).append('\n'));
+        environment.forEach((name, value) -> text.append(VARIABLE)
+                .append(name)
+                .append('=')
+                .append(encode(value))
+                .append('\n'));
+        text.append("init=" + encode(options.init()) + "\nplan=" + encode(options.plan()) + "\napply="
+                + encode(options.apply()) + "\n");
         Path unfinished = file.resolveSibling(file.getFileName() + ".unfinished");
         Files.writeString(unfinished, text);
         Files.move(unfinished, file, StandardCopyOption.ATOMIC_MOVE);
@@ -121,14 +143,40 @@ record Brief(
                 words.get("stackPath"),
                 Boolean.parseBoolean(words.get("providers")),
                 Integer.parseInt(words.get("limitSeconds")),
-                environment(words));
+                environment(words),
+                new Engine.Options(list(words.get("init")), list(words.get("plan")), list(words.get("apply"))));
+    }
+
+    /** Values may contain line breaks and spaces. */
+    private static String encode(String value) {
+        return URLEncoder.encode(value, StandardCharsets.UTF_8);
+    }
+
+    private static String encode(List<String> values) {
+        return values.stream().map(Brief::encode).collect(Collectors.joining(" "));
+    }
+
+    private static String decode(String encoded) {
+        return URLDecoder.decode(encoded, StandardCharsets.UTF_8);
+    }
+
+    private static List<String> list(String encoded) {
+        return encoded.isEmpty()
+                ? List.of()
+                : Arrays.stream(encoded.split(" ", -1)).map(Brief::decode).toList();
+    }
+
+    /** The environment and the tokens are secret. */
+    @Override
+    public String toString() {
+        return "Brief[stop=" + stop + ", port=" + port + ", stackPath=" + stackPath + "]";
     }
 
     private static Map<String, String> environment(Map<String, String> words) {
         Map<String, String> environment = new HashMap<>();
         words.forEach((word, value) -> {
             if (word.startsWith(VARIABLE)) {
-                environment.put(word.substring(VARIABLE.length()), value);
+                environment.put(word.substring(VARIABLE.length()), decode(value));
             }
         });
         return environment;

@@ -94,13 +94,14 @@ public final class Companion implements AutoCloseable {
             stop("there is nothing to do for this pod any more");
             return;
         }
-        Optional<String> trouble = new Workplace(parts.paths(), parts.engine()).prepare(kind, assignment.get());
+        Workplace workplace = new Workplace(parts.paths(), parts.engine());
+        Optional<String> trouble = workplace.prepare(kind, assignment.get());
         if (trouble.isPresent()) {
             courier.deliver(new Delivery.Failed(trouble.get()));
             stop(trouble.get());
             return;
         }
-        listen(assignment.get(), Brief.of(assignment.get(), secret(), secret()));
+        listen(assignment.get(), Brief.of(assignment.get(), workplace.options(assignment.get()), secret(), secret()));
     }
 
     /**

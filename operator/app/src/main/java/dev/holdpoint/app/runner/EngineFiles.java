@@ -2,23 +2,45 @@ package dev.holdpoint.app.runner;
 
 import dev.holdpoint.app.port.Engine;
 import dev.holdpoint.app.port.EngineReport;
+import dev.holdpoint.app.port.RunDesk.Assignment;
+import dev.holdpoint.app.port.RunDesk.Diagnostic;
 import dev.holdpoint.app.port.RunPaths;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.zip.GZIPOutputStream;
 
-/** What an engine left behind, as far as the companion may look at it. The engine's own text is never passed on. */
+/** What an engine left behind, as far as the companion may look at it. The engine's text is passed on only redacted. */
 final class EngineFiles {
+    private static final int MAX_PRINTED = 1 << 20;
+
     private final RunPaths paths;
     private final Engine engine;
     private final HandedOver handed;
 
+    private final Engine.Context context;
+
     EngineFiles(RunPaths paths, Engine engine) {
+        this(paths, engine, Engine.Context.NONE);
+    }
+
+    /** For a run whose errors are published. */
+    EngineFiles(RunPaths paths, Engine engine, Assignment assignment) {
+        this(
+                paths,
+                engine,
+                new Engine.Context(
+                        assignment.stackPath(), Workplace.secrets(assignment).and(Set.of())));
+    }
+
+    private EngineFiles(RunPaths paths, Engine engine, Engine.Context context) {
+        this.context = context;
         this.paths = paths;
         this.engine = engine;
         this.handed = new HandedOver(paths.work());
@@ -32,7 +54,7 @@ final class EngineFiles {
     /** What the events of a phase say; empty when there are none that can be read. */
     Optional<EngineReport> report(String phase) {
         try (InputStream events = handed.open(output(paths, phase))) {
-            return Optional.of(engine.read(events));
+            return Optional.of(engine.read(events, context));
         } catch (NoSuchFileException | HandedOver.NotRegular e) {
             return Optional.empty();
         } catch (IOException e) {
@@ -40,7 +62,14 @@ final class EngineFiles {
         }
     }
 
-    /** Addresses of the managed things in a state; none when there is no state. */
+    /** The errors that a phase printed as plain text. */
+    List<Diagnostic> printedErrors(String phase) {
+        return read(EngineProcess.errors(output(paths, phase)), MAX_PRINTED) instanceof HandedOver.Sight.Found(var text)
+                ? engine.errors(new String(text, StandardCharsets.UTF_8), context)
+                : List.of();
+    }
+
+    /** Addresses of the managed resources in a state; none when there is no state. */
     Set<String> managed(Optional<byte[]> state) {
         return state.map(engine::managed).orElse(Set.of());
     }

@@ -23,6 +23,11 @@ final class EngineProcess {
         this.environment = environment;
     }
 
+    /** The file with the standard error that belongs to this standard output. */
+    static Path errors(Path output) {
+        return output.resolveSibling(output.getFileName() + ".err");
+    }
+
     /** Starts it. */
     Process start(List<String> arguments, Path output) throws IOException {
         List<String> words = new ArrayList<>();
@@ -32,8 +37,7 @@ final class EngineProcess {
                 .directory(folder.toFile())
                 .redirectInput(ProcessBuilder.Redirect.from(Path.of("/dev/null").toFile()))
                 .redirectOutput(output.toFile())
-                .redirectError(
-                        output.resolveSibling(output.getFileName() + ".err").toFile());
+                .redirectError(errors(output).toFile());
         builder.environment().clear();
         builder.environment().putAll(environment);
         return builder.start();

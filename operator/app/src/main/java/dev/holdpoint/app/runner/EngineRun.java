@@ -194,21 +194,25 @@ public final class EngineRun {
         Path folder = Workplace.stack(paths, brief.stackPath());
         EngineProcess process = process(folder, paths.data(), brief, brief.environment());
         long end = System.nanoTime() + Duration.ofSeconds(brief.limitSeconds()).toNanos();
-        Ended init = init(folder, process, engine.init(), end);
-        return init.well() ? phase(PLAN, process, engine.plan(paths.plan()), end) : init;
+        Ended init = init(folder, process, engine.init(brief.options()), end);
+        return init.well() ? phase(PLAN, process, engine.plan(paths.plan(), brief.options()), end) : init;
     }
 
     private Ended show(Brief brief) throws IOException, InterruptedException {
         Path folder = Workplace.rendering(paths);
         EngineProcess process = process(folder, folder.resolve(".data"), brief, Map.of());
         long end = System.nanoTime() + Duration.ofSeconds(brief.limitSeconds()).toNanos();
-        if (brief.providers()) {
-            Ended init = init(folder, process, engine.initWithoutBackend(true), end);
-            if (!init.well()) {
-                return init;
-            }
+        Mirror mirror = new Mirror(paths, folder);
+        // No init: show checks each package's hash itself, and hashing a large provider takes seconds.
+        Optional<String> missing = mirror.install(folder.resolve(".data"));
+        if (missing.isPresent()) {
+            return Ended.stalled("init", missing.get());
         }
-        return isPlan(brief) ? phase("show", process, engine.show(paths.plan()), end) : otherPlan();
+        if (!isPlan(brief)) {
+            return otherPlan();
+        }
+        Ended shown = phase("show", process, engine.show(paths.plan()), end);
+        return shown.well() ? shown : refusedPackage(mirror).orElse(shown);
     }
 
     private Ended apply(Brief brief) throws IOException, InterruptedException {
@@ -220,7 +224,9 @@ public final class EngineRun {
         if (missing.isPresent()) {
             return Ended.stalled("init", missing.get());
         }
-        int init = process.start(engine.initWithoutBackend(brief.providers()), EngineFiles.output(paths, "init"))
+        int init = process.start(
+                        engine.initWithoutBackend(brief.providers(), brief.options()),
+                        EngineFiles.output(paths, "init"))
                 .waitFor();
         if (init != 0) {
             return refusedPackage(mirror).orElse(Ended.by("init", init));
@@ -230,7 +236,7 @@ public final class EngineRun {
         }
         return Ended.by(
                 "apply",
-                process.start(engine.apply(paths.plan()), EngineFiles.output(paths, "apply"))
+                process.start(engine.apply(paths.plan(), brief.options()), EngineFiles.output(paths, "apply"))
                         .waitFor());
     }
 

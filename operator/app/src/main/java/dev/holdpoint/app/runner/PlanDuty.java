@@ -2,12 +2,15 @@ package dev.holdpoint.app.runner;
 
 import dev.holdpoint.app.port.Engine;
 import dev.holdpoint.app.port.EngineReport;
+import dev.holdpoint.app.port.PlanBundle;
 import dev.holdpoint.app.port.RunDesk;
 import dev.holdpoint.app.port.RunDesk.Assignment;
 import dev.holdpoint.app.port.RunDesk.Delivery;
+import dev.holdpoint.app.port.RunDesk.Diagnostic;
 import dev.holdpoint.app.port.RunPaths;
 import dev.holdpoint.core.plan.ProviderLock;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Optional;
 
 /** Hands over the plan, or why there is none: what the engine says of the configuration is a claim, redacted. */
@@ -29,7 +32,7 @@ final class PlanDuty implements Duty {
                 : ProviderLock.NONE;
         this.assignment = assignment;
         this.courier = courier;
-        this.files = new EngineFiles(paths, engine);
+        this.files = new EngineFiles(paths, engine, assignment);
     }
 
     @Override
@@ -72,7 +75,7 @@ final class PlanDuty implements Duty {
             return files.report(ended.phase())
                     .filter(report -> !report.errors().isEmpty())
                     .map(report -> refused(ended.phase(), report))
-                    .orElseGet(() -> new Delivery.Failed(ended.text()));
+                    .orElseGet(() -> failed(ended));
         }
         String text;
         switch (files.inStack(assignment.stackPath(), Workplace.LOCK, MAX_LOCK)) {
@@ -91,6 +94,27 @@ final class PlanDuty implements Duty {
         };
     }
 
+    /** Older engines print the errors of {@code init} as text. */
+    private Delivery failed(Ended ended) {
+        List<Diagnostic> printed =
+                ended.phase().equals("init") && ended.code() == 1 ? files.printedErrors("init") : List.of();
+        return printed.isEmpty() ? new Delivery.Failed(ended.text()) : new Delivery.Rejected(printed);
+    }
+
+    private Delivery bundled(byte[] planFile, ProviderLock lock) {
+        return switch (WrittenFiles.collect(paths, assignment, files)) {
+            case WrittenFiles.Result.Refused(var why) -> new Delivery.Rejected(List.of(why));
+            case WrittenFiles.Result.Collected(var written) -> {
+                byte[] bundle =
+                        new PlanBundle(planFile, written, assignment.inputs().secrets()).pack();
+                yield bundle.length > RunDesk.MAX_PRODUCT
+                        ? new Delivery.Failed("the plan and the files that it wrote exceed " + RunDesk.MAX_PRODUCT
+                                + " bytes; split the stack")
+                        : new Delivery.Plan(bundle, lock.text());
+            }
+        };
+    }
+
     /** Only planning asks anybody outside; setting up knows nothing but the tree and the packages beside it. */
     private static Delivery refused(String phase, EngineReport report) {
         return phase.equals(EngineRun.PLAN) && !report.misconfigured()
@@ -106,7 +130,7 @@ final class PlanDuty implements Duty {
                     + stray.get().address() + " " + stray.get().version());
         }
         return switch (files.read(paths.plan(), RunDesk.MAX_PRODUCT)) {
-            case HandedOver.Sight.Found found -> new Delivery.Plan(found.content(), lock.text());
+            case HandedOver.Sight.Found found -> bundled(found.content(), lock);
             case HandedOver.Sight.Missing missing -> new Delivery.Failed("the engine wrote no plan file");
             case HandedOver.Sight.TooLarge tooLarge -> new Delivery.Failed(tooLarge.why());
             case HandedOver.Sight.Refused refused -> new Delivery.Failed(refused.why());

@@ -1,9 +1,11 @@
 package dev.holdpoint.app.runner;
 
 import dev.holdpoint.app.port.Engine;
+import dev.holdpoint.app.port.PlanBundle;
 import dev.holdpoint.app.port.RunDesk.Assignment;
 import dev.holdpoint.app.port.RunKind;
 import dev.holdpoint.app.port.RunPaths;
+import dev.holdpoint.app.port.SecretValues;
 import dev.holdpoint.core.change.RepoPath;
 import dev.holdpoint.core.change.Tree;
 import dev.holdpoint.core.change.TreeEntry;
@@ -27,6 +29,8 @@ import java.util.regex.Pattern;
 final class Workplace {
     /** The engines' dependency lock; the stack's own, whatever the tree holds. */
     static final String LOCK = ".terraform.lock.hcl";
+
+    static final String OVERRIDE = RunPaths.OVERRIDE_STEM + ".tf";
 
     private final RunPaths paths;
     private final Engine engine;
@@ -57,11 +61,35 @@ final class Workplace {
         if (ProviderLock.read(assignment.lockFile()) instanceof ProviderLock.Reading.Unreadable(var why)) {
             return Optional.of(why);
         }
+        Map<String, String> secretVariables = secrets(assignment).variables();
+        if (!secretVariables.isEmpty()) {
+            Files.write(secretFile(paths), engine.variableFile(secretVariables));
+        }
         return switch (kind) {
             case PLAN -> tree(assignment);
             case RENDER -> plan(assignment);
             case APPLY -> tree(assignment).or(() -> plan(assignment));
         };
+    }
+
+    /** The secrets of a run. An apply uses the variables that its plan was made with, even if a Secret has changed since. */
+    static SecretValues secrets(Assignment assignment) {
+        SecretValues given = assignment.inputs().secrets();
+        return assignment
+                .plan()
+                .flatMap(PlanBundle::read)
+                .map(bundle -> new SecretValues(bundle.secrets().variables(), given.environment()))
+                .orElse(given);
+    }
+
+    /** The engine's options for the files that {@link #prepare} laid out. */
+    Engine.Options options(Assignment assignment) {
+        return engine.options(assignment, Optional.of(secretFile(paths)).filter(Files::exists));
+    }
+
+    /** Outside the tree, which a configuration may read and archive. */
+    private static Path secretFile(RunPaths paths) {
+        return paths.run().resolve("secrets.tfvars.json");
     }
 
     static Path cliConfig(RunPaths paths) {
@@ -109,7 +137,7 @@ final class Workplace {
         if (!Files.isDirectory(stack)) {
             return Optional.of("the tree has no folder of the stack");
         }
-        Files.writeString(stack.resolve(RunPaths.OVERRIDE_STEM + ".tf"), engine.backendOverride());
+        Files.writeString(stack.resolve(OVERRIDE), engine.backendOverride());
         if (!assignment.lockFile().isEmpty()) {
             Files.writeString(stack.resolve(LOCK), assignment.lockFile());
         }
@@ -127,8 +155,22 @@ final class Workplace {
         if (assignment.plan().isEmpty()) {
             return Optional.of("there is no plan file to work on");
         }
+        Optional<PlanBundle> bundle = PlanBundle.read(assignment.plan().get());
+        if (bundle.isEmpty()) {
+            return Optional.of("the stored plan is damaged");
+        }
         try {
-            Files.write(paths.plan(), assignment.plan().get(), StandardOpenOption.CREATE_NEW);
+            Files.write(paths.plan(), bundle.get().planFile(), StandardOpenOption.CREATE_NEW);
+            for (Map.Entry<String, byte[]> file : bundle.get().files().entrySet()) {
+                Optional<String> problem =
+                        PlanBundle.problem(file.getKey(), assignment.files().containsKey(file.getKey()));
+                if (problem.isPresent()) {
+                    return Optional.of("a file that the plan wrote is refused because " + problem.get());
+                }
+                Path target = paths.tree().resolve(file.getKey());
+                Files.createDirectories(target.getParent());
+                Files.write(target, file.getValue());
+            }
             if (ProviderLock.read(assignment.lockFile()) instanceof Sound(var lock)
                     && !lock.entries().isEmpty()) {
                 Files.writeString(rendering(paths).resolve("main.tf"), engine.requirements(lock));

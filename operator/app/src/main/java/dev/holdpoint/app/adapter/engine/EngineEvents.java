@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.ObjectReader;
+import dev.holdpoint.app.port.Engine;
 import dev.holdpoint.app.port.EngineReport;
 import dev.holdpoint.app.port.RunDesk.Diagnostic;
 import dev.holdpoint.core.text.Excerpt;
@@ -20,8 +21,8 @@ import java.util.Set;
 
 /**
  * Reads the machine-readable UI of OpenTofu and Terraform, one JSON object a line
- * (https://opentofu.org/docs/internals/machine-readable-ui). Taken are addresses, actions, severities, summaries and
- * ranges; never details, snippets, values or outputs, which print secrets.
+ * (https://opentofu.org/docs/internals/machine-readable-ui). Taken are addresses, actions, and redacted
+ * diagnostics; never snippets, values or outputs, which print secrets.
  */
 final class EngineEvents {
     /** The longest line that is looked at; events about resources are short, outputs and details need not be. */
@@ -30,6 +31,10 @@ final class EngineEvents {
     private static final long MAX_STREAM = 512L << 20;
     private static final int MAX_DIAGNOSTICS = 100;
     private static final int MAX_ADDRESS = 1024;
+
+    /** In an error that only announces the errors that follow it. */
+    private static final String PREAMBLE = "encountered problems during initiali";
+
     private static final ObjectReader JSON = new ObjectMapper().reader();
 
     private final Set<String> started = new LinkedHashSet<>();
@@ -43,10 +48,14 @@ final class EngineEvents {
     private boolean misconfigured;
     private boolean unsaved;
 
-    private EngineEvents() {}
+    private final Diagnostics redaction;
 
-    static EngineReport read(InputStream stream) throws IOException {
-        EngineEvents events = new EngineEvents();
+    private EngineEvents(Engine.Context context) {
+        this.redaction = new Diagnostics(context);
+    }
+
+    static EngineReport read(InputStream stream, Engine.Context context) throws IOException {
+        EngineEvents events = new EngineEvents(context);
         boolean whole = events.lines(new BufferedInputStream(stream, 1 << 16));
         Set<String> replaced = new LinkedHashSet<>(events.deleted);
         replaced.retainAll(events.created);
@@ -164,14 +173,20 @@ final class EngineEvents {
         String summary = said.path("summary").asText();
         misconfigured |= severity.equals(EngineReport.ERROR) && isOfTheLanguage(said);
         unsaved |= severity.equals(EngineReport.ERROR) && EngineReport.SAVE_FAILED.contains(summary);
-        if (diagnostics.size() == MAX_DIAGNOSTICS) {
+        if (diagnostics.size() == MAX_DIAGNOSTICS || summary.contains(PREAMBLE)) {
             return;
         }
-        diagnostics.add(new Diagnostic(
+        List<String> values = new ArrayList<>();
+        said.path("snippet")
+                .path("values")
+                .forEach(value -> values.add(value.path("statement").asText()));
+        diagnostics.add(redaction.redact(new Diagnostics.Raw(
                 severity,
-                SafeText.summary(summary),
-                SafeText.file(range.path("filename").asText()),
-                range.path("start").path("line").asInt()));
+                summary,
+                said.path("detail").asText(),
+                range.path("filename").asText(),
+                range.path("start").path("line").asInt(),
+                values)));
     }
 
     /**

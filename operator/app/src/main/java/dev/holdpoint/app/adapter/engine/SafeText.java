@@ -6,7 +6,12 @@ import java.util.regex.Pattern;
 
 /** Text of the engine that may leave the companion: one short line of printable characters, without what looks secret. */
 final class SafeText {
-    private static final int MAX = 200;
+    /** Characters of the shortest value that is masked; a shorter one would occur by chance. */
+    static final int SHORTEST_SECRET = 6;
+
+    private static final int MAX_SUMMARY = 200;
+    private static final int MAX_DETAIL = 600;
+
     /** Sixteen or more characters of a key's alphabet with a digit in it: no English word has one. */
     private static final Pattern KEYLIKE = Pattern.compile("(?=[A-Za-z0-9+/=_.-]*[0-9])[A-Za-z0-9+/=_.-]{16,}");
 
@@ -14,14 +19,23 @@ final class SafeText {
 
     /** A summary; what does not fit is cut. */
     static String summary(String raw) {
+        return line(raw, MAX_SUMMARY);
+    }
+
+    /** The explanation below a summary, with its paragraphs joined. */
+    static String detail(String raw) {
+        return line(raw.replaceAll("\\s+", " "), MAX_DETAIL);
+    }
+
+    private static String line(String raw, int most) {
         StringBuilder printable = new StringBuilder();
         raw.codePoints()
-                .limit(MAX * 4L)
+                .limit(most * 4L)
                 .map(c -> c == '\n' || c == '\t' ? ' ' : c)
                 .filter(c -> Character.isLetterOrDigit(c) || (c >= ' ' && c < 0x7f))
                 .forEach(printable::appendCodePoint);
         String text = KEYLIKE.matcher(printable).replaceAll("(redacted)").strip();
-        return Excerpt.marked(text, MAX);
+        return Excerpt.marked(text, most);
     }
 
     /** A file name as the engine prints it; empty unless it is a path of a tree. */

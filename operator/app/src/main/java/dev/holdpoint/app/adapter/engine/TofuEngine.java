@@ -1,22 +1,33 @@
 package dev.holdpoint.app.adapter.engine;
 
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.holdpoint.app.port.Engine;
 import dev.holdpoint.app.port.EngineReport;
+import dev.holdpoint.app.port.RunDesk.Assignment;
+import dev.holdpoint.app.port.RunDesk.Diagnostic;
 import dev.holdpoint.core.plan.ProviderLock;
 import dev.holdpoint.core.plan.StateReading;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** OpenTofu, and Terraform, which takes the same arguments and speaks alike in all that is used here. */
 public final class TofuEngine implements Engine {
     /** All settings come from the environment; see {@link NullBackend}. */
     static final String BACKEND = "terraform {\n  backend \"http\" {}\n}\n";
+
+    private static final Pattern VERSION = Pattern.compile("1\\.([0-9]{1,4})");
 
     @Override
     public String backendOverride() {
@@ -61,13 +72,42 @@ public final class TofuEngine implements Engine {
     }
 
     @Override
-    public List<String> init() {
-        return List.of("init", "-json", "-input=false");
+    public Options options(Assignment assignment, Optional<Path> secretFile) {
+        // The last value wins, so no file in the tree can override a variable of the stack.
+        List<String> variables = new ArrayList<>();
+        assignment.inputs().varFiles().forEach(file -> variables.add("-var-file=" + file));
+        new TreeMap<>(assignment.inputs().variables())
+                .forEach((name, value) -> variables.add("-var=" + name + "=" + value));
+        secretFile.ifPresent(file -> variables.add("-var-file=" + file));
+
+        List<String> init = new ArrayList<>(variables);
+        init.addFirst(isAtLeast(assignment, 9, 7) ? "-json" : "-no-color");
+        // Engines with ephemeral variables need those again at apply; older ones refuse variables with a saved plan.
+        return new Options(init, variables, isAtLeast(assignment, 10, 11) ? variables : List.of());
+    }
+
+    /** Whether the engine is version 1.x or later, with each engine's own x. */
+    private static boolean isAtLeast(Assignment assignment, int terraformMinor, int openTofuMinor) {
+        Matcher version = VERSION.matcher(assignment.engineVersion());
+        int minor = assignment.engine().equals("Terraform") ? terraformMinor : openTofuMinor;
+        return !version.lookingAt() || Integer.parseInt(version.group(1)) >= minor;
     }
 
     @Override
-    public List<String> initWithoutBackend(boolean locked) {
-        List<String> words = new ArrayList<>(List.of("init", "-json", "-input=false", "-backend=false"));
+    public byte[] variableFile(Map<String, String> values) {
+        ObjectNode json = JsonNodeFactory.instance.objectNode();
+        new TreeMap<>(values).forEach(json::put);
+        return json.toString().getBytes(StandardCharsets.UTF_8);
+    }
+
+    @Override
+    public List<String> init(Options options) {
+        return command("init", options.init(), "-input=false");
+    }
+
+    @Override
+    public List<String> initWithoutBackend(boolean locked, Options options) {
+        List<String> words = command("init", options.init(), "-input=false", "-backend=false");
         if (locked) {
             words.add("-lockfile=readonly");
         }
@@ -75,8 +115,8 @@ public final class TofuEngine implements Engine {
     }
 
     @Override
-    public List<String> plan(Path planFile) {
-        return List.of("plan", "-json", "-input=false", "-out=" + planFile);
+    public List<String> plan(Path planFile, Options options) {
+        return command("plan", options.plan(), "-json", "-input=false", "-out=" + planFile);
     }
 
     @Override
@@ -85,13 +125,27 @@ public final class TofuEngine implements Engine {
     }
 
     @Override
-    public List<String> apply(Path planFile) {
-        return List.of("apply", "-json", "-input=false", planFile.toString());
+    public List<String> apply(Path planFile, Options options) {
+        return command("apply", options.apply(), "-json", "-input=false", planFile.toString());
+    }
+
+    private static List<String> command(String name, List<String> options, String... rest) {
+        List<String> words = new ArrayList<>(List.of(name));
+        words.addAll(options);
+        words.addAll(List.of(rest));
+        return words;
     }
 
     @Override
-    public EngineReport read(InputStream events) throws IOException {
-        return EngineEvents.read(events);
+    public EngineReport read(InputStream events, Context context) throws IOException {
+        return EngineEvents.read(events, context);
+    }
+
+    @Override
+    public List<Diagnostic> errors(String printed, Context context) {
+        return PlainErrors.read(printed).stream()
+                .map(new Diagnostics(context)::redact)
+                .toList();
     }
 
     @Override

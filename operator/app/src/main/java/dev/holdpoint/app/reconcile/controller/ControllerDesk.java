@@ -5,12 +5,17 @@ import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.InfrastructurePlan;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.PlanSpec;
+import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.api.StateVersion;
 import dev.holdpoint.app.derive.KnownSecrets;
 import dev.holdpoint.app.derive.RoundDerivation;
+import dev.holdpoint.app.derive.StackEngine;
+import dev.holdpoint.app.derive.StackSecretValues;
+import dev.holdpoint.app.derive.StackVariables;
 import dev.holdpoint.app.port.NotYet;
 import dev.holdpoint.app.port.RunDesk;
 import dev.holdpoint.app.port.RunKind;
+import dev.holdpoint.app.port.SecretValues;
 import dev.holdpoint.app.reconcile.Changes;
 import dev.holdpoint.app.reconcile.Ports;
 import dev.holdpoint.app.reconcile.Remembered;
@@ -88,9 +93,16 @@ final class ControllerDesk implements RunDesk {
     }
 
     private Optional<Assignment> assignment(RunPod pod, Scene scene, ChangeBranch.Standing standing) {
-        Optional<InfrastructurePlan> plan = ports.plans().find(scene.uid(), pod.round());
+        StackSpec stack = scene.settings().stack().getSpec();
+        SecretValues values = StackSecretValues.read(ports.secrets(), scene.stack(), stack, pod.kind());
         // What the engine says of this tree comes when the branch may be another one.
-        StaticScan.sensitive(standing.tree()).ifPresent(texts -> secrets.put(pod.job(), texts));
+        StaticScan.sensitive(standing.tree()).ifPresent(texts -> secrets.put(pod.job(), values.and(texts)));
+        return withoutSecrets(pod, scene, standing)
+                .map(it -> values.isEmpty() ? it : it.with(StackVariables.inputs(stack, values)));
+    }
+
+    private Optional<Assignment> withoutSecrets(RunPod pod, Scene scene, ChangeBranch.Standing standing) {
+        Optional<InfrastructurePlan> plan = ports.plans().find(scene.uid(), pod.round());
         return switch (pod.kind()) {
             case PLAN -> {
                 // An order may have taken the stack while this pod was being started.
@@ -232,8 +244,7 @@ final class ControllerDesk implements RunDesk {
         spec.lineage = state.map(v -> v.lineage).orElse(null);
         spec.serial = state.map(v -> v.serial).orElse(null);
         spec.stateDigest = state.map(v -> v.digest).orElse(null);
-        spec.engine = scene.settings().stack().getSpec().engine.name + " "
-                + scene.settings().stack().getSpec().engine.version;
+        spec.engine = StackEngine.of(scene.settings().stack().getSpec()).label();
         spec.ledger = scene.history().head().hex();
         spec.changeCommit = from.standing().changeCommit();
         spec.settings = scene.settings().digest().hex();

@@ -3,8 +3,12 @@ package dev.holdpoint.app.reconcile.gate;
 import dev.holdpoint.api.InfrastructurePlan;
 import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.app.derive.CloudEnvironment;
+import dev.holdpoint.app.derive.StackEngine;
+import dev.holdpoint.app.derive.StackSecretValues;
+import dev.holdpoint.app.derive.StackVariables;
 import dev.holdpoint.app.port.RunDesk.Assignment;
 import dev.holdpoint.app.port.RunKind;
+import dev.holdpoint.app.port.SecretValues;
 import dev.holdpoint.app.reconcile.scene.ChangeBranch;
 import dev.holdpoint.app.reconcile.scene.Scene;
 import java.util.Objects;
@@ -21,7 +25,8 @@ final class AssignmentCheck {
     static Optional<String> problem(
             Assignment given, Scene scene, ChangeBranch.Standing standing, InfrastructurePlan plan) {
         StackSpec stack = scene.settings().stack().getSpec();
-        if (!given.manifest().equals(standing.tree().digest().hex())) {
+        if (!given.manifest()
+                .equals(StackVariables.tree(standing.tree(), stack).digest().hex())) {
             return Optional.of("the tree that came to this pod is not the one in Git");
         }
         if (!given.lockFile().equals(Objects.requireNonNullElse(plan.getSpec().lockFile, ""))) {
@@ -30,9 +35,15 @@ final class AssignmentCheck {
         if (!given.environment().equals(CloudEnvironment.of(scene.stack(), RunKind.APPLY, stack))) {
             return Optional.of("the cloud environment that came to this pod is not what the stack's settings name");
         }
-        boolean engine = given.engine().equals(stack.engine.name.name())
-                && given.engineVersion().equals(stack.engine.version)
-                && given.engineSha256().equals(stack.engine.sha256)
+        SecretValues secrets = given.inputs().secrets();
+        if (!given.inputs().equals(StackVariables.inputs(stack, secrets))
+                || !StackSecretValues.areNamedBy(stack, RunKind.APPLY, secrets)) {
+            return Optional.of("the variables or secrets that came to this pod are not those that the stack names");
+        }
+        StackEngine named = StackEngine.of(stack);
+        boolean engine = given.engine().equals(named.name().name())
+                && given.engineVersion().equals(named.version())
+                && given.engineSha256().equals(named.sha256())
                 && given.stackPath().equals(scene.stackPath());
         return engine
                 ? Optional.empty()

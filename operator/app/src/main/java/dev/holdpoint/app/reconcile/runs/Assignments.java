@@ -1,13 +1,17 @@
 package dev.holdpoint.app.reconcile.runs;
 
-import dev.holdpoint.api.EngineSpec;
 import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.app.derive.CloudEnvironment;
+import dev.holdpoint.app.derive.StackEngine;
 import dev.holdpoint.app.derive.StackLock;
+import dev.holdpoint.app.derive.StackVariables;
+import dev.holdpoint.app.port.PlanBundle;
 import dev.holdpoint.app.port.RunDesk.Assignment;
 import dev.holdpoint.app.port.RunKind;
+import dev.holdpoint.app.port.SecretValues;
 import dev.holdpoint.app.reconcile.scene.ChangeBranch;
 import dev.holdpoint.app.reconcile.scene.Scene;
+import dev.holdpoint.core.change.Tree;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -20,41 +24,46 @@ public final class Assignments {
     public static Assignment plan(Scene scene, ChangeBranch.Standing standing, Optional<byte[]> state) {
         String lock =
                 StackLock.of(scene.stack(), scene.settings().stack().getSpec()).text();
-        return of(scene, files(standing), standing.tree().digest().hex(), new Product(lock, state, Optional.empty()))
-                .in(CloudEnvironment.of(
-                        scene.stack(), RunKind.PLAN, scene.settings().stack().getSpec()));
+        return withTree(scene, standing, RunKind.PLAN, new Product(lock, state, Optional.empty()));
     }
 
-    /** A render run sees the plan file alone. */
+    /** A render run sees the plan file alone, without the files and secrets that are stored with it. */
     public static Assignment render(Scene scene, byte[] plan, String lock) {
-        return of(scene, Map.of(), "", new Product(lock, Optional.empty(), Optional.of(plan)));
+        byte[] planFile = PlanBundle.read(plan).map(PlanBundle::planFile).orElse(plan);
+        return of(scene, Map.of(), "", new Product(lock, Optional.empty(), Optional.of(planFile)));
     }
 
     /** An apply run sees the same tree in the same place, since the plan may read files of it. */
     public static Assignment apply(
             Scene scene, ChangeBranch.Standing standing, byte[] plan, String lock, Optional<byte[]> state) {
-        return of(scene, files(standing), standing.tree().digest().hex(), new Product(lock, state, Optional.of(plan)))
-                .in(CloudEnvironment.of(
-                        scene.stack(), RunKind.APPLY, scene.settings().stack().getSpec()));
+        return withTree(scene, standing, RunKind.APPLY, new Product(lock, state, Optional.of(plan)));
+    }
+
+    private static Assignment withTree(Scene scene, ChangeBranch.Standing standing, RunKind kind, Product product) {
+        StackSpec stack = scene.settings().stack().getSpec();
+        Tree tree = StackVariables.tree(standing.tree(), stack);
+        return of(scene, files(tree), tree.digest().hex(), product)
+                .in(CloudEnvironment.of(scene.stack(), kind, stack))
+                .with(StackVariables.inputs(stack, SecretValues.NONE));
     }
 
     private record Product(String lock, Optional<byte[]> state, Optional<byte[]> plan) {}
 
-    private static Map<String, byte[]> files(ChangeBranch.Standing standing) {
+    private static Map<String, byte[]> files(Tree tree) {
         Map<String, byte[]> files = new LinkedHashMap<>();
-        standing.tree().files().forEach((path, bytes) -> files.put(path.text(), bytes));
+        tree.files().forEach((path, bytes) -> files.put(path.text(), bytes));
         return files;
     }
 
     private static Assignment of(Scene scene, Map<String, byte[]> files, String manifest, Product product) {
         StackSpec stack = scene.settings().stack().getSpec();
-        EngineSpec engine = stack.engine;
+        StackEngine engine = StackEngine.of(stack);
         StackTimes times = StackTimes.of(stack);
         boolean apply = product.plan().isPresent() && !files.isEmpty();
         return new Assignment(
-                engine.name.name(),
-                engine.version,
-                engine.sha256,
+                engine.name().name(),
+                engine.version(),
+                engine.sha256(),
                 scene.stackPath(),
                 files,
                 manifest,

@@ -2,6 +2,7 @@ package dev.holdpoint.app.adapter.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdpoint.app.port.Engine;
 import dev.holdpoint.app.port.EngineReport;
 import dev.holdpoint.app.port.RunDesk.Diagnostic;
 import java.io.ByteArrayInputStream;
@@ -69,14 +70,14 @@ class EngineEventsTest {
     }
 
     @Test
-    void of_a_diagnostic_only_severity_summary_and_place_are_taken() throws IOException {
+    void of_a_diagnostic_no_value_is_taken() throws IOException {
         EngineReport report = read("{\"@level\":\"error\",\"@message\":\"Error: hunter2\",\"type\":\"diagnostic\","
                 + "\"diagnostic\":{\"severity\":\"error\",\"summary\":\"Invalid function argument\","
                 + "\"detail\":\"hunter2\",\"range\":{\"filename\":\"main.tf\",\"start\":{\"line\":7}},"
                 + "\"snippet\":{\"values\":[{\"statement\":\"is hunter2\"}]},\"difference\":{\"x\":\"hunter2\"}}}");
 
         assertThat(report.diagnostics())
-                .containsExactly(new Diagnostic("error", "Invalid function argument", "main.tf", 7));
+                .containsExactly(new Diagnostic("error", "Invalid function argument", "main.tf", 7, "(value)"));
         assertThat(report.toString()).doesNotContain("hunter2");
     }
 
@@ -110,6 +111,29 @@ class EngineEventsTest {
     }
 
     @Test
+    void a_detail_keeps_names_and_loses_the_values_of_an_expression() throws IOException {
+        String values = ",\"snippet\":{\"values\":[{\"statement\":\"is object with 2 attributes\"}]}";
+
+        assertThat(detail("No argument named \\\"nmae\\\".\\n\\nDid you mean \\\"name\\\"?", values))
+                .isEqualTo("No argument named \"nmae\". Did you mean \"name\"?");
+        assertThat(detail("Two items produced the key \\\"hunter2\\\".", values))
+                .isEqualTo("Two items produced the key (value).");
+    }
+
+    @Test
+    void a_detail_loses_what_a_program_printed() throws IOException {
+        assertThat(detail("Error running command 'x': exit status 1. Output: hunter2\\nhunter2", ""))
+                .isEqualTo("Error running command 'x': exit status 1. (the program's output is not shown)");
+    }
+
+    private static String detail(String json, String more) throws IOException {
+        return read(error(",\"detail\":\"" + json + "\"" + more))
+                .diagnostics()
+                .getFirst()
+                .detail();
+    }
+
+    @Test
     void a_file_that_no_tree_could_hold_is_not_named() throws IOException {
         EngineReport report = read("{\"type\":\"diagnostic\",\"diagnostic\":{\"severity\":\"error\",\"summary\":\"x\","
                 + "\"range\":{\"filename\":\"/etc/passwd\",\"start\":{\"line\":1}}}}");
@@ -133,7 +157,8 @@ class EngineEventsTest {
 
     private static EngineReport read(String... lines) throws IOException {
         return EngineEvents.read(
-                new ByteArrayInputStream(String.join("\n", lines).getBytes(StandardCharsets.UTF_8)));
+                new ByteArrayInputStream(String.join("\n", lines).getBytes(StandardCharsets.UTF_8)),
+                Engine.Context.NONE);
     }
 
     private static String planned(String address, String action) {

@@ -1,0 +1,190 @@
+package dev.holdpoint.e2e.runner;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.holdpoint.api.ChangeSpec;
+import dev.holdpoint.api.InfrastructureChange;
+import dev.holdpoint.api.InfrastructurePlan;
+import dev.holdpoint.api.InfrastructureStack;
+import dev.holdpoint.api.PlanSpec;
+import dev.holdpoint.api.StackSpec;
+import dev.holdpoint.app.adapter.catalog.CatalogFiles;
+import dev.holdpoint.app.adapter.cel.CelRules;
+import dev.holdpoint.app.adapter.engine.EngineFormats;
+import dev.holdpoint.app.derive.GuardLifts;
+import dev.holdpoint.app.derive.PlanDerivation;
+import dev.holdpoint.app.derive.Preview;
+import dev.holdpoint.app.derive.RoundDerivation;
+import dev.holdpoint.app.derive.RoundSources;
+import dev.holdpoint.app.derive.SettingsInForce;
+import dev.holdpoint.app.derive.StackLock;
+import dev.holdpoint.app.derive.StackSecretValues;
+import dev.holdpoint.app.derive.StackVariables;
+import dev.holdpoint.app.port.PlanBundle;
+import dev.holdpoint.app.port.RunDesk.Assignment;
+import dev.holdpoint.app.port.RunDesk.Delivery;
+import dev.holdpoint.app.port.RunKind;
+import dev.holdpoint.app.runner.EngineRun;
+import dev.holdpoint.app.scan.StaticScan;
+import dev.holdpoint.app.settings.CanonicalSettings;
+import dev.holdpoint.app.shop.MemoryGate;
+import dev.holdpoint.app.shop.MemorySecrets;
+import dev.holdpoint.app.shop.Shop;
+import dev.holdpoint.core.apply.ApplyOutcome;
+import dev.holdpoint.core.change.Tree;
+import dev.holdpoint.core.change.TreeEntry;
+import dev.holdpoint.core.digest.Sha256;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** A stack in {@code stacks/shop} whose settings, Secrets and files go through a real engine and the real derivation. */
+final class PlayedStack {
+    private static final String UID = "6f0c1c1e-9b0d-4c02-9a55-0d3f3a2f4b61";
+
+    final MemorySecrets secrets = new MemorySecrets();
+    final StackSpec spec;
+    Optional<Path> mirror = Optional.empty();
+
+    private final Path folder;
+    private final RealEngine engine;
+    private final Shop shop;
+    private final InfrastructureStack stack;
+    private final Map<String, byte[]> files = new TreeMap<>();
+    private Optional<byte[]> state = Optional.empty();
+
+    PlayedStack(Path folder, RealEngine engine, Shop shop) {
+        this.folder = folder;
+        this.engine = engine;
+        this.shop = shop;
+        stack = shop.stack(1);
+        stack.getMetadata().setUid(UID);
+        spec = stack.getSpec();
+        spec.path = "stacks/shop";
+        spec.engine.name = engine.name();
+        spec.engine.version = engine.version();
+    }
+
+    PlayedStack file(String path, String text) {
+        files.put(path, text.getBytes(StandardCharsets.UTF_8));
+        return this;
+    }
+
+    /** What a plan run hands over. */
+    Delivery planned() throws IOException, InterruptedException {
+        try (PlayedPod pod = pod(RunKind.PLAN, assignment(RunKind.PLAN, Optional.empty()))) {
+            pod.companion().wrapper();
+            return pod.product();
+        }
+    }
+
+    byte[] plan() throws IOException, InterruptedException {
+        Delivery product = planned();
+        assertThat(product).isInstanceOf(Delivery.Plan.class);
+        return ((Delivery.Plan) product).plan();
+    }
+
+    /** Renders a stored plan and derives what reviewers see. */
+    Preview preview(byte[] plan) throws IOException, InterruptedException {
+        byte[] planFile = PlanBundle.read(plan).orElseThrow().planFile();
+        try (PlayedPod pod =
+                pod(RunKind.RENDER, engine.assignment(Map.of(), lock(), Optional.empty(), Optional.of(planFile)))) {
+            assertThat(pod.companion().wrapper()).as(pod::log).isEqualTo(EngineRun.DONE);
+            return new RoundDerivation(
+                            new PlanDerivation(new EngineFormats(), CatalogFiles.load(), new CelRules()),
+                            StaticScan::of)
+                    .derive(sources(plan, ((Delivery.Rendered) pod.product()).json()));
+        }
+    }
+
+    ApplyOutcome apply(byte[] plan) throws IOException, InterruptedException {
+        try (PlayedPod pod = pod(RunKind.APPLY, assignment(RunKind.APPLY, Optional.of(plan)))) {
+            assertThat(pod.companion().render()).as(pod::log).isEqualTo(EngineRun.DONE);
+            pod.wrapper();
+            if (!pod.gate.stored.isEmpty()) {
+                state = Optional.of(pod.gate.newest());
+            }
+            assertThat(pod.gate.outcomes).as(pod::log).hasSize(1);
+            return pod.gate.outcomes.getFirst();
+        }
+    }
+
+    String state() {
+        return new String(state.orElseThrow(), StandardCharsets.UTF_8);
+    }
+
+    private Assignment assignment(RunKind kind, Optional<byte[]> plan) {
+        Map<String, byte[]> given = new HashMap<>();
+        StackVariables.tree(tree(), spec).files().forEach((path, bytes) -> given.put(path.text(), bytes));
+        return engine.assignment(given, lock(), state, plan)
+                .with(StackVariables.inputs(spec, StackSecretValues.read(secrets, Shop.STACK, spec, kind)));
+    }
+
+    private String lock() {
+        return StackLock.of(Shop.STACK, spec).text();
+    }
+
+    private Tree tree() {
+        List<TreeEntry> entries = files.entrySet().stream()
+                .map(file -> new TreeEntry(file.getKey(), TreeEntry.REGULAR, file.getValue()))
+                .toList();
+        return ((Tree.Reading.Sound) Tree.read(entries)).tree();
+    }
+
+    private RoundSources sources(byte[] planFile, byte[] json) {
+        InfrastructureChange change = new InfrastructureChange();
+        change.getMetadata().setNamespace("agents");
+        change.getMetadata().setName("a-change");
+        change.getMetadata().setUid(UID);
+        change.getMetadata().setCreationTimestamp(Shop.NOW.toString());
+        change.setSpec(new ChangeSpec());
+        change.getSpec().title = "A change";
+        change.getSpec().reasoning = "A test needs it.";
+        change.getSpec().requester = Shop.AGENT;
+        InfrastructurePlan plan = new InfrastructurePlan();
+        plan.getMetadata().setCreationTimestamp(Shop.NOW.toString());
+        plan.setSpec(new PlanSpec());
+        plan.getSpec().round = 1;
+        SettingsInForce settings = new SettingsInForce(
+                stack,
+                shop.repository(1, "attestor"),
+                List.of(shop.policy(1)),
+                List.of(),
+                new CanonicalSettings().roster(shop.roster(1)).orThrow(),
+                Sha256.of(new byte[0]));
+        return new RoundSources(
+                change,
+                settings,
+                new GuardLifts(Map.of()),
+                List.of(),
+                List.of(),
+                plan,
+                planFile,
+                json,
+                tree(),
+                Optional.of(tree()),
+                Shop.PREVIEW,
+                shop.changeCommit,
+                state,
+                state.isPresent());
+    }
+
+    /** Plan and apply work below the same absolute folder, each on empty volumes. */
+    private PlayedPod pod(RunKind kind, Assignment assignment) throws IOException {
+        Path root = folder.resolve("pod");
+        if (Files.exists(root)) {
+            Files.move(root, folder.resolve("ended-" + System.nanoTime()));
+        }
+        PlayedPod pod = new PlayedPod(root, kind, assignment, new MemoryGate()).engineIs(engine);
+        if (mirror.isPresent()) {
+            Files.createSymbolicLink(pod.paths.providers(), mirror.get());
+        }
+        return pod;
+    }
+}
