@@ -37,11 +37,11 @@ spec:
       expression: request.resource.group == 'holdpoint.dev' && request.resource.resource == 'infrastructurechanges' && (!has(request.subResource) || request.subResource == '')
   validations:
     - expression: |-
-        variables.change && (request.operation == 'CREATE'
+        variables.change && ((request.operation == 'CREATE' && !dyn(object).spec.?source.?state.hasValue())
           || (request.operation == 'UPDATE'
               && oldObject.spec.requester == request.userInfo.username
               && has(object.spec.withdrawal)))
-      message: "holdpoint/A1: an agent may create InfrastructureChanges and withdraw its own, nothing else. Put what you want done into a change: people review its plan, and Holdpoint applies it."
+      message: "holdpoint/A1: an agent may create InfrastructureChanges and withdraw its own, nothing else. Put what you want done into a change: people review its plan, and Holdpoint applies it. Importing state is for people."
       reason: Forbidden
 ---
 apiVersion: admissionregistration.k8s.io/v1

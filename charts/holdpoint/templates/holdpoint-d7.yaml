@@ -46,8 +46,8 @@ spec:
     - name: stack
       expression: "request.userInfo.username.replace('system:serviceaccount:holdpoint-runs-apply:', '')"
   validations:
-    - expression: "request.operation != 'CREATE' || (variables.controller && object.type == 'holdpoint.dev/plan') || (variables.apply && object.type in ['holdpoint.dev/state', 'holdpoint.dev/candidate'])"
-      message: "holdpoint/D7: in holdpoint-state the controller stores plans and apply runs store states; nobody else stores anything; put yours into a namespace of your own"
+    - expression: "request.operation != 'CREATE' || (variables.controller && object.type == 'holdpoint.dev/plan') || (variables.controller && object.type == 'holdpoint.dev/outputs' && object.metadata.name.startsWith('outputs-')) || (object.type == 'holdpoint.dev/candidate' && object.metadata.name.startsWith('import-') && !request.userInfo.username.startsWith('system:serviceaccount:holdpoint-')) || (variables.apply && object.type in ['holdpoint.dev/state', 'holdpoint.dev/candidate'])"
+      message: "holdpoint/D7: in holdpoint-state the controller stores plans and apply runs store states; people upload states with `holdpoint state import`; nobody else stores anything; put yours into a namespace of your own"
       reason: Forbidden
     - expression: "request.operation != 'CREATE' || !variables.apply || (object.metadata.?labels[?'holdpoint.dev/stack'].orValue('') == variables.stack && object.metadata.name.matches('^' + object.type.replace('holdpoint.dev/', '') + '-' + variables.stack.replace('.', '[.]') + '-[a-z0-9]+-[0-9]+$'))"
       message: "holdpoint/D7: an apply run stores for its own stack alone; name the Secret TYPE-STACK-DIGEST-NUMBER and label it holdpoint.dev/stack=STACK"

@@ -24,15 +24,15 @@ final class AgentRules {
                                 "request.resource.group == 'holdpoint.dev'"
                                         + " && request.resource.resource == 'infrastructurechanges'"
                                         + " && (!has(request.subResource) || request.subResource == '')")),
-                        List.of(
-                                new Validation(
-                                        """
-                        variables.change && (request.operation == 'CREATE'
+                        List.of(new Validation(
+                                """
+                        variables.change && ((request.operation == 'CREATE' && !dyn(object).spec.?source.?state.hasValue())
                           || (request.operation == 'UPDATE'
                               && oldObject.spec.requester == request.userInfo.username
                               && has(object.spec.withdrawal)))""",
-                                        "holdpoint/A1: an agent may create InfrastructureChanges and withdraw its own, nothing else."
-                                                + " Put what you want done into a change: people review its plan, and Holdpoint applies it.")))
+                                "holdpoint/A1: an agent may create InfrastructureChanges and withdraw its own, nothing else."
+                                        + " Put what you want done into a change: people review its plan, and Holdpoint applies it."
+                                        + " Importing state is for people.")))
                 .when("is-an-agent", agent);
     }
 

@@ -180,10 +180,13 @@ final class DeletionRules {
                                 new Validation(
                                         "request.operation != 'CREATE'"
                                                 + " || (variables.controller && object.type == 'holdpoint.dev/plan')"
+                                                + " || (variables.controller && object.type == 'holdpoint.dev/outputs' && object.metadata.name.startsWith('outputs-'))"
+                                                + " || (object.type == 'holdpoint.dev/candidate' && object.metadata.name.startsWith('import-') && !request.userInfo.username.startsWith('system:serviceaccount:holdpoint-'))"
                                                 + " || (variables.apply && object.type in ['holdpoint.dev/state',"
                                                 + " 'holdpoint.dev/candidate'])",
                                         "holdpoint/D7: in holdpoint-state the controller stores plans and apply runs store"
-                                                + " states; nobody else stores anything; put yours into a namespace of your own"),
+                                                + " states; people upload states with `holdpoint state import`;"
+                                                + " nobody else stores anything; put yours into a namespace of your own"),
                                 new Validation(
                                         // A run that finds a name taken believes that its bytes are there: it can read
                                         // none.
