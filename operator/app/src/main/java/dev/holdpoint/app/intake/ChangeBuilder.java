@@ -12,10 +12,12 @@ import dev.holdpoint.core.change.EditFinding;
 import dev.holdpoint.core.change.EditRules;
 import dev.holdpoint.core.change.FileEdit;
 import dev.holdpoint.core.change.InlineEdits;
+import dev.holdpoint.core.change.RepoPath;
 import dev.holdpoint.core.change.TreeEntry;
 import dev.holdpoint.core.intake.Requester;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -86,7 +88,8 @@ public final class ChangeBuilder {
     }
 
     private Edits inline(List<FileEditSpec> files, Target target) {
-        Map<String, Integer> before = before(target);
+        Map<String, Integer> before =
+                before(target, files.stream().map(file -> file.path).toList());
         return switch (InlineEdits.read(files.stream().map(ChangeBuilder::asked).toList(), before.keySet())) {
             case InlineEdits.Refused refused -> Edits.refused(refused.findings());
             case InlineEdits.Sound sound -> {
@@ -94,6 +97,13 @@ public final class ChangeBuilder {
                 Map<String, Integer> touched = new TreeMap<>();
                 List<EditFinding> findings = new ArrayList<>();
                 sound.edits().forEach((path, edit) -> {
+                    if (edit instanceof FileEdit.Replace && before.get(path) == TreeEntry.LINK) {
+                        findings.add(new EditFinding(
+                                "edit-not-a-file",
+                                printable(path),
+                                "it is a symbolic link.",
+                                "Edit the file that it points to."));
+                    }
                     writes.put(path, write(edit, before.getOrDefault(path, TreeEntry.REGULAR)));
                     touched.put(path, edit instanceof FileEdit.Delete ? 0 : TreeEntry.REGULAR);
                     content(edit).ifPresent(bytes -> findings.addAll(EditRules.content(path, bytes)));
@@ -110,7 +120,8 @@ public final class ChangeBuilder {
         }
         String source = reading.source().get();
         List<EditFinding> findings = new ArrayList<>(reading.findings());
-        findings.addAll(rules(reading.touched(), before(target), target));
+        findings.addAll(
+                rules(reading.touched(), before(target, reading.touched().keySet()), target));
         SortedMap<String, FileWrite> writes = new TreeMap<>();
         reading.touched().forEach((path, mode) -> {
             writes.put(path, mode == 0 ? new FileWrite.Remove() : new FileWrite.CopyFrom(source));
@@ -124,14 +135,17 @@ public final class ChangeBuilder {
         return new Edits(writes, reading.source(), reading.emails(), findings);
     }
 
-    /** The stack's files on the base, with their modes. */
-    private Map<String, Integer> before(Target target) {
-        return repository.tree(target.base(), target.stackPath()).stream()
+    /** The files on the base, with their modes: of the stack's folder, and of the shared folders that are edited. */
+    private Map<String, Integer> before(Target target, Collection<String> edited) {
+        return target.scope().folders().stream()
+                .filter(folder -> folder.equals(target.scope().stackPath())
+                        || edited.stream().anyMatch(path -> RepoPath.isWithin(path, folder)))
+                .flatMap(folder -> repository.tree(target.base(), folder).stream())
                 .collect(Collectors.toMap(TreeEntry::rawPath, TreeEntry::mode, (one, other) -> one));
     }
 
     private List<EditFinding> rules(Map<String, Integer> touched, Map<String, Integer> before, Target target) {
-        List<EditFinding> findings = new ArrayList<>(EditRules.judge(touched, target.stackPath()));
+        List<EditFinding> findings = new ArrayList<>(EditRules.judge(touched, target.scope()));
         Map<String, Integer> after = new HashMap<>(before);
         touched.forEach((path, mode) -> {
             if (mode == 0) {

@@ -38,7 +38,8 @@ public interface Repository {
     Guest holding(Refs seen, String where, String commit);
 
     /**
-     * The entries of a folder, recursively, by path from the root of the repository.
+     * The entries of a folder, recursively, by path from the root of the repository. If the path or one of its parents is a file or a
+     * symbolic link, the result is that one entry.
      *
      * @param folder empty for the root
      */

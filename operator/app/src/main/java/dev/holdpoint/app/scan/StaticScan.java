@@ -5,6 +5,7 @@ import dev.holdpoint.api.ModuleSpec;
 import dev.holdpoint.api.Permission;
 import dev.holdpoint.api.PermitsSpec;
 import dev.holdpoint.api.ProviderSpec;
+import dev.holdpoint.api.StackSecrets;
 import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.core.change.Tree;
 import dev.holdpoint.core.change.TreeEntry;
@@ -20,7 +21,9 @@ import dev.holdpoint.core.scan.SensitiveLiterals;
 import dev.holdpoint.core.scan.SharedModule;
 import dev.holdpoint.core.scan.SharedModules;
 import dev.holdpoint.core.scan.SharedTree;
+import dev.holdpoint.core.scan.StackInputs;
 import dev.holdpoint.core.scan.StackSource;
+import dev.holdpoint.core.scan.StackVariables;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -47,7 +50,21 @@ public final class StaticScan {
 
     /** Scans a tree whose root is the root module, for a stack that nobody named: strict, but no provider is compared. */
     public static ScanReport withoutStack(Tree tree) {
-        return ConfigurationScan.of(tree, ScanLaw.strict(), JsonConfiguration.AS_LOADED);
+        return withoutStack(tree, "");
+    }
+
+    /** The same with the root module in this folder. */
+    public static ScanReport withoutStack(Tree tree, String root) {
+        return ConfigurationScan.of(tree, ScanLaw.strict(root), JsonConfiguration.AS_LOADED);
+    }
+
+    /**
+     * Reads a stack's inputs from a commit or checkout, without the modules of other repositories.
+     *
+     * @param repository lists a path, as {@code Repository.tree} does
+     */
+    public static StackInputs inputs(Function<String, List<TreeEntry>> repository, StackSpec stack) {
+        return StackInputs.read(repository, loading(stack));
     }
 
     /**
@@ -111,7 +128,26 @@ public final class StaticScan {
     private static Loading loading(StackSpec stack) {
         boolean openTofu = stack.engine != null && stack.engine.name == EngineName.OpenTofu;
         return new Loading(
-                Objects.requireNonNullElse(stack.path, ""), openTofu, JsonConfiguration.AS_LOADED, modules(stack));
+                Objects.requireNonNullElse(stack.path, ""),
+                openTofu,
+                JsonConfiguration.AS_LOADED,
+                modules(stack),
+                variables(stack));
+    }
+
+    private static StackVariables variables(StackSpec stack) {
+        StackSecrets secrets = Objects.requireNonNullElseGet(stack.secrets, StackSecrets::new);
+        return new StackVariables(
+                orNone(stack.varFiles),
+                orNone(stack.variables).stream()
+                        .collect(Collectors.toMap(one -> one.name, one -> one.value, (first, last) -> last)),
+                orNone(secrets.variables).stream().map(one -> one.name).collect(Collectors.toSet()),
+                !orNone(secrets.planEnv).isEmpty() || !orNone(secrets.applyEnv).isEmpty(),
+                Objects.requireNonNullElse(stack.workspace, StackVariables.NONE.workspace()));
+    }
+
+    private static <T> List<T> orNone(List<T> list) {
+        return Objects.requireNonNullElse(list, List.of());
     }
 
     private static List<ModuleSpec> listed(StackSpec stack) {
@@ -131,6 +167,12 @@ public final class StaticScan {
         return SensitiveLiterals.of(tree, JsonConfiguration.LITERALLY);
     }
 
+    /** The same with the stack's variable files and plain variables. */
+    public static Optional<Set<String>> sensitive(Tree tree, StackSpec stack) {
+        return SensitiveLiterals.of(
+                tree, JsonConfiguration.LITERALLY, Objects.requireNonNullElse(stack.path, ""), variables(stack));
+    }
+
     /** What a stack allows. What it does not say is no. */
     static ScanLaw law(StackSpec stack) {
         Set<String> providers = Objects.requireNonNullElse(stack.providers, List.<ProviderSpec>of()).stream()
@@ -143,7 +185,8 @@ public final class StaticScan {
                 permit(permits.map(p -> p.provisioners)),
                 permit(permits.map(p -> p.external)),
                 Set.copyOf(Objects.requireNonNullElse(stack.remoteStates, List.of())),
-                modules(stack));
+                modules(stack),
+                variables(stack));
     }
 
     private static ScanLaw.Permit permit(Optional<Permission> permission) {

@@ -60,23 +60,27 @@ public final class EditRules {
 
     private EditRules() {}
 
+    /** Judges the files that a change touches, for a stack without shared folders. */
+    public static List<EditFinding> judge(Map<String, Integer> touched, String stackPath) {
+        return judge(touched, new EditScope(stackPath, List.of()));
+    }
+
     /**
      * Judges the files that a change touches.
      *
-     * @param touched raw paths with the mode that the file has after the edit, 0 when it goes
-     * @param stackPath folder of the stack; empty for the root of the repository
+     * @param touched raw paths with the mode that the file has after the edit, 0 when it is deleted
      */
-    public static List<EditFinding> judge(Map<String, Integer> touched, String stackPath) {
+    public static List<EditFinding> judge(Map<String, Integer> touched, EditScope scope) {
         List<EditFinding> findings = new ArrayList<>();
         if (touched.isEmpty()) {
             findings.add(
                     new EditFinding("edit-empty", "(none)", "the change edits no file.", "Push at least one edit."));
         }
-        touched.forEach((raw, mode) -> judge(raw, mode, stackPath, findings));
+        touched.forEach((raw, mode) -> judge(raw, mode, scope, findings));
         return List.copyOf(findings);
     }
 
-    private static void judge(String raw, int mode, String stackPath, List<EditFinding> findings) {
+    private static void judge(String raw, int mode, EditScope scope, List<EditFinding> findings) {
         String shown = printable(raw);
         String problem = RepoPath.problem(raw);
         if (!problem.isEmpty()) {
@@ -105,12 +109,17 @@ public final class EditRules {
                     "files that run in CI are not infrastructure of this stack.",
                     "Ask a person to change CI."));
         }
-        if (!path.isUnder(stackPath)) {
+        if (!scope.contains(path)) {
             findings.add(new EditFinding(
                     "edit-outside-stack",
                     shown,
-                    "the stack's folder is " + stackPath + ".",
-                    "Open one change per stack, with edits in its own folder only."));
+                    "the stack's folder is " + scope.stackPath()
+                            + (scope.sharedPaths().isEmpty()
+                                    ? ""
+                                    : ", and its shared folders are " + String.join(", ", scope.sharedPaths()))
+                            + ".",
+                    "Open one change per stack. To edit a shared module, ask a platform engineer to list its folder in the"
+                            + " stack's spec.sharedPaths."));
         }
         if (mode != 0 && mode != TreeEntry.REGULAR && mode != TreeEntry.EXECUTABLE) {
             findings.add(new EditFinding(

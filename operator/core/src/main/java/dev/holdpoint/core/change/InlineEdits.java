@@ -68,7 +68,7 @@ public sealed interface InlineEdits {
             case DELETE -> {
                 if (edit.text().isPresent() || edit.base64().isPresent()) {
                     findings.add(new EditFinding(
-                            "edit-content", shown, "a file that goes has no content.", "Leave the content out."));
+                            "edit-content", shown, "a deleted file has no content.", "Leave the content out."));
                 }
                 yield existing(new FileEdit.Delete(path), there, shown, findings);
             }
@@ -92,7 +92,7 @@ public sealed interface InlineEdits {
             findings.add(new EditFinding(
                     "edit-missing",
                     shown,
-                    "there is no such file in the stack's folder on the base branch.",
+                    "there is no such file in the stack's folder or its shared folders on the base branch.",
                     "Use operation Create, or correct the path."));
             return Optional.empty();
         }

@@ -81,6 +81,12 @@ public record RepoPath(String text) implements Comparable<RepoPath> {
         return folder.isEmpty() || text.startsWith(folder + "/");
     }
 
+    /** True when a raw path is the other one or is below it; every path is within the empty one. */
+    public static boolean isWithin(String path, String other) {
+        return other.isEmpty()
+                || (path.startsWith(other) && (path.length() == other.length() || path.charAt(other.length()) == '/'));
+    }
+
     /** What two names must not share, because some file systems cannot keep them apart. */
     public String folded() {
         return Normalizer.normalize(text, Normalizer.Form.NFKC).toLowerCase(Locale.ROOT);

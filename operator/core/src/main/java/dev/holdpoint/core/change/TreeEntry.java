@@ -5,7 +5,7 @@ package dev.holdpoint.core.change;
  *
  * @param rawPath path as Git has it
  * @param mode Git file mode, octal as in 0100644
- * @param content bytes of a regular file; empty for everything else
+ * @param content bytes of a regular file, or the target of a symbolic link; empty for everything else
  */
 public record TreeEntry(String rawPath, int mode, byte[] content) {
     /** Regular file. */
@@ -13,6 +13,14 @@ public record TreeEntry(String rawPath, int mode, byte[] content) {
 
     /** Executable file. */
     public static final int EXECUTABLE = 0100755;
+
+    /** Symbolic link. */
+    public static final int LINK = 0120000;
+
+    /** True for a symbolic link. */
+    public boolean isLink() {
+        return mode == LINK;
+    }
 
     /** True for what may be materialised. */
     public boolean isRegular() {

@@ -22,6 +22,7 @@ public final class ConfigurationScan {
             new ShadowedFiles(),
             new KnownBlocks(),
             new EngineSettings(),
+            new VariableSettings(),
             new ModuleSources(),
             new ProvidersListed(),
             new ProviderSettings(),
@@ -45,8 +46,12 @@ public final class ConfigurationScan {
     public static ScanReport of(Tree tree, ScanLaw law, SensitiveLiterals.JsonForm json) {
         Notes notes = new Notes();
         List<Source> sources = new ArrayList<>();
+        List<RepoPath> variables = law.variables().paths(law.root());
         for (Map.Entry<RepoPath, byte[]> file : tree.files().entrySet()) {
-            read(file.getKey(), file.getValue(), json, sources, notes);
+            RepoPath path = file.getKey();
+            if (Source.ending(path).isPresent() || isVariables(path.text()) || variables.contains(path)) {
+                read(path, file.getValue(), json, sources, notes);
+            }
         }
         Configuration all = new Configuration(tree.files(), sources, law);
         RULES.forEach(rule -> rule.judge(all, notes));
@@ -76,9 +81,6 @@ public final class ConfigurationScan {
     private static void read(
             RepoPath path, byte[] bytes, SensitiveLiterals.JsonForm json, List<Source> sources, Notes notes) {
         boolean configuration = Source.ending(path).isPresent();
-        if (!configuration && !isVariables(path)) {
-            return;
-        }
         switch (SourceText.of(bytes)) {
             case SourceText.Hostile(var at, String why) ->
                 notes.refuse(
@@ -112,7 +114,7 @@ public final class ConfigurationScan {
         };
     }
 
-    static boolean isVariables(RepoPath path) {
-        return path.text().endsWith(".tfvars") || path.text().endsWith(".tfvars.json");
+    static boolean isVariables(String path) {
+        return path.endsWith(".tfvars") || path.endsWith(".tfvars.json");
     }
 }

@@ -15,7 +15,7 @@ import java.util.Set;
 final class FileFunctions implements Rule {
     private static final String RULE = "scan-file-function";
     private static final String REMEDY =
-            "Name the file by a literal path below the module, as \"${path.module}/files/NAME\".";
+            "Name the file by a literal path inside the repository, as \"${path.module}/files/NAME\".";
     private static final Set<String> READS = Set.of(
             "file",
             "fileexists",
@@ -58,7 +58,7 @@ final class FileFunctions implements Rule {
                     call,
                     "templatestring turns a value into code that no scan has read.",
                     "Use templatefile with a file of the tree.");
-        } else if (READS.contains(name) || name.equals("templatefile") || name.equals("fileset")) {
+        } else if (reads(name)) {
             Optional<String> path = path(caller, call);
             if (path.isEmpty()) {
                 caller.refuse(call, name + " reads a path that is computed or leads out of the tree.", REMEDY);
@@ -68,6 +68,11 @@ final class FileFunctions implements Rule {
                 caller.refuse(call, "fileset with a pattern that is computed or leads out of the tree.", REMEDY);
             }
         }
+    }
+
+    /** Whether a function's first argument is a path that it reads. */
+    static boolean reads(String name) {
+        return READS.contains(name) || name.equals("templatefile") || name.equals("fileset");
     }
 
     private static Optional<String> path(Caller caller, Expr.Call call) {

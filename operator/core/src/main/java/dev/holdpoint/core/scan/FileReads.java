@@ -27,19 +27,23 @@ final class FileReads implements Rule {
     public void judge(Configuration all, Notes notes) {
         for (Source source : all.sources()) {
             for (Block block : source.objects()) {
-                Set<String> names = PATHS.getOrDefault(block.type() + " " + block.label(0), Set.of());
                 for (Attribute attribute : block.body().attributes()) {
-                    if (names.contains(attribute.name()) && !isOfTree(all, source, attribute.value())) {
+                    if (reads(block, attribute) && !isOfTree(all, source, attribute.value())) {
                         notes.refuse(
                                 "scan-file-read",
                                 source.at(attribute.line()),
                                 Place.quoted(block.label(0))
                                         + " reads a path that is computed or leads out of the tree.",
-                                "Name the file by a literal path below the module, as \"${path.module}/files/NAME\".");
+                                "Name the file by a literal path inside the repository, as \"${path.module}/files/NAME\".");
                     }
                 }
             }
         }
+    }
+
+    /** Whether an argument is a path that the provider reads. */
+    static boolean reads(Block block, Attribute attribute) {
+        return PATHS.getOrDefault(block.type() + " " + block.label(0), Set.of()).contains(attribute.name());
     }
 
     private static boolean isOfTree(Configuration all, Source source, Expr path) {
@@ -51,7 +55,6 @@ final class FileReads implements Rule {
     /** The archive that another block of the same files packs; what goes into it is judged there. */
     private static boolean isArchive(Expr path) {
         return path instanceof Expr.Reference reference
-                && reference.names().contains("archive_file")
-                && reference.names().getLast().equals("output_path");
+                && String.join(".", reference.names()).matches("(data\\.)?archive_file\\.[^.]+\\.output_path");
     }
 }

@@ -12,6 +12,7 @@ import dev.holdpoint.core.scan.hcl.HclReading;
 import dev.holdpoint.core.text.Frozen;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -41,6 +42,11 @@ final class LoadedTree {
         whole &= how.modules().listed().isEmpty() || calls().stream().allMatch(this::hasAllThatItCalls);
         variableFiles()
                 .forEach(path -> body(path, true).attributes().forEach(one -> given.put(one.name(), one.value())));
+        how.variables()
+                .values()
+                .forEach((name, value) -> StackVariables.parse(
+                                value, calls.get("").written("variable", name, "type"))
+                        .ifPresentOrElse(parsed -> given.put(name, parsed), () -> whole = false));
     }
 
     private void call(String key, Snapshot.Module module) {
@@ -75,21 +81,29 @@ final class LoadedTree {
 
     /** In the order in which engines load them; the last one decides. */
     private List<RepoPath> variableFiles() {
-        List<RepoPath> first = new ArrayList<>();
-        List<RepoPath> automatic = new ArrayList<>();
-        for (RepoPath path : tree.files().keySet()) {
-            String name = path.segments().getLast();
-            if (!Source.folder(path).equals(how.root())) {
-                continue;
-            }
-            if (name.equals("terraform.tfvars") || name.equals("terraform.tfvars.json")) {
-                first.add(path);
-            } else if (name.endsWith(".auto.tfvars") || name.endsWith(".auto.tfvars.json")) {
-                automatic.add(path);
-            }
-        }
-        first.addAll(automatic);
-        return first;
+        List<RepoPath> files = new ArrayList<>(tree.files().keySet().stream()
+                .filter(path -> Source.folder(path).equals(how.root())
+                        && isAutomatic(path.segments().getLast()))
+                .sorted(Comparator.comparing(path -> path.segments().getLast().contains(".auto.")))
+                .toList());
+        how.variables().paths(how.root()).stream()
+                .filter(path -> tree.files().containsKey(path))
+                .forEach(files::add);
+        return files;
+    }
+
+    /** Whether the engines load a variable file without being told to, by its path from the root module. */
+    static boolean isAutomatic(String name) {
+        return !name.contains("/")
+                && (name.equals("terraform.tfvars")
+                        || name.equals("terraform.tfvars.json")
+                        || name.endsWith(".auto.tfvars")
+                        || name.endsWith(".auto.tfvars.json"));
+    }
+
+    /** What the stack's settings pass to the root module. */
+    StackVariables variables() {
+        return how.variables();
     }
 
     private Body body(RepoPath path, boolean variables) {
@@ -131,9 +145,11 @@ final class LoadedTree {
         return call(from.path() + "module." + name + ".");
     }
 
-    /** What is written for a variable of the root module: in files, else as its default. */
+    /** What is written for a variable of the root module: in the stack, in files, else as its default. Empty for a secret. */
     Optional<Expr> given(String name) {
-        return Optional.ofNullable(given.get(name)).or(() -> calls.get("").written("variable", name, "default"));
+        return Optional.ofNullable(given.get(name))
+                .or(() -> calls.get("").written("variable", name, "default"))
+                .filter(value -> !how.variables().secrets().contains(name));
     }
 
     /** What a variable of the root module comes to; empty where only its type and the engine know. */
@@ -143,8 +159,8 @@ final class LoadedTree {
                 .filter(value -> is(value, "false"))
                 .isPresent();
         return given(name)
-                .filter(value -> !never || !is(value, "null"))
-                .or(() -> root.written("variable", name, "default"));
+                .flatMap(value ->
+                        never && is(value, "null") ? root.written("variable", name, "default") : Optional.of(value));
     }
 
     private static boolean is(Expr value, String word) {

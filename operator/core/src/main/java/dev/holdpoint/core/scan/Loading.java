@@ -7,5 +7,16 @@ package dev.holdpoint.core.scan;
  * @param openTofu whether OpenTofu reads it, which has endings of its own
  * @param json reads the JSON form; core has no JSON reader
  * @param modules from outside the tree that the stack lists
+ * @param variables that the stack sets
  */
-public record Loading(String root, boolean openTofu, SensitiveLiterals.JsonForm json, SharedModules modules) {}
+public record Loading(
+        String root,
+        boolean openTofu,
+        SensitiveLiterals.JsonForm json,
+        SharedModules modules,
+        StackVariables variables) {
+    /** For a stack that sets no variables. */
+    public Loading(String root, boolean openTofu, SensitiveLiterals.JsonForm json, SharedModules modules) {
+        this(root, openTofu, json, modules, StackVariables.NONE);
+    }
+}

@@ -14,7 +14,7 @@ import java.util.Optional;
 final class ModuleSources implements Rule {
     private static final String RULE = "scan-module-source";
     private static final String REMEDY =
-            "Copy the module into the stack's folder (modules/NAME) and write its path as \"./modules/NAME\".";
+            "Write the source as a literal path to a folder of this repository, such as \"../../modules/NAME\".";
     private static final String LIST_IT =
             "Ask a platform engineer to list it in the stack (`modules`, with its commit), or copy it"
                     + " into the stack's folder (modules/NAME) and write its path as \"./modules/NAME\".";
@@ -48,7 +48,7 @@ final class ModuleSources implements Rule {
         } else if (folder.isEmpty() && !SharedModules.isLocal(literal.get())) {
             notes.refuse(RULE, place, unlisted(shared, literal.get()), LIST_IT);
         } else if (folder.filter(all::isModule).isEmpty()) {
-            notes.refuse(RULE, place, "the tree has no module at " + Place.quoted(literal.get()) + ".", REMEDY);
+            notes.refuse(RULE, place, "the repository has no module at " + Place.quoted(literal.get()) + ".", REMEDY);
         }
     }
 

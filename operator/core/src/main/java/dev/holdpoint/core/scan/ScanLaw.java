@@ -16,6 +16,7 @@ import java.util.Set;
  * @param external may a data source that starts a program stand in the files, to be asked about
  * @param remoteStates those that may be read, as backend type, blank, address
  * @param modules from outside the tree that may be called
+ * @param variables that the stack sets
  */
 public record ScanLaw(
         String root,
@@ -23,7 +24,8 @@ public record ScanLaw(
         Permit provisioners,
         Permit external,
         Set<String> remoteStates,
-        SharedModules modules) {
+        SharedModules modules,
+        StackVariables variables) {
     private static final List<String> DEFAULT_HOSTS = List.of("registry.terraform.io", "registry.opentofu.org");
 
     /** Whether something that runs code is refused, or left for people to decide. */
@@ -38,9 +40,25 @@ public record ScanLaw(
         remoteStates = Frozen.set(remoteStates);
     }
 
+    /** For a stack that sets no variables. */
+    public ScanLaw(
+            String root,
+            Optional<Set<String>> providers,
+            Permit provisioners,
+            Permit external,
+            Set<String> remoteStates,
+            SharedModules modules) {
+        this(root, providers, provisioners, external, remoteStates, modules, StackVariables.NONE);
+    }
+
     /** The strictest law that compares no providers: for a scan of a folder whose stack is unknown. */
+    public static ScanLaw strict(String root) {
+        return new ScanLaw(root, Optional.empty(), Permit.REFUSE, Permit.REFUSE, Set.of(), SharedModules.none(root));
+    }
+
+    /** The same where the tree is the root module. */
     public static ScanLaw strict() {
-        return new ScanLaw("", Optional.empty(), Permit.REFUSE, Permit.REFUSE, Set.of(), SharedModules.none(""));
+        return strict("");
     }
 
     /** Whether runs may use the provider of this source; what is built into the engine always. */

@@ -19,6 +19,8 @@ import java.util.TreeSet;
 
 /** Texts that a tree gives to variables which it calls sensitive: as a default, and in files of variables. */
 public final class SensitiveLiterals {
+    private static final Expr ANY = new Expr.Reference(1, List.of("any"));
+
     private SensitiveLiterals() {}
 
     /**
@@ -39,12 +41,18 @@ public final class SensitiveLiterals {
      * @return empty when a file that may hold some cannot be read: then nobody knows them
      */
     public static Optional<Set<String>> of(Tree tree, JsonForm json) {
+        return of(tree, json, "", StackVariables.NONE);
+    }
+
+    /** The same with the variable files and plain variables of a stack. */
+    public static Optional<Set<String>> of(Tree tree, JsonForm json, String root, StackVariables stack) {
+        List<RepoPath> listed = stack.paths(root);
         Set<String> names = new HashSet<>();
         List<Attribute> given = new ArrayList<>();
         Set<String> found = new TreeSet<>();
         for (Map.Entry<RepoPath, byte[]> file : tree.files().entrySet()) {
             String path = file.getKey().text();
-            boolean variables = path.endsWith(".tfvars") || path.endsWith(".tfvars.json");
+            boolean variables = ConfigurationScan.isVariables(path) || listed.contains(file.getKey());
             if (!variables && Source.ending(file.getKey()).isEmpty()) {
                 continue;
             }
@@ -57,6 +65,14 @@ public final class SensitiveLiterals {
             }
         }
         given.stream().filter(one -> names.contains(one.name())).forEach(one -> texts(one.value(), found));
+        stack.values().forEach((name, value) -> {
+            if (names.contains(name)) {
+                found.add(value);
+                StackVariables.parse(value, Optional.of(ANY))
+                        .filter(parsed -> !parsed.children().isEmpty())
+                        .ifPresent(parsed -> texts(parsed, found));
+            }
+        });
         return Optional.of(found);
     }
 

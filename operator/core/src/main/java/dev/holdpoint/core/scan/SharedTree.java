@@ -110,7 +110,7 @@ public final class SharedTree {
             return true;
         }
         String folder = Source.folder(path);
-        if (Source.ending(path).isPresent() || ConfigurationScan.isVariables(path)) {
+        if (Source.ending(path).isPresent() || ConfigurationScan.isVariables(path.text())) {
             return called.contains(folder);
         }
         while (!called.contains(folder) && folder.contains("/")) {

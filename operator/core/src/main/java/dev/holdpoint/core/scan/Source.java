@@ -23,6 +23,11 @@ record Source(RepoPath path, Body body) {
                 .findFirst();
     }
 
+    /** Whether a raw path has one of those endings. */
+    static boolean isConfiguration(String path) {
+        return ENDINGS.stream().anyMatch(path.toLowerCase(java.util.Locale.ROOT)::endsWith);
+    }
+
     /** Folder of a path; empty for the root of the tree. */
     static String folder(RepoPath path) {
         int slash = path.text().lastIndexOf('/');

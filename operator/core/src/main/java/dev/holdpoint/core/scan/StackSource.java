@@ -16,7 +16,7 @@ import java.util.TreeMap;
  * What Git has for an engine to load.
  *
  * @param files by module call
- * @param variables of the root module; one whose value stands in no file is missing
+ * @param variables of the root module; without secrets and those that have no value
  * @param things address in the configuration → what stands written there
  */
 public record StackSource(Snapshot files, Map<String, GivenVariable> variables, Map<String, WrittenThing> things) {
@@ -49,7 +49,7 @@ public record StackSource(Snapshot files, Map<String, GivenVariable> variables, 
     }
 
     /** The JSON form writes a type as a text. */
-    private static Expr type(Expr written) {
+    static Expr type(Expr written) {
         return written.literal()
                 .filter(text -> HclReader.read("type = " + text) instanceof HclReading.Read(var body)
                         && body.attributes().size() == 1)

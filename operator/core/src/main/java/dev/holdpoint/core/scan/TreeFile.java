@@ -1,7 +1,6 @@
 package dev.holdpoint.core.scan;
 
 import dev.holdpoint.core.scan.hcl.Expr;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -63,7 +62,7 @@ final class TreeFile {
         };
     }
 
-    /** A literal below a folder; empty when it could leave it. A leading {@code ~} is a home folder to the engines. */
+    /** A literal path from a folder; empty when it leaves the repository. A leading {@code ~} is a home folder to the engines. */
     private static Optional<String> below(String folder, String literal) {
         if (literal.startsWith("/")
                 || literal.startsWith("~")
@@ -71,18 +70,9 @@ final class TreeFile {
                 || literal.indexOf('\0') >= 0) {
             return Optional.empty();
         }
-        List<String> at = new ArrayList<>();
-        if (!folder.isEmpty()) {
-            at.add(folder);
-        }
-        for (String segment : literal.split("/")) {
-            if (segment.equals("..")) {
-                return Optional.empty();
-            }
-            if (!segment.isEmpty() && !segment.equals(".")) {
-                at.add(segment);
-            }
-        }
-        return Optional.of(String.join("/", at));
+        // A module of another repository has no neighbours in this one.
+        boolean leaves =
+                SharedModules.isShared(folder) && List.of(literal.split("/")).contains("..");
+        return leaves ? Optional.empty() : ModuleSources.resolve(folder, literal);
     }
 }

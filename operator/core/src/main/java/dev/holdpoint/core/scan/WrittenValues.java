@@ -195,8 +195,10 @@ final class WrittenValues {
                                 .flatMap(called -> called.written("output", below.getFirst(), "value")
                                         .map(value -> member(value, called, below.subList(1, below.size()))));
             case "data" -> below.isEmpty() ? Optional.empty() : data(name, below.getFirst(), in);
-            // States under custody have no other.
-            case "terraform" -> name.equals("workspace") ? Optional.of(new Written("default", true)) : Optional.empty();
+            case "terraform" ->
+                name.equals("workspace")
+                        ? Optional.of(new Written(tree.variables().workspace(), true))
+                        : Optional.empty();
             default -> Optional.empty();
         };
         return found.map(value -> names.getFirst().equals("data")

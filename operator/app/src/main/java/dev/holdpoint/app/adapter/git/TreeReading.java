@@ -95,7 +95,7 @@ final class TreeReading {
         return entries;
     }
 
-    /** The files below a folder, with contents as long as they fit into a {@link Tree}. */
+    /** The files below a folder, with contents as long as they fit into a {@link Tree}; or the file or link on the way to it. */
     List<TreeEntry> files(ObjectId root, String folder) throws IOException {
         List<TreeEntry> found = new ArrayList<>();
         if (folder.isEmpty()) {
@@ -105,6 +105,15 @@ final class TreeReading {
         Optional<RawTree.Entry> at = find(root, folder);
         if (at.isPresent() && at.get().isTree()) {
             gather(at.get().id(), folder, 0, new Room(found));
+            return found;
+        }
+        String path = folder;
+        while (at.isEmpty() && path.contains("/")) {
+            path = path.substring(0, path.lastIndexOf('/'));
+            at = find(root, path);
+        }
+        if (at.isPresent() && !at.get().isTree()) {
+            gather(at.get(), path, 0, new Room(found));
         }
         return found;
     }
@@ -143,6 +152,8 @@ final class TreeReading {
             byte[] content = room.bytes > Tree.MAX_BYTES ? TOO_LARGE : content(entry.id());
             room.bytes += content.length;
             room.found.add(new TreeEntry(path, entry.mode(), content));
+        } else if (entry.mode() == TreeEntry.LINK && reader.getObjectSize(entry.id(), Constants.OBJ_BLOB) <= MAX_PATH) {
+            room.found.add(new TreeEntry(path, entry.mode(), content(entry.id())));
         } else {
             room.found.add(new TreeEntry(path, entry.mode(), NOTHING));
         }

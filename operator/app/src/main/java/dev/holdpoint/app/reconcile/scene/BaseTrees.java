@@ -1,6 +1,7 @@
 package dev.holdpoint.app.reconcile.scene;
 
 import dev.holdpoint.core.change.Tree;
+import dev.holdpoint.core.scan.StackInputs;
 import java.lang.ref.SoftReference;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -14,32 +15,34 @@ import java.util.function.Supplier;
 final class BaseTrees {
     private static final int KEPT = 16;
 
-    private final Map<Key, SoftReference<Tree>> trees = new LinkedHashMap<>();
+    private final Map<Key, SoftReference<StackInputs>> trees = new LinkedHashMap<>();
 
     /** @param settings say where the stack's folder is, and what its engine loads */
     private record Key(String stack, String settings, String commit) {}
 
     /** The tree as it was read before, or is read now. One that cannot be read is tried anew each time. */
-    Optional<Tree> of(Scene scene, String commit, Supplier<Optional<Tree>> read) {
+    StackInputs of(Scene scene, String commit, Supplier<StackInputs> read) {
         if (scene.settings().stack().getSpec().modules != null) {
             // Whether a branch still holds the commits of shared modules is looked at each time.
             return read.get();
         }
         Key key = new Key(scene.stack(), scene.settings().digest().hex(), commit);
-        Optional<Tree> kept = find(key);
+        Optional<StackInputs> kept = find(key);
         if (kept.isPresent()) {
-            return kept;
+            return kept.get();
         }
-        Optional<Tree> fresh = read.get();
-        fresh.ifPresent(tree -> keep(key, tree));
+        StackInputs fresh = read.get();
+        if (fresh.tree() instanceof Tree.Reading.Sound) {
+            keep(key, fresh);
+        }
         return fresh;
     }
 
-    private synchronized Optional<Tree> find(Key key) {
+    private synchronized Optional<StackInputs> find(Key key) {
         return Optional.ofNullable(trees.get(key)).map(SoftReference::get);
     }
 
-    private synchronized void keep(Key key, Tree tree) {
+    private synchronized void keep(Key key, StackInputs tree) {
         trees.put(key, new SoftReference<>(tree));
         if (trees.size() > KEPT) {
             trees.remove(trees.keySet().iterator().next());

@@ -1,6 +1,8 @@
 package dev.holdpoint.app.reconcile.scene;
 
 import dev.holdpoint.api.ChangeSpec;
+import dev.holdpoint.api.InfrastructurePlan;
+import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.app.port.Repository;
 import dev.holdpoint.app.port.Stalled;
 import dev.holdpoint.app.reconcile.CommitSignatures;
@@ -8,11 +10,14 @@ import dev.holdpoint.app.reconcile.Ports;
 import dev.holdpoint.app.scan.StaticScan;
 import dev.holdpoint.core.approval.Origin;
 import dev.holdpoint.core.approval.Parsed;
+import dev.holdpoint.core.approval.SignedRule;
 import dev.holdpoint.core.change.EditFinding;
 import dev.holdpoint.core.change.EditRules;
+import dev.holdpoint.core.change.RepoPath;
 import dev.holdpoint.core.change.Tree;
 import dev.holdpoint.core.flow.Objection;
 import dev.holdpoint.core.flow.Source;
+import dev.holdpoint.core.scan.StackInputs;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -35,11 +40,13 @@ public final class ChangeBranch {
     private final CommitSignatures signatures;
     private final Ports ports;
     private final BaseTrees baseTrees = new BaseTrees();
+    private final OtherStacks others;
 
     public ChangeBranch(EditsOfChange edits, CommitSignatures signatures, Ports ports) {
         this.edits = edits;
         this.signatures = signatures;
         this.ports = ports;
+        this.others = new OtherStacks(ports.settings());
     }
 
     /** What was found: how it stands, and the commit when it stands. */
@@ -57,6 +64,7 @@ public final class ChangeBranch {
      * @param tree of the stack at the change commit
      * @param baseTree of the stack at the base commit; empty where it cannot be read
      * @param emails of those who wrote what was pushed
+     * @param shared effects of the edits outside this stack
      */
     public record Standing(
             String changeCommit,
@@ -65,7 +73,37 @@ public final class ChangeBranch {
             Optional<String> sourceCommit,
             Tree tree,
             Optional<Tree> baseTree,
-            Set<String> emails) {}
+            Set<String> emails,
+            SharedEdits shared) {
+        /** For a change that affects its own stack only. */
+        public Standing(
+                String changeCommit,
+                String base,
+                String head,
+                Optional<String> sourceCommit,
+                Tree tree,
+                Optional<Tree> baseTree,
+                Set<String> emails) {
+            this(changeCommit, base, head, sourceCommit, tree, baseTree, emails, SharedEdits.NONE);
+        }
+
+        /** The remarks of the review: on other stacks, and on the roster. */
+        public List<String> remarks(Scene scene, InfrastructurePlan plan) {
+            List<String> remarks = new ArrayList<>(shared.remarks(scene, plan));
+            if (!remarks.isEmpty() && !scene.standing(plan).isEmpty()) {
+                remarks.add(
+                        "Auto-approval rules do not apply, because the plan does not show all effects of this change");
+            }
+            remarks.addAll(scene.remarks(plan));
+            return remarks;
+        }
+
+        /** The auto-approval rules that may cover the plan. A rule judges the plan alone, so none covers effects outside it. */
+        public List<SignedRule> rules(Scene scene, InfrastructurePlan plan) {
+            List<SignedRule> rules = scene.standing(plan);
+            return rules.isEmpty() || shared.remarks(scene, plan).isEmpty() ? rules : List.of();
+        }
+    }
 
     /** What a new branch would hold, on the base branch as it is now. */
     public EditsOfChange.Building fresh(Scene scene) {
@@ -93,7 +131,12 @@ public final class ChangeBranch {
         return switch (building) {
             case EditsOfChange.Building.Refused refused -> objections(refused.findings());
             case EditsOfChange.Building.Ready ready ->
-                judge(scene, tree(scene, scene.repository().write(ready.draft())));
+                judge(
+                        scene,
+                        diff(
+                                scene,
+                                ready.draft().parents().getFirst(),
+                                scene.repository().write(ready.draft())));
         };
     }
 
@@ -140,16 +183,16 @@ public final class ChangeBranch {
     private record Commits(String change, String base, String head) {}
 
     private Found standing(Scene scene, EditsOfChange.Building.Ready ready, Commits commits) {
-        if (movedBelow(scene, commits.base())) {
+        ChangeDiff diff = diff(scene, commits.base(), commits.change());
+        if (inputsMoved(scene, diff)) {
             return Found.only(new Source.Moved("the base branch changed files of the stack since the change was made"));
         }
-        Tree.Reading tree = tree(scene, commits.change());
-        List<Objection> findings = new ArrayList<>(judge(scene, tree));
+        List<Objection> findings = new ArrayList<>(judge(scene, diff));
         findings.addAll(strangers(scene, ready.emails()));
         if (!findings.isEmpty()) {
             return Found.only(new Source.Refused(findings));
         }
-        return switch (tree) {
+        return switch (diff.after().tree()) {
             case Tree.Reading.Refused refused -> Found.only(new Source.Refused(objections(refused.findings())));
             case Tree.Reading.Sound sound ->
                 new Found(
@@ -160,8 +203,9 @@ public final class ChangeBranch {
                                 commits.head(),
                                 ready.sourceCommit(),
                                 sound.tree(),
-                                baseTrees.of(scene, commits.base(), () -> sound(tree(scene, commits.base()))),
-                                ready.emails())));
+                                diff.baseTree(),
+                                ready.emails(),
+                                SharedEditRemarks.of(others, diff))));
         };
     }
 
@@ -174,20 +218,20 @@ public final class ChangeBranch {
         return all;
     }
 
-    /** A base branch that moved elsewhere changes nothing; one that moved below the stack changes what would be merged. */
-    private static boolean movedBelow(Scene scene, String base) {
+    /** Whether the base branch has since changed an input of the stack, which outdates the plan, or an edited file, which would not merge. */
+    private static boolean inputsMoved(Scene scene, ChangeDiff diff) {
         String now = baseHead(scene);
-        if (now.equals(base)) {
+        if (now.equals(diff.base())) {
             return false;
         }
-        Set<String> touched = scene.repository().touched(base, now).keySet();
-        // Of more than that some are missing, and what is not told may be the stack's.
-        return touched.size() > Repository.MAX_TOUCHED || touched.stream().anyMatch(path -> isBelow(scene, path));
-    }
-
-    private static boolean isBelow(Scene scene, String path) {
-        String stack = scene.stackPath();
-        return stack.isEmpty() || path.equals(stack) || path.startsWith(stack + "/");
+        Set<String> touched = scene.repository().touched(diff.base(), now).keySet();
+        // Beyond that limit the list is incomplete.
+        return touched.size() > Repository.MAX_TOUCHED
+                || touched.stream()
+                        .anyMatch(path -> diff.isInput(path)
+                                || diff.edited().stream()
+                                        .anyMatch(edited ->
+                                                RepoPath.isWithin(path, edited) || RepoPath.isWithin(edited, path)));
     }
 
     /** Nobody could be barred from voting for what an unknown author wrote, so such commits are refused. */
@@ -208,27 +252,42 @@ public final class ChangeBranch {
                 .toList();
     }
 
-    /** What of the tree is refused before any code of it runs. */
-    private List<Objection> judge(Scene scene, Tree.Reading tree) {
-        return switch (tree) {
-            case Tree.Reading.Refused refused -> objections(refused.findings());
-            case Tree.Reading.Sound sound ->
-                ports.rounds().scan(sound.tree(), scene.settings().stack().getSpec()).stream()
-                        .map(it -> new Objection(it.rule(), it.place(), it.saw(), it.remedy()))
-                        .toList();
-        };
+    /** Why a change is refused before any of its code runs. */
+    private List<Objection> judge(Scene scene, ChangeDiff diff) {
+        List<Objection> findings = new ArrayList<>(others.objections(scene, diff, baseHead(scene)));
+        findings.addAll(
+                switch (diff.after().tree()) {
+                    case Tree.Reading.Refused refused -> objections(refused.findings());
+                    case Tree.Reading.Sound sound ->
+                        ports
+                                .rounds()
+                                .scan(sound.tree(), scene.settings().stack().getSpec())
+                                .stream()
+                                .map(it -> new Objection(it.rule(), it.place(), it.saw(), it.remedy()))
+                                .toList();
+                });
+        return findings;
     }
 
-    private static Tree.Reading tree(Scene scene, String commit) {
-        return switch (Tree.read(scene.repository().tree(commit, scene.stackPath()))) {
-            case Tree.Reading.Sound(var own) ->
-                StaticScan.whole(own, scene.settings().stack().getSpec(), module -> ModuleCommits.files(scene, module));
-            case Tree.Reading.Refused refused -> refused;
-        };
+    private ChangeDiff diff(Scene scene, String base, String commit) {
+        StackSpec stack = scene.settings().stack().getSpec();
+        return new ChangeDiff(
+                base,
+                commit,
+                List.copyOf(scene.repository().touched(base, commit).keySet()),
+                baseTrees.of(scene, base, () -> inputs(scene, stack, base)),
+                inputs(scene, stack, commit));
     }
 
-    private static Optional<Tree> sound(Tree.Reading tree) {
-        return tree instanceof Tree.Reading.Sound(var files) ? Optional.of(files) : Optional.empty();
+    /** A stack's inputs at a commit, with the modules of other repositories that it lists. */
+    static StackInputs inputs(Scene scene, StackSpec stack, String commit) {
+        StackInputs own = StaticScan.inputs(path -> scene.repository().tree(commit, path), stack);
+        return own.tree() instanceof Tree.Reading.Sound(var tree)
+                ? new StackInputs(
+                        StaticScan.whole(tree, stack, module -> ModuleCommits.files(scene, module)),
+                        own.paths(),
+                        own.used())
+                : own;
     }
 
     private static String baseHead(Scene scene) {
@@ -243,11 +302,7 @@ public final class ChangeBranch {
     private static List<Objection> mayAsk(Scene scene) {
         ChangeSpec spec = scene.change().getSpec();
         List<Objection> findings = new ArrayList<>();
-        boolean listed = scene.settings().stack().getSpec().requesters.stream()
-                .anyMatch(allowed -> allowed.endsWith(":*")
-                        ? spec.requester.startsWith(allowed.substring(0, allowed.length() - 1))
-                        : allowed.equals(spec.requester));
-        if (!listed) {
+        if (!OtherStacks.allows(scene.settings().stack().getSpec(), spec.requester)) {
             findings.add(new Objection(
                     "requester-not-allowed",
                     "",

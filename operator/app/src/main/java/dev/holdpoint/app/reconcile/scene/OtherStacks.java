@@ -1,0 +1,91 @@
+package dev.holdpoint.app.reconcile.scene;
+
+import dev.holdpoint.api.StackSpec;
+import dev.holdpoint.app.port.SettingsSource;
+import dev.holdpoint.app.reconcile.Remembered;
+import dev.holdpoint.app.scan.StaticScan;
+import dev.holdpoint.app.settings.RecordedStack;
+import dev.holdpoint.core.change.EditRules;
+import dev.holdpoint.core.change.EditScope;
+import dev.holdpoint.core.flow.Objection;
+import dev.holdpoint.core.scan.InputPaths;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Objects;
+
+/** Finds the other stacks of a repository that a change's edits affect. Stacks come from the ledger, so only signed versions count. */
+final class OtherStacks {
+    private final SettingsSource settings;
+    private final Remembered<InputPaths> used = new Remembered<>();
+
+    OtherStacks(SettingsSource settings) {
+        this.settings = settings;
+    }
+
+    /** Those of the edited files that a stack uses at a commit. */
+    List<String> usedBy(Scene scene, RecordedStack stack, String commit, Collection<String> edited) {
+        if (edited.isEmpty()) {
+            return List.of();
+        }
+        String key = stack.spec().repository + " " + stack.name() + " " + stack.version() + " " + commit;
+        InputPaths paths = used.get(key)
+                .orElseGet(() -> StaticScan.inputs(path -> scene.repository().tree(commit, path), stack.spec())
+                        .used());
+        used.put(key, paths);
+        return edited.stream().filter(paths::contains).toList();
+    }
+
+    /** Why the edits are not allowed, judged by today's stacks on today's base branch. Deleted stacks do not count. */
+    List<Objection> objections(Scene scene, ChangeDiff diff, String baseHead) {
+        List<Objection> all = new ArrayList<>();
+        for (RecordedStack other :
+                RecordedStack.besides(scene.stack(), scene.history().proven())) {
+            List<Objection> found = objections(scene, diff, baseHead, other);
+            if (!found.isEmpty() && isInstalled(other)) {
+                all.addAll(found);
+            }
+        }
+        return all;
+    }
+
+    private boolean isInstalled(RecordedStack stack) {
+        return settings.stack(stack.name())
+                .filter(installed -> installed.getSpec().repository.equals(stack.spec().repository))
+                .isPresent();
+    }
+
+    private List<Objection> objections(Scene scene, ChangeDiff diff, String baseHead, RecordedStack other) {
+        EditScope scope = IntakeEdits.scope(scene);
+        String root = Objects.requireNonNullElse(other.spec().path, "");
+        List<Objection> foreign = diff.edited().stream()
+                .filter(file -> scope.belongsTo(root, file))
+                .map(file -> new Objection(
+                        "edit-other-stack",
+                        EditRules.printable(file),
+                        "it is in the root module of the stack " + other.name() + ".",
+                        "Open a separate change for that stack."))
+                .toList();
+        String requester = scene.change().getSpec().requester;
+        if (!foreign.isEmpty() || allows(other.spec(), requester)) {
+            return foreign;
+        }
+        return usedBy(scene, other, baseHead, diff.edited()).stream()
+                .limit(1)
+                .map(file -> new Objection(
+                        "requester-not-allowed",
+                        EditRules.printable(file),
+                        "the stack " + other.name() + " also uses this file, and " + requester
+                                + " may not request changes to that stack.",
+                        "Leave the file unchanged, or ask the platform team to add the requester to that stack."))
+                .toList();
+    }
+
+    /** Whether a stack lists a requester, by name or by a name that ends in {@code :*}. */
+    static boolean allows(StackSpec stack, String requester) {
+        return stack.requesters.stream()
+                .anyMatch(allowed -> allowed.endsWith(":*")
+                        ? requester.startsWith(allowed.substring(0, allowed.length() - 1))
+                        : allowed.equals(requester));
+    }
+}
