@@ -12,6 +12,7 @@ import dev.holdpoint.core.change.TreeEntry;
 import dev.holdpoint.core.scan.BlindSpots;
 import dev.holdpoint.core.scan.ConfigurationScan;
 import dev.holdpoint.core.scan.Loading;
+import dev.holdpoint.core.scan.ProviderRequirement;
 import dev.holdpoint.core.scan.QuietChange;
 import dev.holdpoint.core.scan.QuietChanges;
 import dev.holdpoint.core.scan.ScanFinding;
@@ -113,6 +114,11 @@ public final class StaticScan {
     /** What an engine loads of a tree whose paths start at the root of the repository. */
     public static StackSource source(Tree tree, StackSpec stack) {
         return StackSource.of(tree, loading(stack));
+    }
+
+    /** The providers that the root module and the modules that it calls need. */
+    public static List<ProviderRequirement> providers(Tree tree, StackSpec stack) {
+        return ProviderRequirement.of(tree, loading(stack));
     }
 
     /** What changes from one tree to the next and shows in no plan. */

@@ -11,7 +11,7 @@ import java.util.Optional;
 
 /** What the local provider names of each module stand for. A name that no module declares stands for HashiCorp's. */
 final class ProviderNames {
-    private static final String BUILT_IN = "terraform.io/builtin/terraform";
+    static final String BUILT_IN = "terraform.io/builtin/terraform";
 
     /** A line of {@code required_providers}; the source is empty where it is not written out. */
     record Declared(Place place, String folder, String name, Optional<String> source) {}
@@ -38,7 +38,7 @@ final class ProviderNames {
     }
 
     /** An object without a source, or a bare version, means HashiCorp's provider of that name. */
-    private static Optional<String> source(Attribute line) {
+    static Optional<String> source(Attribute line) {
         return switch (line.value()) {
             case Expr.ObjectOf object -> {
                 boolean literalKeys = object.entries().stream()
@@ -56,7 +56,7 @@ final class ProviderNames {
         };
     }
 
-    private static String implied(String name) {
+    static String implied(String name) {
         return name.equals("terraform") ? BUILT_IN : "hashicorp/" + name;
     }
 
