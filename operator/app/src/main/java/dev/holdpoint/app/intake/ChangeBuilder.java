@@ -1,5 +1,6 @@
 package dev.holdpoint.app.intake;
 
+import dev.holdpoint.api.ChangeSource;
 import dev.holdpoint.api.ChangeSpec;
 import dev.holdpoint.api.FileEditSpec;
 import dev.holdpoint.api.InfrastructureChange;
@@ -66,9 +67,7 @@ public final class ChangeBuilder {
                     "the base branch was rewritten and no longer holds the commit that this change stands on.",
                     "Create the change again."));
         }
-        Edits edits = spec.source.git == null
-                ? inline(spec.source.files, target)
-                : pushed(new PushedEdits(repository, refs, target).read(spec.source.git), target);
+        Edits edits = edits(spec.source, target, refs);
         findings.addAll(edits.findings());
         if (!findings.isEmpty()) {
             return new Built.Refused(findings.stream().distinct().toList());
@@ -85,6 +84,16 @@ public final class ChangeBuilder {
         static Edits refused(List<EditFinding> findings) {
             return new Edits(new TreeMap<>(), Optional.empty(), Set.of(), findings);
         }
+    }
+
+    /** A state import edits no file. */
+    private Edits edits(ChangeSource source, Target target, Refs refs) {
+        if (source.state != null) {
+            return new Edits(new TreeMap<>(), Optional.empty(), Set.of(), List.of());
+        }
+        return source.git == null
+                ? inline(source.files, target)
+                : pushed(new PushedEdits(repository, refs, target).read(source.git), target);
     }
 
     private Edits inline(List<FileEditSpec> files, Target target) {

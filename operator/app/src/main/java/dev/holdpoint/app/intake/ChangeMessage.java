@@ -41,7 +41,10 @@ final class ChangeMessage {
 
     private static String identity(InfrastructureChange change) {
         return "Holdpoint-Change: " + place(change) + "\nHoldpoint-Change-UID: "
-                + change.getMetadata().getUid();
+                + change.getMetadata().getUid()
+                + (change.getSpec().source.state == null
+                        ? ""
+                        : "\nHoldpoint-State-SHA256: " + change.getSpec().source.state.digest);
     }
 
     /** One printable line; characters that hide or turn text become question marks. */

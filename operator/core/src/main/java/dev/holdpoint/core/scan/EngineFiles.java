@@ -43,7 +43,8 @@ final class EngineFiles implements Rule {
                         "a state beside the configuration would be offered to the backend in place of the registered one.",
                         "Remove the file; ask a platform engineer to import the state into custody.");
             } else if (name.equals(LOCK)) {
-                notes.record("scan-lock-file", place, "a dependency lock; it selects the versions of downloaded providers.");
+                notes.record(
+                        "scan-lock-file", place, "a dependency lock; it selects the versions of downloaded providers.");
             }
         }
     }

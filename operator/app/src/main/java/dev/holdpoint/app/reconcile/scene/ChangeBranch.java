@@ -301,7 +301,7 @@ public final class ChangeBranch {
     /** Who may ask at all: listed for the stack, and answered for by somebody on the roster. */
     private static List<Objection> mayAsk(Scene scene) {
         ChangeSpec spec = scene.change().getSpec();
-        List<Objection> findings = new ArrayList<>();
+        List<Objection> findings = new ArrayList<>(StateImports.objections(scene));
         if (!OtherStacks.allows(scene.settings().stack().getSpec(), spec.requester)) {
             findings.add(new Objection(
                     "requester-not-allowed",
