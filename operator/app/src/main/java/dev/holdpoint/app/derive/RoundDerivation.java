@@ -145,7 +145,7 @@ public final class RoundDerivation {
 
     /** Derives the round. */
     public Preview derive(RoundSources sources) {
-        Derived derived = derivation.derive(evidence(sources));
+        Derived derived = ImportDerivation.of(sources, derivation.derive(evidence(sources)), derivation);
         Template template = template(sources, derived);
         String folder = folder(sources.change());
         SortedMap<String, byte[]> files = new TreeMap<>();

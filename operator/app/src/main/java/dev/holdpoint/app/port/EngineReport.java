@@ -11,8 +11,8 @@ import java.util.Set;
  * @param started addresses whose change began, in order
  * @param undone addresses with planned changes that did not all complete
  * @param failed addresses whose change failed
- * @param created addresses of which a new thing was begun
- * @param replaced those of them whose former thing was deleted in the same run
+ * @param created addresses of which a new resource was begun
+ * @param replaced those of them whose former resource was deleted in the same run
  * @param unended addresses whose change began and neither completed nor failed: they may exist without being in the state
  * @param diagnostics errors and warnings, redacted
  * @param whole false when the stream was too long to be read to its end

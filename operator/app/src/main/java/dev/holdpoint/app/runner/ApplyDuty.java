@@ -50,7 +50,7 @@ final class ApplyDuty implements Duty {
         this.errored = new ErroredState(files, assignment.stackPath(), gate, courier, log);
         this.again = wasOpened(paths);
         if (again) {
-            opening.complete(new ApplyGate.Opening.Stop("the companion of this pod was started again"));
+            opening.complete(new ApplyGate.Opening.Stop("this pod's sidecar was restarted"));
         }
     }
 

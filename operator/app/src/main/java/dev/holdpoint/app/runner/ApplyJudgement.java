@@ -27,7 +27,7 @@ final class ApplyJudgement {
         STORED,
         /** Custody does not have it as the current one, but as a candidate. */
         NOT_STORED,
-        /** The same, because the engine did not say that it left one: a thing in the configuration may have written it. */
+        /** The same, because the engine did not say that it left one: a resource in the configuration may have written it. */
         UNANNOUNCED,
         /** The same, because it is larger than a state may be. */
         TOO_LARGE,
@@ -44,22 +44,21 @@ final class ApplyJudgement {
         private String words() {
             return switch (this) {
                 case NOTHING, STORED -> "";
-                case NOT_STORED ->
-                    "; its last state was not taken any more; it is kept beside the states as a candidate";
+                case NOT_STORED -> "; its last state could not be stored as the current one; it is kept as a candidate";
                 case UNANNOUNCED ->
-                    "; a state lies in errored.tfstate, and the engine did not say that it could not save one: it is kept"
-                            + " beside the states as a candidate, and nothing was taken from it";
+                    "; errored.tfstate contains a state, but the engine reported no failure to save one: it is"
+                            + " kept as a candidate and was not used";
                 case TOO_LARGE ->
                     "; its last state has more than the " + StateCustody.MAX_STATE
-                            + " bytes that a state may have and was not taken; it is kept beside the states as a"
-                            + " candidate, and the one before stays the current one: split the stack";
+                            + " bytes that a state may have; it is kept as a candidate, and the previous state"
+                            + " stays the current one: split the stack";
                 case LOST ->
                     "; its last state is too large to be kept even as a candidate (a state may have "
                             + StateCustody.MAX_STATE + " bytes, a candidate " + StateCustody.MAX_CANDIDATE
-                            + " compressed) and is lost: what was made after the current one stands in no state";
+                            + " compressed) and is lost: resources created since the current state are in no state";
                 case UNREADABLE ->
-                    "; it left a last state in errored.tfstate, which could not be read and is lost: what was made after the"
-                            + " current one may stand in no state";
+                    "; it left a last state in errored.tfstate, which could not be read and is lost: resources created"
+                            + " since the current state may be in no state";
             };
         }
     }
@@ -94,7 +93,7 @@ final class ApplyJudgement {
         boolean elsewhere = seen.beganEarly() || (!report.started().isEmpty() && !seen.wasRead());
         if (elsewhere) {
             return new ApplyOutcome.PartlyDone(
-                    "the engine changed things before it had locked and read the state of this stack"
+                    "the engine changed resources before it had locked and read the state of this stack"
                             + seen.left().words(),
                     seen.serialBefore(),
                     seen.serialAfter(),

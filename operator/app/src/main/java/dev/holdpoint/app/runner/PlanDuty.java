@@ -60,7 +60,7 @@ final class PlanDuty implements Duty {
     public synchronized void lastChance() {
         if (!handedOver) {
             handedOver = courier.deliver(new Delivery.Failed(
-                    "the engine's container ended without a word (out of memory, or the pod was told to end)"));
+                    "the engine's container exited without a result (out of memory, or the pod was terminated)"));
         }
     }
 
@@ -126,8 +126,9 @@ final class PlanDuty implements Duty {
     private Delivery product(ProviderLock lock) {
         Optional<ProviderLock.Entry> stray = lock.beyond(given);
         if (stray.isPresent()) {
-            return new Delivery.Failed("the dependency lock ended with a provider that the stack does not name so: "
-                    + stray.get().address() + " " + stray.get().version());
+            return new Delivery.Failed(
+                    "the plan's dependency lock has a provider version that the stack does not allow:  "
+                            + stray.get().address() + " " + stray.get().version());
         }
         return switch (files.read(paths.plan(), RunDesk.MAX_PRODUCT)) {
             case HandedOver.Sight.Found found -> bundled(found.content(), lock);

@@ -43,7 +43,7 @@ final class RenderDuty implements Duty {
     @Override
     public synchronized void lastChance() {
         if (!handedOver) {
-            handedOver = courier.deliver(new Delivery.Failed("the engine's container ended without a word"));
+            handedOver = courier.deliver(new Delivery.Failed("the engine's container exited without a result"));
         }
     }
 

@@ -123,7 +123,7 @@ final class StateEndpoint {
             };
         } catch (Unavailable e) {
             // the client comes again after one and after two seconds
-            return Answer.of(503, "custody does not answer");
+            return Answer.of(503, "state storage does not answer");
         }
     }
 

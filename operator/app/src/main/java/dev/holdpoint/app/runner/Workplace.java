@@ -122,7 +122,8 @@ final class Workplace {
             String path = file.getKey().text();
             String name = path.substring(path.lastIndexOf('/') + 1);
             if (name.startsWith(RunPaths.OVERRIDE_STEM + ".")) {
-                return Optional.of("the tree holds a file of the name of the operator's backend override");
+                return Optional.of("the repository contains a file named " + RunPaths.OVERRIDE_STEM
+                        + ".*, which is reserved; rename it");
             }
             if (TESTS.matcher(name).find()) {
                 continue;
@@ -135,7 +136,7 @@ final class Workplace {
             }
         }
         if (!Files.isDirectory(stack)) {
-            return Optional.of("the tree has no folder of the stack");
+            return Optional.of("the stack's `path` does not exist in the repository");
         }
         Files.writeString(stack.resolve(OVERRIDE), engine.backendOverride());
         if (!assignment.lockFile().isEmpty()) {

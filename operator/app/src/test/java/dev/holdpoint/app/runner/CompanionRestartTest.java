@@ -158,7 +158,7 @@ class CompanionRestartTest {
 
         assertThat(stored()).containsExactly(state(1));
         assertThat(custody.candidates).hasSize(1);
-        assertThat(custody.outcomes.toString()).contains("nothing was taken from it");
+        assertThat(custody.outcomes.toString()).contains("was not used");
     }
 
     @Test
@@ -189,7 +189,7 @@ class CompanionRestartTest {
         try (GZIPInputStream in = new GZIPInputStream(new ByteArrayInputStream(gzip))) {
             assertThat(in.readAllBytes()).hasSize(StateCustody.MAX_STATE + 1);
         }
-        assertThat(custody.outcomes.toString()).contains("67108864 bytes").contains("kept beside the states");
+        assertThat(custody.outcomes.toString()).contains("67108864 bytes").contains("kept as a candidate");
     }
 
     @Test

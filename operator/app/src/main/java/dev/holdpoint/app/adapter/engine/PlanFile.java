@@ -171,7 +171,7 @@ public final class PlanFile {
         return destroys;
     }
 
-    /** What it does to which thing. */
+    /** What it does to which resource. */
     public Outline outline() {
         return outline;
     }

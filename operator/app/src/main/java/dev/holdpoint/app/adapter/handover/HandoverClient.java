@@ -151,8 +151,9 @@ public final class HandoverClient implements RunLine {
             case HandoverExchanges.NO_TOKEN, HandoverExchanges.NOT_OURS ->
                 new Stalled("the role does not know this pod as its run");
             case HandoverExchanges.TOO_LARGE ->
-                new Stalled("the product is larger than " + Wire.MAX_BLOB + " bytes; split the stack");
-            case HandoverExchanges.ADMINISTRATOR -> new Stalled("the role is stalled; its log says why");
+                new Stalled("the run's result is larger than  " + Wire.MAX_BLOB + " bytes; split the stack");
+            case HandoverExchanges.ADMINISTRATOR ->
+                new Stalled("the operator or attestor cannot serve this run; its log says why");
             default -> new IllegalStateException("the role answered " + code);
         };
     }

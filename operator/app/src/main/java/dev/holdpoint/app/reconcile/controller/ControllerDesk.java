@@ -26,13 +26,16 @@ import dev.holdpoint.app.reconcile.runs.Scrubbed;
 import dev.holdpoint.app.reconcile.scene.ChangeBranch;
 import dev.holdpoint.app.reconcile.scene.Scene;
 import dev.holdpoint.app.reconcile.scene.Scenery;
+import dev.holdpoint.app.reconcile.scene.StateImports;
 import dev.holdpoint.app.reconcile.scene.StateView;
 import dev.holdpoint.app.scan.StaticScan;
 import dev.holdpoint.core.digest.Sha256;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -107,7 +110,7 @@ final class ControllerDesk implements RunDesk {
             case PLAN -> {
                 // An order may have taken the stack while this pod was being started.
                 if (Neighbours.atWork(scene).isPresent() && given.get(pod.job()).isEmpty()) {
-                    parts.book().inVain(pod, "another order of this stack was faster");
+                    parts.book().inVain(pod, "another change of this stack is being applied");
                     yield Optional.empty();
                 }
                 given.put(pod.job(), new Given(scene, standing));
@@ -139,7 +142,7 @@ final class ControllerDesk implements RunDesk {
     }
 
     private Optional<byte[]> state(Scene scene) {
-        return new StateView(scene.state()).current().map(ports.custody()::bytes);
+        return StateImports.plannedState(scene, ports.custody());
     }
 
     private static String lock(InfrastructurePlan plan) {
@@ -189,7 +192,10 @@ final class ControllerDesk implements RunDesk {
         List<byte[]> states = ports.custody().find(change.getSpec().stacks.getFirst()).stream()
                 .flatMap(state -> new StateView(state).current().stream())
                 .map(ports.custody()::bytes)
-                .toList();
+                .collect(Collectors.toCollection(ArrayList::new));
+        if (change.getSpec().source.state != null) {
+            states.add(ports.custody().uploaded(change.getSpec().stacks.getFirst(), change.getSpec().source.state));
+        }
         UnaryOperator<String> scrub =
                 ports.rounds().scrub(new KnownSecrets(states, Optional.empty(), secrets.get(pod.job())));
         parts.book().note(pod, Scrubbed.of(delivery, scrub));

@@ -7,6 +7,8 @@ import dev.holdpoint.app.port.GitLogin;
 import dev.holdpoint.app.port.RunDesk.Assignment;
 import dev.holdpoint.app.port.RunDesk.Delivery;
 import dev.holdpoint.app.port.RunDesk.Diagnostic;
+import dev.holdpoint.app.port.RunInputs;
+import dev.holdpoint.app.port.SecretValues;
 import dev.holdpoint.app.port.StateCustody;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -34,7 +36,11 @@ class WireTest {
             Optional.empty(),
             120,
             Map.of("AWS_REGION", "eu-central-1"),
-            Optional.of(new GitLogin("https://git.example/infra.git", "reader", "hunter2")));
+            Optional.of(new GitLogin("https://git.example/infra.git", "reader", "hunter2")),
+            new RunInputs(
+                    List.of("b.tfvars", "a.tfvars"),
+                    Map.of("size", "3"),
+                    new SecretValues(Map.of("password", "one"), Map.of("TOKEN", "two\nlines"))));
 
     @Test
     void an_assignment_arrives_as_it_was_sent() throws IOException {

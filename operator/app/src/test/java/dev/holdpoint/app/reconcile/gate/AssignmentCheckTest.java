@@ -10,6 +10,8 @@ import dev.holdpoint.api.PlanSpec;
 import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.app.derive.SettingsInForce;
 import dev.holdpoint.app.port.RunDesk.Assignment;
+import dev.holdpoint.app.port.RunInputs;
+import dev.holdpoint.app.port.SecretValues;
 import dev.holdpoint.app.reconcile.scene.ChangeBranch;
 import dev.holdpoint.app.reconcile.scene.Scene;
 import dev.holdpoint.core.change.Tree;
@@ -38,6 +40,11 @@ class AssignmentCheckTest {
 
     private static Optional<String> problem(
             String manifest, String lock, String binary, String path, Map<String, String> cloud) {
+        return problem(manifest, lock, binary, path, cloud, RunInputs.NONE);
+    }
+
+    private static Optional<String> problem(
+            String manifest, String lock, String binary, String path, Map<String, String> cloud, RunInputs inputs) {
         StackSpec spec = new StackSpec();
         spec.path = "stacks/shop";
         spec.engine = new EngineSpec();
@@ -53,7 +60,7 @@ class AssignmentCheckTest {
         Assignment given = new Assignment(
                 "OpenTofu", "1.11.14", binary, path, Map.of(), manifest, lock, Optional.empty(), Optional.empty(), 60);
         return AssignmentCheck.problem(
-                given.in(cloud),
+                given.in(cloud).with(inputs),
                 new Scene(null, settings, null, null, null, null, null),
                 new ChangeBranch.Standing("c", "b", "h", Optional.empty(), TREE, Optional.empty(), Set.of()),
                 plan);
@@ -81,6 +88,17 @@ class AssignmentCheckTest {
     void another_cloud_than_the_settings_name_is_refused() {
         assertThat(problem(TREE.digest().hex(), "the lock", BINARY, "stacks/shop", Map.of("AWS_ROLE_ARN", "other")))
                 .hasValueSatisfying(why -> assertThat(why).contains("cloud"));
+    }
+
+    @Test
+    void variables_or_secrets_that_the_stack_does_not_name_are_refused() {
+        for (RunInputs inputs : List.of(
+                new RunInputs(List.of("other.tfvars"), Map.of(), SecretValues.NONE),
+                new RunInputs(List.of(), Map.of("size", "9"), SecretValues.NONE),
+                new RunInputs(List.of(), Map.of(), new SecretValues(Map.of(), Map.of("LD_PRELOAD", "x.so"))))) {
+            assertThat(problem(TREE.digest().hex(), "the lock", BINARY, "stacks/shop", Map.of(), inputs))
+                    .hasValueSatisfying(why -> assertThat(why).contains("variables or secrets"));
+        }
     }
 
     @Test
