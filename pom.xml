@@ -34,6 +34,7 @@
     <junit.version>6.0.2</junit.version>
     <assertj.version>3.27.7</assertj.version>
     <jqwik.version>1.10.1</jqwik.version>
+    <commonmark.version>0.24.0</commonmark.version>
     <archunit.version>1.4.2</archunit.version>
     <testcontainers.version>2.0.5</testcontainers.version>
     <jib.version>0.28.1</jib.version>
@@ -43,6 +44,8 @@
     <aws.version>2.59.7</aws.version>
     <bouncycastle.version>1.87</bouncycastle.version>
     <errorprone.version>2.50.0</errorprone.version>
+    <!-- Tests end before the optimizing JIT pays off: it took nearly half of their processor time. -->
+    <test.compilers>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</test.compilers>
   </properties>
 
   <dependencyManagement>
@@ -268,6 +271,11 @@
         <version>${archunit.version}</version>
       </dependency>
       <dependency>
+        <groupId>org.commonmark</groupId>
+        <artifactId>commonmark</artifactId>
+        <version>${commonmark.version}</version>
+      </dependency>
+      <dependency>
         <groupId>org.testcontainers</groupId>
         <artifactId>testcontainers-k3s</artifactId>
         <version>${testcontainers.version}</version>
@@ -319,21 +327,7 @@
           <configuration>
             <fork>false</fork>
             <showWarnings>true</showWarnings>
-            <compilerArgs>
-              <arg>-XDcompilePolicy=simple</arg>
-              <arg>--should-stop=ifError=FLOW</arg>
-              <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -Xep:MissingSummary:OFF -Xep:StringSplitter:OFF -Xep:NotJavadoc:OFF -Xep:ArrayRecordComponent:OFF</arg>
-              <arg>-Xlint:all,-processing,-serial,-classfile,-options</arg>
-              <arg>-Werror</arg>
-              <arg>-parameters</arg>
-            </compilerArgs>
-            <annotationProcessorPaths>
-              <path>
-                <groupId>com.google.errorprone</groupId>
-                <artifactId>error_prone_core</artifactId>
-                <version>${errorprone.version}</version>
-              </path>
-            </annotationProcessorPaths>
+            <parameters>true</parameters>
           </configuration>
         </plugin>
         <plugin>
@@ -345,7 +339,7 @@
             <!-- One test by name runs with -am, and the modules before it have none of that name. -->
             <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
             <trimStackTrace>true</trimStackTrace>
-            <argLine>-Xmx1g -XX:+EnableDynamicAgentLoading --enable-native-access=ALL-UNNAMED</argLine>
+            <argLine>-Xmx1g ${test.compilers} -XX:+EnableDynamicAgentLoading --enable-native-access=ALL-UNNAMED</argLine>
             <systemPropertyVariables>
               <holdpoint.root>${maven.multiModuleProjectDirectory}</holdpoint.root>
               <!-- As in the roles (ServerLimits): else an answer of a server in a test may wait for a delayed ACK. -->
@@ -401,63 +395,114 @@
         </plugin>
       </plugins>
     </pluginManagement>
-    <plugins>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-enforcer-plugin</artifactId>
-        <version>3.6.2</version>
-        <executions>
-          <execution>
-            <id>house</id>
-            <goals>
-              <goal>enforce</goal>
-            </goals>
-            <configuration>
-              <rules>
-                <requireJavaVersion>
-                  <version>[21,)</version>
-                </requireJavaVersion>
-                <requireMavenVersion>
-                  <version>[3.8.6,)</version>
-                </requireMavenVersion>
-                <dependencyConvergence />
-              </rules>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <groupId>com.diffplug.spotless</groupId>
-        <artifactId>spotless-maven-plugin</artifactId>
-        <version>3.2.1</version>
-        <configuration>
-          <java>
-            <palantirJavaFormat>
-              <version>2.100.0</version>
-            </palantirJavaFormat>
-            <removeUnusedImports />
-          </java>
-        </configuration>
-        <executions>
-          <!-- Once for all modules, before the first of them: a line out of place is said in seconds and not after the tests of others. -->
-          <execution>
-            <id>format</id>
-            <inherited>false</inherited>
-            <phase>validate</phase>
-            <goals>
-              <goal>check</goal>
-            </goals>
+  </build>
+
+  <profiles>
+    <!-- On unless -Dholdpoint.quick is given: Error Prone takes most of the compile time. -->
+    <profile>
+      <id>lint</id>
+      <activation>
+        <property>
+          <name>!holdpoint.quick</name>
+        </property>
+      </activation>
+      <build>
+        <pluginManagement>
+          <plugins>
+            <plugin>
+              <groupId>org.apache.maven.plugins</groupId>
+              <artifactId>maven-compiler-plugin</artifactId>
+              <configuration>
+                <compilerArgs>
+                  <arg>-XDcompilePolicy=simple</arg>
+                  <arg>--should-stop=ifError=FLOW</arg>
+                  <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -Xep:MissingSummary:OFF -Xep:StringSplitter:OFF -Xep:NotJavadoc:OFF -Xep:ArrayRecordComponent:OFF</arg>
+                  <arg>-Xlint:all,-processing,-serial,-classfile,-options</arg>
+                  <arg>-Werror</arg>
+                </compilerArgs>
+                <annotationProcessorPaths>
+                  <path>
+                    <groupId>com.google.errorprone</groupId>
+                    <artifactId>error_prone_core</artifactId>
+                    <version>${errorprone.version}</version>
+                  </path>
+                </annotationProcessorPaths>
+              </configuration>
+            </plugin>
+          </plugins>
+        </pluginManagement>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-enforcer-plugin</artifactId>
+            <version>3.6.2</version>
+            <executions>
+              <execution>
+                <id>house</id>
+                <goals>
+                  <goal>enforce</goal>
+                </goals>
+                <configuration>
+                  <rules>
+                    <requireJavaVersion>
+                      <version>[21,)</version>
+                    </requireJavaVersion>
+                    <requireMavenVersion>
+                      <version>[3.8.6,)</version>
+                    </requireMavenVersion>
+                    <dependencyConvergence />
+                  </rules>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>com.diffplug.spotless</groupId>
+            <artifactId>spotless-maven-plugin</artifactId>
+            <version>3.2.1</version>
             <configuration>
               <java>
-                <includes>
-                  <include>operator/*/src/*/java/**/*.java</include>
-                  <include>e2e/src/*/java/**/*.java</include>
-                </includes>
+                <palantirJavaFormat>
+                  <version>2.100.0</version>
+                </palantirJavaFormat>
+                <removeUnusedImports />
               </java>
             </configuration>
-          </execution>
-        </executions>
-      </plugin>
-    </plugins>
-  </build>
+            <executions>
+              <!-- Once for all modules, before the first of them: a line out of place is said in seconds and not after the tests of others. -->
+              <execution>
+                <id>format</id>
+                <inherited>false</inherited>
+                <phase>validate</phase>
+                <goals>
+                  <goal>check</goal>
+                </goals>
+                <configuration>
+                  <java>
+                    <includes>
+                      <include>operator/*/src/*/java/**/*.java</include>
+                      <include>e2e/src/*/java/**/*.java</include>
+                    </includes>
+                  </java>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <id>full</id>
+      <activation>
+        <property>
+          <name>holdpoint.full</name>
+          <value>true</value>
+        </property>
+      </activation>
+      <properties>
+        <!-- The long fuzz tests wait for nothing, so there the optimizing JIT pays off. -->
+        <test.compilers>-XX:TieredStopAtLevel=4</test.compilers>
+      </properties>
+    </profile>
+  </profiles>
 </project>

@@ -12,6 +12,7 @@
   <properties>
     <!-- How many scenarios are played side by side; see AtThePlace. -->
     <chains>2</chains>
+    <test.forks>1</test.forks>
   </properties>
   <dependencies>
     <dependency>
@@ -51,6 +52,7 @@
         <configuration>
           <!-- These tests wait for others more than they work: the other compiler would take their processor time. -->
           <argLine>-Xmx1g -XX:TieredStopAtLevel=1 -XX:+EnableDynamicAgentLoading --enable-native-access=ALL-UNNAMED</argLine>
+          <forkCount>${test.forks}</forkCount>
           <systemPropertyVariables>
             <junit.jupiter.execution.parallel.config.fixed.parallelism>${chains}</junit.jupiter.execution.parallel.config.fixed.parallelism>
           </systemPropertyVariables>
@@ -91,6 +93,19 @@
       </activation>
       <properties>
         <chains>3</chains>
+      </properties>
+    </profile>
+    <profile>
+      <id>fast</id>
+      <activation>
+        <property>
+          <name>holdpoint.fast</name>
+          <value>true</value>
+        </property>
+      </activation>
+      <properties>
+        <!-- Without a cluster to share, each test class has its own folder and servers. -->
+        <test.forks>3</test.forks>
       </properties>
     </profile>
   </profiles>

@@ -10,8 +10,6 @@
   <artifactId>holdpoint-app</artifactId>
   <name>Holdpoint app: the hands</name>
   <properties>
-    <!-- Short tests are over before the other compiler pays: it took nearly half of their processor time (ADR 0046). -->
-    <test.compilers>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</test.compilers>
     <test.forks>3</test.forks>
   </properties>
   <dependencies>
@@ -22,6 +20,12 @@
     <dependency>
       <groupId>dev.holdpoint</groupId>
       <artifactId>holdpoint-core</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.holdpoint</groupId>
+      <artifactId>holdpoint-core</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>io.fabric8</groupId>
@@ -146,6 +150,11 @@
       <artifactId>archunit</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>org.commonmark</groupId>
+      <artifactId>commonmark</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
   <build>
     <resources>
@@ -165,7 +174,6 @@
         <configuration>
           <!-- Nothing works beside these tests, and each class of them has its own folder and its own servers. -->
           <forkCount>${test.forks}</forkCount>
-          <argLine>-Xmx1g ${test.compilers} -XX:+EnableDynamicAgentLoading --enable-native-access=ALL-UNNAMED</argLine>
         </configuration>
       </plugin>
       <plugin>
@@ -270,8 +278,6 @@
         </property>
       </activation>
       <properties>
-        <!-- The long fuzz waits for nothing, and there the other compiler pays. -->
-        <test.compilers>-XX:TieredStopAtLevel=4</test.compilers>
         <test.forks>2</test.forks>
       </properties>
     </profile>

@@ -25,6 +25,10 @@ public final class TestSummary {
     /** As {@code HeldBefore} begins its reason: hundreds of such lines would tell nobody anything. */
     private static final String BEFORE = "held before";
 
+    /** The reason that {@code ClusterExtension} gives in {@code --fast}. */
+    private static final String CLUSTER = "needs a cluster";
+
+    private int needCluster;
     private int passed;
     private int before;
     private final List<String> failed = new ArrayList<>();
@@ -50,6 +54,9 @@ public final class TestSummary {
         }
         summary.skipped.forEach(line -> System.out.println("skipped: " + line));
         summary.failed.forEach(line -> System.out.println("failed: " + line));
+        if (summary.needCluster > 0) {
+            System.out.println(summary.needCluster + " more need a cluster; ./holdpoint test runs them");
+        }
         if (summary.before > 0) {
             System.out.println(summary.before + " more held in an earlier long run with these very files");
         }
@@ -119,6 +126,8 @@ public final class TestSummary {
             String reason = reason((Element) skips.item(0));
             if (reason.startsWith(BEFORE)) {
                 before++;
+            } else if (reason.contains(CLUSTER)) {
+                needCluster++;
             } else {
                 skipped.add(name + ": " + reason);
             }

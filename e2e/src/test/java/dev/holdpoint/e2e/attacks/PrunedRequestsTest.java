@@ -2,6 +2,7 @@ package dev.holdpoint.e2e.attacks;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdpoint.core.testing.Seeds;
 import dev.holdpoint.e2e.cluster.ClusterExtension;
 import dev.holdpoint.e2e.cluster.TestCluster;
 import java.util.ArrayList;
@@ -32,7 +33,7 @@ class PrunedRequestsTest {
     private static final Pattern NO_TIME = Pattern.compile(
             "parsing time|unknown time zone|type conversion error from 'string' to 'google\\.protobuf\\.Timestamp'");
 
-    private static final long SEED = Long.getLong("holdpoint.seed", System.nanoTime() % 1_000_000);
+    private static final long SEED = Seeds.ofCommit();
     private static final int SAMPLE = 12;
 
     /** One of each kind of ours, as it was first written: no label, no annotation, no status. */

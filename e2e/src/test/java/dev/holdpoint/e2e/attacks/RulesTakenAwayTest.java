@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.holdpoint.app.policy.AdmissionPolicy;
 import dev.holdpoint.app.policy.Policies;
 import dev.holdpoint.app.policy.PolicyValues;
+import dev.holdpoint.core.testing.Seeds;
 import dev.holdpoint.e2e.cluster.ClusterExtension;
 import dev.holdpoint.e2e.cluster.TestCluster;
 import dev.holdpoint.e2e.cluster.Wait;
@@ -32,7 +33,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @ExtendWith(ClusterExtension.class)
 class RulesTakenAwayTest {
     private static final Duration SOON = Duration.ofSeconds(60);
-    private static final long SEED = Long.getLong("holdpoint.seed", System.nanoTime() % 1_000_000);
+    private static final long SEED = Seeds.ofCommit();
     private static final int SAMPLE = 6;
 
     private static Scene scene;

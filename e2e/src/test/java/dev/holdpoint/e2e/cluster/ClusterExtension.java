@@ -50,6 +50,10 @@ public final class ClusterExtension implements ExecutionCondition, ParameterReso
 
     /** Why a cluster, or one with pods, cannot run here; empty when it can. */
     public static Optional<String> trouble(boolean needsPods) {
+        if (Boolean.getBoolean("holdpoint.fast")) {
+            // TestSummary counts the tests with this reason instead of listing them.
+            return Optional.of("needs a cluster, which --fast does not start");
+        }
         if (!System.getProperty("os.name").equals("Linux")) {
             return Optional.of("the native cluster needs Linux, this is " + System.getProperty("os.name"));
         }

@@ -6,6 +6,8 @@ import dev.holdpoint.e2e.cluster.Command;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -25,18 +27,38 @@ class LauncherTest {
                 .with("PATH", "/usr/bin:/bin")
                 .attempt();
         assertThat(result.output())
-                .contains("Usage: holdpoint test", "--full", "Exit codes:")
-                .doesNotContain("running all tests");
+                .contains("Usage: holdpoint test", "--fast", "--full", "--only GLOB", "Exit codes:")
+                .doesNotContain("running tests");
         assertThat(result.ok()).isTrue();
     }
 
-    @Test
-    void test_refuses_other_words() {
-        Command.Result result = Command.of("bash", ROOT.resolve("holdpoint").toString(), "test", "everything")
+    @ParameterizedTest
+    @ValueSource(strings = {"everything", "--fast --full", "--only", "--only ATest BTest"})
+    void test_refuses_other_words(String words) {
+        Command.Result result = test(words.split(" "));
+
+        assertThat(result.output()).contains("test takes --fast, --full, --only GLOB", words);
+        assertThat(result.exit()).isEqualTo(2);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"NoSuch*Test", "LauncherTest,NoSuch*Test"})
+    void a_glob_that_matches_no_class_is_refused_before_anything_is_built(String globs) {
+        Command.Result result = test("--only", globs);
+
+        assertThat(result.output())
+                .contains("no test class matches 'NoSuch*Test'")
+                .doesNotContain("running tests");
+        assertThat(result.exit()).isEqualTo(2);
+    }
+
+    private static Command.Result test(String... words) {
+        List<String> line =
+                new ArrayList<>(List.of("bash", ROOT.resolve("holdpoint").toString(), "test"));
+        line.addAll(List.of(words));
+        return Command.of(line)
                 .with("HOLDPOINT_JAVA_HOME", System.getProperty("java.home"))
                 .attempt();
-        assertThat(result.output()).contains("test takes --full or nothing");
-        assertThat(result.ok()).isFalse();
     }
 
     @ParameterizedTest

@@ -76,6 +76,16 @@ class TestSummaryTest {
                 .doesNotContain("a.B.one");
     }
 
+    @Test
+    void tests_that_need_a_cluster_are_counted_in_a_fast_run() throws IOException {
+        report("<testcase name='one' classname='a.B'/><testcase name='two' classname='a.B'>"
+                + "<skipped message='needs a cluster, which --fast does not start'/></testcase>");
+
+        assertThat(attempted("0").output())
+                .contains("1 more need a cluster", "1 passed, 0 failed, 0 skipped")
+                .doesNotContain("a.B.two");
+    }
+
     private String summed(String status) {
         Command.Result result = attempted(status);
         assertThat(result.ok()).isFalse();
@@ -85,6 +95,8 @@ class TestSummaryTest {
     private Command.Result attempted(String status) {
         return Command.of(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "-XX:TieredStopAtLevel=1",
+                        "-XX:+UseSerialGC",
                         SOURCE.toString(),
                         root.toString(),
                         status)

@@ -8,6 +8,7 @@ import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.OutcomeResult;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.StackStateStatus;
+import dev.holdpoint.core.testing.Seeds;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.time.Duration;
 import java.time.Instant;
@@ -33,7 +34,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 abstract class Kills {
     private static final boolean FULL = Boolean.getBoolean("holdpoint.full");
-    private static final long SEED = Long.getLong("holdpoint.seed", System.nanoTime() % 1_000_000);
+    private static final long SEED = Seeds.ofCommit();
     private static final int SAMPLE = 2;
 
     /** What nodes do every day; of an apply pod's moments the one that takes the least time. */

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.TestFactory;
 class ArchitectureTest {
     private static final JavaClasses CODE = new ClassFileImporter()
             .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
+            .withImportOption(location -> !location.contains("-tests.jar"))
             .importPackages("dev.holdpoint");
     private static final JavaClasses PLANTED = new ClassFileImporter().importPackages("dev.holdpoint.planted");
 

@@ -9,6 +9,7 @@ import dev.holdpoint.app.cli.ReviewCommand;
 import dev.holdpoint.app.cli.Sarif;
 import dev.holdpoint.app.review.Corpus;
 import dev.holdpoint.app.review.PlanSummary;
+import dev.holdpoint.core.testing.Seeds;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -67,7 +68,7 @@ class LeaksTest {
     @Test
     void nor_do_hundreds_of_others() throws IOException {
         assumeTrue(Boolean.getBoolean("holdpoint.full"), "500 planted plans run with -Dholdpoint.full=true");
-        long first = Long.getLong("holdpoint.seed", System.nanoTime());
+        long first = Seeds.ofCommit();
         for (long seed = first; seed < first + 500; seed++) {
             try {
                 what_is_planted_in_a_real_plan_does_not_leave(seed);

@@ -2,6 +2,7 @@ package dev.holdpoint.app.fuzz;
 
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.holdpoint.core.testing.Seeds;
 import java.util.function.LongConsumer;
 import org.opentest4j.TestAbortedException;
 
@@ -12,7 +13,7 @@ final class Tries {
     /** With {@code -Dholdpoint.full=true}; {@code -Dholdpoint.seed=N} begins with that one. */
     static void more(int many, LongConsumer play) {
         assumeTrue(Boolean.getBoolean("holdpoint.full"), many + " more seeds run with -Dholdpoint.full=true");
-        long first = Long.getLong("holdpoint.seed", System.nanoTime());
+        long first = Seeds.ofCommit();
         for (long seed = first; seed < first + many; seed++) {
             named(seed, play);
         }

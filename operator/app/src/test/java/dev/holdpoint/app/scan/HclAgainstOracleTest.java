@@ -10,6 +10,7 @@ import dev.holdpoint.core.scan.hcl.Body;
 import dev.holdpoint.core.scan.hcl.Expr;
 import dev.holdpoint.core.scan.hcl.HclReader;
 import dev.holdpoint.core.scan.hcl.HclReading;
+import dev.holdpoint.core.testing.FuzzBudget;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,7 +29,7 @@ import org.junit.jupiter.api.Test;
 
 /** What we read out of a text is what the engines' own parser reads out of it, or we refuse the text. */
 final class HclAgainstOracleTest {
-    private static final int MUTATIONS = Boolean.getBoolean("holdpoint.full") ? 400_000 : 12_000;
+    private static final int MUTATIONS = Boolean.getBoolean("holdpoint.full") ? 400_000 : FuzzBudget.tries(12_000);
 
     /** What turns one text into another that looks alike. */
     private static final List<String> PIECES = List.of(

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.holdpoint.core.testing.Seeds;
 import java.io.IOException;
 import java.io.InputStream;
 import java.math.BigInteger;
@@ -151,7 +152,7 @@ class SignatureMutationTest {
     @Test
     void readers_never_throw_on_a_million_mutated_inputs() {
         assumeTrue(Boolean.getBoolean("holdpoint.full"), "a million inputs run with -Dholdpoint.full=true");
-        long first = Long.getLong("holdpoint.seed", System.nanoTime());
+        long first = Seeds.ofCommit();
         System.err.println("mutations: a million seeds from " + first);
         for (long seed = first; seed < first + 1_000_000; seed++) {
             play(seed);
