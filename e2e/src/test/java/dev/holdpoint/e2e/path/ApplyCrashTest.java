@@ -67,7 +67,7 @@ final class ApplyCrashTest {
     }
 
     private static RunPod inTheMiddle(Place place, String name) {
-        place.ask(Asks.things(name, THINGS));
+        place.ask(Asks.thingsWithBarrier(name, THINGS));
         place.await(name, Phase.AwaitingApproval);
         place.approve(name);
         RunPod pod = RunPod.await(place, name, RunKind.APPLY);

@@ -30,21 +30,27 @@ final class Asks {
                 1);
     }
 
-    /**
-     * So many of them, for an engine that is to be stopped in the middle. It makes a hundred in less time than a busy machine
-     * needs to find its process, so the last one costs it a second or two: {@code bcrypt} is worked out at apply and never in a
-     * plan.
-     */
+    /** Creates this many resources. */
     static InfrastructureChange things(String name, int count) {
+        return things(name, count, "count.index");
+    }
+
+    /** As {@link #things}, but the engine waits at an {@link ApplyBarrier} before it creates the last resource. */
+    static InfrastructureChange thingsWithBarrier(String name, int count) {
+        return things(name, count, "[count.index, " + ApplyBarrier.expression("count.index == " + (count - 1)) + "]");
+    }
+
+    private static InfrastructureChange things(String name, int count, String input) {
         String text = """
                 resource "terraform_data" "%s" {
                   count = %d
-                  input = [count.index, length(bcrypt("work", count.index == %d ? 14 : 4))]
+                  input = %s
+
                   lifecycle {
                     ignore_changes = [input]
                   }
                 }
-                """.formatted(name.replace('-', '_'), count, count - 1);
+                """.formatted(name.replace('-', '_'), count, input);
         return create(name, "stacks/shop/" + name + ".tf", text, count);
     }
 

@@ -37,7 +37,7 @@ final class DeletedChangeTest {
         Place.until(() -> "one vote counts", () -> "1/2".equals(place.status(NAME).approvals));
         String voted = delete(place);
 
-        place.ask(Asks.things(NAME, THINGS));
+        place.ask(Asks.thingsWithBarrier(NAME, THINGS));
         place.await(NAME, Phase.AwaitingApproval);
         approve(place, "ben");
         Place.until(

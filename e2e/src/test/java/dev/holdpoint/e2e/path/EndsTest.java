@@ -43,7 +43,7 @@ final class EndsTest {
         place.withdraw("back-in-planning");
 
         // Approved and in the queue: the engine of the one in front stands still.
-        place.ask(Asks.things("in-front", 100));
+        place.ask(Asks.thingsWithBarrier("in-front", 100));
         place.ask(Asks.thing("back-in-queue"));
         place.await("in-front", Phase.AwaitingApproval);
         place.await("back-in-queue", Phase.AwaitingApproval);

@@ -44,7 +44,7 @@ abstract class Kills {
     private static final Optional<Pattern> WANTED =
             Optional.ofNullable(System.getProperty("holdpoint.kills")).map(Pattern::compile);
 
-    /** What an engine works on for long enough to be stopped in the middle. */
+    /** The number of resources in an apply that is interrupted in the middle. */
     static final int MANY = 100;
 
     private static final Duration PATIENCE = Duration.ofMinutes(15);
@@ -105,7 +105,7 @@ abstract class Kills {
         String ended = "not at all";
         try {
             int things = kill.moment() == Moment.ENGINE_AT_WORK ? MANY : 1;
-            place.ask(things == 1 ? Asks.thing(name) : Asks.things(name, things));
+            place.ask(things == 1 ? Asks.thing(name) : Asks.thingsWithBarrier(name, things));
             Optional<RunPod> pod = kill.moment().lead(place, name);
             at = String.valueOf(place.status(name).phase);
             hit = kill.victim().kill(place, pod);

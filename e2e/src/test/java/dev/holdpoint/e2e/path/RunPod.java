@@ -1,5 +1,7 @@
 package dev.holdpoint.e2e.path;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.holdpoint.api.StateVersion;
 import dev.holdpoint.app.port.Desk;
 import dev.holdpoint.app.port.RunKind;
@@ -18,10 +20,8 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/** The pod of a run as the node sees it: processes that can be stopped, continued and killed. */
+/** The pod of a run as the node sees it: processes that can be held at a barrier and killed. */
 final class RunPod {
-    private static final Duration PATIENCE = Duration.ofMinutes(8);
-
     private final Place place;
     private final Pod pod;
 
@@ -64,40 +64,19 @@ final class RunPod {
     }
 
     /**
-     * Stops the engine in the middle: it has read the state under the lock and made the first things, and has posted
-     * nothing of them.
+     * Waits until the engine is in the middle of an apply of {@link Asks#thingsWithBarrier}: it has read the state under
+     * the lock, has created resources and has posted none of them. It cannot finish before {@link #letTheEngineGoOn}.
      */
     void holdTheEngineInTheMiddle() {
         Long before = serial();
-        long end = System.nanoTime() + PATIENCE.toNanos();
-        while (!somethingExists()) {
-            if (System.nanoTime() > end) {
-                letTheEngineGoOn();
-                throw new AssertionError("the engine made nothing within " + PATIENCE + "; the pod is " + phase());
-            }
-            goOnForAMoment();
-        }
-        // It may have started and made its first thing between two looks, and then nobody has stopped it yet.
-        boolean stopped = signal("-STOP");
-        if (!stopped || !Objects.equals(serial(), before)) {
-            letTheEngineGoOn();
-            throw new AssertionError("the engine was quicker than who should stop it");
-        }
+        Place.until(() -> "the engine has created a resource; the pod is " + phase(), this::somethingExists);
+        assertThat(engines()).as("the engine at the barrier").isNotEmpty();
+        assertThat(serial()).as("the serial while the engine waits").isEqualTo(before);
     }
 
     private Long serial() {
         StateVersion current = place.state().current;
         return current == null ? null : current.serial;
-    }
-
-    /** A hundred things are made in a fraction of a second, so it is never left alone for longer than a part of that. */
-    private void goOnForAMoment() {
-        String engines = engines().stream().map(e -> Long.toString(e.pid())).collect(Collectors.joining(" "));
-        if (!engines.isEmpty()) {
-            String moment = stateWasRead() ? "0.002" : "0.01";
-            Command.of("sh", "-c", "kill -CONT " + engines + "; sleep " + moment + "; kill -STOP " + engines)
-                    .attempt();
-        }
     }
 
     private boolean somethingExists() {
@@ -111,20 +90,9 @@ final class RunPod {
         });
     }
 
-    /** Lets it go on. */
+    /** Opens the barrier; does nothing when the engine has ended. */
     void letTheEngineGoOn() {
-        signal("-CONT");
-    }
-
-    /** Whether an engine got it. */
-    private boolean signal(String signal) {
-        boolean sent = false;
-        for (ProcessHandle engine : engines()) {
-            sent |= Command.of("kill", signal, Long.toString(engine.pid()))
-                    .attempt()
-                    .ok();
-        }
-        return sent;
+        engines().forEach(ApplyBarrier::open);
     }
 
     /** {@code kill -9} of the companion alone; returns when the kubelet has started another and it listens. */
@@ -168,12 +136,6 @@ final class RunPod {
 
     private List<ProcessHandle> engines() {
         return processes(line -> line.startsWith(RunPaths.OWN_ENGINE + "/engine") && line.contains(" apply "));
-    }
-
-    private boolean stateWasRead() {
-        return companions().stream()
-                .anyMatch(companion -> Files.exists(
-                        Path.of("/proc", "" + companion.pid(), "root", RunPaths.COMPANION, "state-was-read")));
     }
 
     private List<ProcessHandle> processes(Predicate<String> commandLine) {
