@@ -31,10 +31,12 @@ final class PublicNames {
     static Set<String> crdFields(Path folder) throws IOException {
         Set<String> names = new TreeSet<>();
         try (Stream<Path> files = Files.list(folder)) {
-            for (Path file : files.filter(one -> one.toString().endsWith(".yaml")).toList()) {
+            for (Path file :
+                    files.filter(one -> one.toString().endsWith(".yaml")).toList()) {
                 JsonNode spec = new YAMLMapper().readTree(file.toFile()).path("spec");
                 for (JsonNode version : spec.path("versions")) {
-                    String kind = spec.at("/names/kind").asText() + "/" + version.path("name").asText();
+                    String kind = spec.at("/names/kind").asText() + "/"
+                            + version.path("name").asText();
                     addField(kind, version.at("/schema/openAPIV3Schema"), names);
                     spec.at("/names/shortNames").forEach(name -> names.add(kind + " alias " + name.asText()));
                 }
@@ -49,7 +51,9 @@ final class PublicNames {
         }
         names.add(path + ": " + schema.path("type").asText("any"));
         schema.path("enum").forEach(value -> names.add(path + " = " + value.asText()));
-        schema.path("properties").properties().forEach(field -> addField(path + "." + field.getKey(), field.getValue(), names));
+        schema.path("properties")
+                .properties()
+                .forEach(field -> addField(path + "." + field.getKey(), field.getValue(), names));
         addField(path + "[]", schema.path("items"), names);
         addField(path + ".*", schema.path("additionalProperties"), names);
     }

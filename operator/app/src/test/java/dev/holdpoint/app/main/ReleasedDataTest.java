@@ -27,9 +27,18 @@ final class ReleasedDataTest {
 
     @Test
     void the_ledger_verifies() {
-        Processes.must(folder, "git", "clone", "-q", "-b", "main", RELEASE.resolve("ledger.bundle").toString(), "clone");
+        Processes.must(
+                folder,
+                "git",
+                "clone",
+                "-q",
+                "-b",
+                "main",
+                RELEASE.resolve("ledger.bundle").toString(),
+                "clone");
 
-        Cli verified = Cli.run(new VerifyCommand(), "--repo", folder.resolve("clone").toString(), "--root", ROOT, "--head", HEAD);
+        Cli verified = Cli.run(
+                new VerifyCommand(), "--repo", folder.resolve("clone").toString(), "--root", ROOT, "--head", HEAD);
 
         assertThat(verified.exit()).as(verified.output()).isZero();
         assertThat(verified.output()).contains("17 entries");
@@ -48,12 +57,19 @@ final class ReleasedDataTest {
         String signed = Files.readString(RELEASE.resolve("istk.json"));
         assertThat(signed).contains("stacks/shop");
 
-        Cli verified = verify(Files.writeString(folder.resolve("istk.json"), signed.replace("stacks/shop", "stacks/other")));
+        Cli verified =
+                verify(Files.writeString(folder.resolve("istk.json"), signed.replace("stacks/shop", "stacks/other")));
 
         assertThat(verified.exit()).as(verified.output()).isEqualTo(4);
     }
 
     private static Cli verify(Path file) {
-        return Cli.run(new SettingsCommand(), "verify", "-f", file.toString(), "--roster", RELEASE.resolve("roster.json").toString());
+        return Cli.run(
+                new SettingsCommand(),
+                "verify",
+                "-f",
+                file.toString(),
+                "--roster",
+                RELEASE.resolve("roster.json").toString());
     }
 }

@@ -18,7 +18,8 @@ final class ReleasedNamesTest {
 
     @Test
     void every_released_crd_field_exists_with_its_type_and_values() throws IOException {
-        assertThat(missing("crd-fields.txt", PublicNames.crdFields(ROOT.resolve("crds")))).isEmpty();
+        assertThat(missing("crd-fields.txt", PublicNames.crdFields(ROOT.resolve("crds"))))
+                .isEmpty();
     }
 
     @Test
@@ -28,7 +29,8 @@ final class ReleasedNamesTest {
 
     @Test
     void every_released_chart_value_exists() throws IOException {
-        JsonNode values = new YAMLMapper().readTree(ROOT.resolve("charts/holdpoint/values.yaml").toFile());
+        JsonNode values = new YAMLMapper()
+                .readTree(ROOT.resolve("charts/holdpoint/values.yaml").toFile());
 
         assertThat(values.fieldNames()).toIterable().containsAll(released("chart-values.txt"));
     }
