@@ -60,6 +60,11 @@ public final class MemoryCustody implements StateCustody {
     }
 
     @Override
+    public void publishOutputs(String stack, StateVersion version, String readerKey) {
+        throw new UnsupportedOperationException("outputs are published in Secrets only");
+    }
+
+    @Override
     public synchronized List<String> keepCandidate(String stack, byte[] state) {
         String name = "candidate-" + stack + "-" + Sha256.of(state).hex();
         candidates.put(name, state.clone());

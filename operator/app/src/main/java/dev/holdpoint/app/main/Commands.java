@@ -1,5 +1,6 @@
 package dev.holdpoint.app.main;
 
+import dev.holdpoint.app.cli.OutputCommand;
 import dev.holdpoint.app.cli.CheckCommand;
 import dev.holdpoint.app.cli.PoliciesCommand;
 import dev.holdpoint.app.cli.ReviewCommand;
@@ -50,7 +51,8 @@ final class Commands {
         list("scan", "Says what of a configuration may not be planned.", () -> new ScanCommand());
         list("vote", "Looks at one signed vote.", () -> new VoteToolsCommand());
         list("settings", "Signs settings, and verifies their signatures.", () -> new SettingsCommand());
-        list("state", "Opens a state as custody keeps it.", () -> new StateCommand());
+        list("state", "Imports and exports the state of a stack.", () -> new StateCommand());
+        list("output", "Prints the outputs of a stack.", () -> new OutputCommand());
         list("verify", "Verifies the ledger in a clone and every decision in it.", () -> new VerifyCommand());
         list("policies", "Prints the admission policies as YAML.", () -> new PoliciesCommand());
         list("doctor", "Says whether every promise is in force on a cluster.", () -> new DoctorCommand());

@@ -42,6 +42,13 @@ public interface StateCustody {
     byte[] uploaded(String stack, StateSource source);
 
     /**
+     * Controller only: stores the outputs of a version, encrypted to one reader. Safe to repeat.
+     *
+     * @param readerKey an X25519 public key in base64
+     */
+    void publishOutputs(String stack, StateVersion version, String readerKey);
+
+    /**
      * Takes the lock for one order: holder, fence + 1 and lastOrder in one write.
      *
      * @return the state object with the lock; empty when the order was claimed before or lies a million above the last one, the lock is held, an earlier

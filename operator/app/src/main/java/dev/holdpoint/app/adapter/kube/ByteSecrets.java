@@ -1,5 +1,6 @@
 package dev.holdpoint.app.adapter.kube;
 
+import java.util.Optional;
 import dev.holdpoint.app.port.Stalled;
 import dev.holdpoint.app.port.StateCustody;
 import dev.holdpoint.core.digest.Sha256;
@@ -61,7 +62,8 @@ final class ByteSecrets {
         return names;
     }
 
-    private void create(String name, byte[] part, Map<String, String> labels) {
+    /** Creates one Secret. One of that name that already exists counts as this one. */
+    void create(String name, byte[] part, Map<String, String> labels) {
         Secret secret = new SecretBuilder()
                 .withMetadata(new ObjectMetaBuilder()
                         .withNamespace(namespace)
@@ -87,15 +89,21 @@ final class ByteSecrets {
     byte[] read(List<String> names) {
         ByteArrayOutputStream all = new ByteArrayOutputStream();
         for (String name : names) {
-            Secret secret = KubeFailure.of(
-                    "read " + namespace + "/" + name,
-                    () -> client.secrets().inNamespace(namespace).withName(name).get());
-            if (secret == null || secret.getData() == null || !secret.getData().containsKey(KEY)) {
-                throw new Stalled("Secret " + namespace + "/" + name + " is missing; restore it from the backup");
-            }
-            all.writeBytes(Base64.getDecoder().decode(secret.getData().get(KEY)));
+            all.writeBytes(find(name)
+                    .orElseThrow(() ->
+                            new Stalled("Secret " + namespace + "/" + name + " is missing; restore it from the backup")));
         }
         return all.toByteArray();
+    }
+
+    /** The bytes of one Secret; empty when it is missing. */
+    Optional<byte[]> find(String name) {
+        return Optional.ofNullable(KubeFailure.of(
+                        "read " + namespace + "/" + name,
+                        () -> client.secrets().inNamespace(namespace).withName(name).get()))
+                .map(Secret::getData)
+                .map(data -> data.get(KEY))
+                .map(Base64.getDecoder()::decode);
     }
 
     Stalled otherBytes(List<String> names, Sha256 expected) {

@@ -82,6 +82,11 @@ public final class KubeStateCustody implements StateCustody {
     }
 
     @Override
+    public void publishOutputs(String stack, StateVersion version, String readerKey) {
+        new PublishedOutputs(client).publish(stack, version, readerKey, () -> bytes.load(version));
+    }
+
+    @Override
     public Optional<StackState> claim(StackState seen, Claim claim) {
         StackStateStatus before = status(seen);
         LockStatus mine = lock(claim, number(before.fence) + 1);

@@ -1,5 +1,6 @@
 package dev.holdpoint.app.reconcile.controller;
 
+import dev.holdpoint.app.reconcile.chores.OutputPublisher;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.app.port.RunDesk;
 import dev.holdpoint.app.reconcile.Announcer;
@@ -64,6 +65,7 @@ public final class ControllerAssembly {
                 new Chores.Chore("orphans", orphans::runs),
                 new Chores.Chore("next-runs", next::tend),
                 new Chores.Chore("pull-requests", poller),
+                new Chores.Chore("outputs", new OutputPublisher(parts.client(), parts.ports())::publish),
                 // Last: nobody waits for it, and a Git server may be slow.
                 new Chores.Chore("left-refs", left::remove));
         this.watch = new WorldWatch(
