@@ -1,5 +1,6 @@
 package dev.holdpoint.app.cli;
 
+import java.io.PrintStream;
 import dev.holdpoint.app.adapter.kube.StateClient;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -55,6 +56,16 @@ public final class OutputCommand implements Callable<Integer> {
             description = "how long to wait for the outputs of a new state to be published (default: ${DEFAULT-VALUE})")
     private int wait = 20;
 
+    private final PrintStream stdout;
+
+    public OutputCommand() {
+        this(System.out);
+    }
+
+    OutputCommand(PrintStream stdout) {
+        this.stdout = stdout;
+    }
+
     @Override
     public Integer call() {
         return UserError.reported(spec, () -> {
@@ -63,7 +74,7 @@ public final class OutputCommand implements Callable<Integer> {
             }
             try (StateClient cluster = options.connect()) {
                 Outputs outputs = Outputs.of(new StateReader(cluster, stack, key).outputs(Duration.ofSeconds(wait)));
-                StandardOutput.write(text(outputs).getBytes(StandardCharsets.UTF_8));
+                StandardOutput.write(stdout, text(outputs).getBytes(StandardCharsets.UTF_8));
                 return Exit.DONE;
             }
         });

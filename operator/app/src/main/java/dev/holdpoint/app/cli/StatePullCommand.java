@@ -1,5 +1,6 @@
 package dev.holdpoint.app.cli;
 
+import java.io.PrintStream;
 import dev.holdpoint.app.adapter.kube.StateClient;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
@@ -34,11 +35,21 @@ public final class StatePullCommand implements Callable<Integer> {
             description = "private key for encrypted state (default: the operator's, if you may read its Secret)")
     private Path key;
 
+    private final PrintStream stdout;
+
+    public StatePullCommand() {
+        this(System.out);
+    }
+
+    StatePullCommand(PrintStream stdout) {
+        this.stdout = stdout;
+    }
+
     @Override
     public Integer call() {
         return UserError.reported(spec, () -> {
             try (StateClient cluster = options.connect()) {
-                StandardOutput.write(new StateReader(cluster, stack, key).state());
+                StandardOutput.write(stdout, new StateReader(cluster, stack, key).state());
                 return Exit.DONE;
             }
         });

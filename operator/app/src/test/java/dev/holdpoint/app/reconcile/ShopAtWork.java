@@ -2,6 +2,7 @@ package dev.holdpoint.app.reconcile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.function.Function;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.Withdrawal;
@@ -124,6 +125,30 @@ public final class ShopAtWork {
     public void publish() {
         plan(rendered(plan));
         render();
+        readTemplate();
+    }
+
+    /** The controller's plan and render runs, played by a real engine: each turns its assignment into its product. */
+    public void plan(
+            Function<RunDesk.Assignment, RunDesk.Delivery> planRun,
+            Function<RunDesk.Assignment, RunDesk.Delivery> renderRun) {
+        control();
+        play(controller.desk(), RunKind.PLAN, planRun);
+        play(controller.desk(), RunKind.RENDER, renderRun);
+        control();
+    }
+
+    /** The attestor's render run, played the same way; people can vote afterwards. */
+    public void render(Function<RunDesk.Assignment, RunDesk.Delivery> renderRun) {
+        play(attestor.desk(), RunKind.RENDER, renderRun);
+        readTemplate();
+    }
+
+    private static void play(RunDesk desk, RunKind kind, Function<RunDesk.Assignment, RunDesk.Delivery> run) {
+        hand(desk, kind, run.apply(desk.assignment(pod(kind)).orElseThrow()));
+    }
+
+    private void readTemplate() {
         template = world.git.atServer("show", BRANCH + ":.holdpoint/changes/agents/more-memory/APPROVE.txt") + "\n";
     }
 
