@@ -209,7 +209,7 @@ class InstallPageTest {
         TextFile.write(file("change.yaml"), Page.of(bare.root(), "README.md").block("kind: InfrastructureChange"));
         assertThat(terminal.type(file("agent"), "kubectl create -f change.yaml"))
                 .contains("created");
-        terminal.type(installer, Page.of(bare.root(), "docs/custody.md").inSentence("kubectl create quota"));
+        terminal.type(installer, Page.of(bare.root(), "docs/state.md").inSentence("kubectl create quota"));
     }
 
     private void network(String namespace) {

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdpoint.app.cli.StateCli;
 import dev.holdpoint.app.reconcile.ShopWorld;
-import dev.holdpoint.app.shop.Processes;
 import dev.holdpoint.app.shop.Shop;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -48,8 +47,8 @@ final class OutputAgainstEngineTest {
     void every_format_is_the_engines() throws IOException {
         Path laptop = Files.createDirectory(folder.resolve("laptop"));
         Files.writeString(laptop.resolve("main.tf"), CONFIGURATION);
-        tofu(laptop, "apply", "-auto-approve", "-input=false");
-        String state = tofu(laptop, "state", "pull");
+        Tofu.run(laptop, "apply", "-auto-approve", "-input=false");
+        String state = Tofu.run(laptop, "state", "pull");
         try (ShopWorld world = new ShopWorld(Files.createDirectory(folder.resolve("world")))) {
             world.stored(state);
             StateCli cli = StateCli.on(world.kube, folder);
@@ -57,7 +56,7 @@ final class OutputAgainstEngineTest {
             for (String arguments : List.of(
                     "", "-json", "password", "nested", "-json nested", "-raw text", "-raw fraction", "-raw password")) {
                 List<String> words = arguments.isEmpty() ? List.of() : List.of(arguments.split(" "));
-                String expected = tofu(laptop, with(words, "output", "-no-color"));
+                String expected = Tofu.run(laptop, with(words, "output", "-no-color"));
                 assertThat(cli.output(with(words, Shop.STACK)).text())
                         .as("output " + arguments)
                         .isEqualTo(expected);
@@ -68,16 +67,12 @@ final class OutputAgainstEngineTest {
             Path elsewhere = Files.createDirectory(folder.resolve("elsewhere"));
             Files.writeString(elsewhere.resolve("main.tf"), CONFIGURATION);
             Files.write(elsewhere.resolve("pulled"), pulled);
-            tofu(elsewhere, "state", "push", "pulled");
-            assertThat(tofu(elsewhere, "plan", "-no-color")).contains("No changes.");
+            Tofu.run(elsewhere, "state", "push", "pulled");
+            assertThat(Tofu.run(elsewhere, "plan", "-no-color")).contains("No changes.");
         }
     }
 
     private static String[] with(List<String> last, String... first) {
         return Stream.concat(Stream.of(first), last.stream()).toArray(String[]::new);
-    }
-
-    private static String tofu(Path in, String... words) {
-        return Processes.must(in, with(List.of(words), PlayedPod.engine().toString()));
     }
 }

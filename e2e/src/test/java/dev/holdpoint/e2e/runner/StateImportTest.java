@@ -81,9 +81,8 @@ final class StateImportTest {
     @BeforeAll
     static void applyElsewhere(@TempDir Path laptop) throws IOException {
         Files.writeString(laptop.resolve("main.tf"), CONFIGURATION);
-        String tofu = PlayedPod.engine().toString();
-        Processes.must(laptop, tofu, "apply", "-auto-approve", "-input=false");
-        state = Processes.must(laptop, tofu, "state", "pull").getBytes(UTF_8);
+        Tofu.run(laptop, "apply", "-auto-approve", "-input=false");
+        state = Tofu.run(laptop, "state", "pull").getBytes(UTF_8);
         head = StateHead.read(state).orElseThrow();
         assertThat(new String(state, UTF_8)).contains(PASSWORD);
     }
