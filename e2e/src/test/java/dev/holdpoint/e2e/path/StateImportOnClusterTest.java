@@ -74,7 +74,8 @@ final class StateImportOnClusterTest {
 
         String statesKey = StatesKey.in(place.installed().installed().people()).toString();
         StateCli pipeline = new StateCli(place.cluster().kubeconfig(new ClientIdentity("ci", List.of("pipelines"))));
-        assertThat(pipeline.output(STACK, "-raw", "id", "--key", pipelineKey.toString()).text())
+        assertThat(pipeline.output(STACK, "-raw", "id", "--key", pipelineKey.toString())
+                        .text())
                 .isEqualTo(Tofu.run(laptop, "output", "-raw", "id"));
         assertThat(pipeline.state("pull", STACK).exit()).isEqualTo(Exit.REFUSED);
         assertThat(pipeline.state("pull", STACK, "--key", statesKey).text()).isEqualTo(state);
@@ -113,10 +114,10 @@ final class StateImportOnClusterTest {
                     .resourceList(Files.readString(ROOT.resolve("manifests/stack/stack.yaml"))
                             .replace("${stack}", STACK))
                     .create();
+            Page page = Page.of(ROOT, "docs/state.md");
+            installer.resourceList(page.block("name: state-import")).create();
+            installer.resourceList(page.block("name: state-read")).create();
         }
-        Page page = Page.of(ROOT, "docs/state.md");
-        place.admin().resourceList(page.block("name: state-import")).create();
-        place.admin().resourceList(page.block("name: state-read")).create();
 
         ApproverRoster roster =
                 place.admin().resources(ApproverRoster.class).withName("people").require();

@@ -98,7 +98,8 @@ final class StateImportTest {
         stack.getSpec().requesters = List.of(Shop.AGENT, IMPORTER);
         for (HasMetadata settings : List.of(roster, stack)) {
             world.git.append(world.shop.settings(settings, "ada", "ben"));
-            settings.setMetadata(world.kube.client().resource(settings).require().getMetadata());
+            settings.setMetadata(
+                    world.kube.client().resource(settings).require().getMetadata());
             world.kube.client().resource(settings).update();
         }
         shop = new ShopAtWork(world);
@@ -117,7 +118,10 @@ final class StateImportTest {
         assertThat(status().phase).as(status().message).isEqualTo(Phase.AwaitingApproval);
         assertThat(status().tier).isEqualTo(TierName.High);
         assertThat(published("REVIEW.md"))
-                .contains(head.lineage(), "| " + head.serial() + " |", Sha256.of(state).hex())
+                .contains(
+                        head.lineage(),
+                        "| " + head.serial() + " |",
+                        Sha256.of(state).hex())
                 .contains("| `terraform_data` | 3 |", "No changes.");
         assertThat(published("REVIEW.md") + published("plan.json") + world.kube.readable())
                 .doesNotContain(PASSWORD);
@@ -165,8 +169,9 @@ final class StateImportTest {
         approved();
         byte[] other = new String(state, UTF_8).replace("blue", "gray").getBytes(UTF_8);
 
-        ApplyGate.Opening opening =
-                gate(shop.assignment(Optional.of(other), shop.assignment().plan())).open(rendered);
+        ApplyGate.Opening opening = gate(shop.assignment(
+                        Optional.of(other), shop.assignment().plan()))
+                .open(rendered);
 
         assertThat(opening.toString()).contains("the state that came to this pod is not");
         assertThat(shop.state().current()).isEmpty();

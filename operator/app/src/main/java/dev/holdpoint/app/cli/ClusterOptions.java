@@ -46,14 +46,16 @@ final class ClusterOptions {
             // A parser's message could quote a token.
             throw new UserError(Exit.BAD_INPUT, "the kubeconfig is not valid; check it with `kubectl config view`");
         }
-        String selected =
-                config.getCurrentContext() == null ? null : config.getCurrentContext().getName();
+        String selected = config.getCurrentContext() == null
+                ? null
+                : config.getCurrentContext().getName();
         // The client falls back to the current context, which may be another cluster.
         if (context != null && !context.equals(selected)) {
             throw new UserError(Exit.BAD_INPUT, "the kubeconfig has no context " + context);
         }
         if (selected == null && (kubeconfig != null || System.getenv("KUBERNETES_SERVICE_HOST") == null)) {
-            throw new UserError(Exit.BAD_INPUT, "no cluster is selected; set KUBECONFIG, or pass --kubeconfig or --context");
+            throw new UserError(
+                    Exit.BAD_INPUT, "no cluster is selected; set KUBECONFIG, or pass --kubeconfig or --context");
         }
         return config;
     }
@@ -61,7 +63,9 @@ final class ClusterOptions {
     /** The StackState of a stack that the user named. */
     static StackState stack(StateClient cluster, String name) {
         if (!STACK.matcher(name).matches()) {
-            throw new UserError(Exit.BAD_INPUT, "'" + name + "' is not a stack name; `kubectl get infrastructurestacks` lists them");
+            throw new UserError(
+                    Exit.BAD_INPUT,
+                    "'" + name + "' is not a stack name; `kubectl get infrastructurestacks` lists them");
         }
         return cluster.stackState(name)
                 .orElseThrow(() -> new UserError(

@@ -54,7 +54,9 @@ final class HclValue {
 
     private static String block(String open, List<String> lines, String close, String indent) {
         String separator = "\n" + indent + STEP;
-        return lines.isEmpty() ? open + close : open + separator + String.join(separator, lines) + "\n" + indent + close;
+        return lines.isEmpty()
+                ? open + close
+                : open + separator + String.join(separator, lines) + "\n" + indent + close;
     }
 
     private static String typedNull(JsonNode type) {

@@ -49,10 +49,12 @@ final class ImportProgress {
         }
         String watch = "kubectl get ichg -n " + namespace + " " + name + " -w";
         if (!isOpen(change)) {
-            throw new UserError(Exit.REFUSED, "nothing was imported; " + id + " is " + phase(change) + "." + reasons(change));
+            throw new UserError(
+                    Exit.REFUSED, "nothing was imported; " + id + " is " + phase(change) + "." + reasons(change));
         }
         if (needsAdministrator(change)) {
-            throw new UserError(Exit.STALLED, id + " waits for an administrator: " + message(change) + "\nFollow it: " + watch);
+            throw new UserError(
+                    Exit.STALLED, id + " waits for an administrator: " + message(change) + "\nFollow it: " + watch);
         }
         if (phase(change) == Phase.AwaitingApproval) {
             awaiting(change, id);
@@ -65,7 +67,8 @@ final class ImportProgress {
 
     private void awaiting(InfrastructureChange change, String id) {
         int required = change.getStatus().plan.required;
-        out.println("Review: " + RoundDerivation.folder(change) + "REVIEW.md on the branch " + RoundDerivation.branch(change));
+        out.println("Review: " + RoundDerivation.folder(change) + "REVIEW.md on the branch "
+                + RoundDerivation.branch(change));
         out.println("The state is imported after " + required + (required == 1 ? " approval" : " approvals")
                 + ": holdpoint approve " + id + " --as NAME");
     }
@@ -77,8 +80,8 @@ final class ImportProgress {
         StringBuilder text = new StringBuilder();
         findings.stream().filter(finding -> "refuse".equals(finding.severity)).forEach(finding -> {
             text.append("\n  ")
-                    .append(Sentences.visible(finding.rule + (finding.address == null ? "" : " " + finding.address) + ": "
-                            + finding.saw));
+                    .append(Sentences.visible(finding.rule + (finding.address == null ? "" : " " + finding.address)
+                            + ": " + finding.saw));
             Objects.requireNonNullElse(finding.remedy, List.<String>of())
                     .forEach(step -> text.append("\n    ").append(Sentences.visible(step)));
         });
@@ -99,7 +102,9 @@ final class ImportProgress {
     }
 
     private static Phase phase(InfrastructureChange change) {
-        return change.getStatus() == null || change.getStatus().phase == null ? Phase.Pending : change.getStatus().phase;
+        return change.getStatus() == null || change.getStatus().phase == null
+                ? Phase.Pending
+                : change.getStatus().phase;
     }
 
     private static void pause() {

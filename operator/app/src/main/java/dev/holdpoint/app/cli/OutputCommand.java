@@ -1,7 +1,7 @@
 package dev.holdpoint.app.cli;
 
-import java.io.PrintStream;
 import dev.holdpoint.app.adapter.kube.StateClient;
+import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;

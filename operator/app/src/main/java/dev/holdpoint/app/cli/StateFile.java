@@ -59,8 +59,10 @@ record StateFile(byte[] bytes, RegisteredState state) {
         }
         String text = text(name, raw, charset);
         if (text.isBlank()) {
-            throw error(name, "it is empty. `state pull` prints nothing where the backend has no state: check the"
-                    + " directory and the workspace, and run `init` first.");
+            throw error(
+                    name,
+                    "it is empty. `state pull` prints nothing where the backend has no state: check the"
+                            + " directory and the workspace, and run `init` first.");
         }
         byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
         if (bytes.length > StateCustody.MAX_STATE) {
@@ -115,7 +117,8 @@ record StateFile(byte[] bytes, RegisteredState state) {
     /** Explains the documents that are mistaken for a state. */
     private static Optional<String> otherDocument(Map<String, String> fields) {
         if (fields.containsKey("encrypted_data")) {
-            return Optional.of("it is encrypted by OpenTofu. Import the output of `tofu state pull`, which decrypts it.");
+            return Optional.of(
+                    "it is encrypted by OpenTofu. Import the output of `tofu state pull`, which decrypts it.");
         }
         if (fields.containsKey("planned_values") || fields.containsKey("resource_changes")) {
             return Optional.of("it is a plan, not a state. " + PULL);
@@ -124,12 +127,14 @@ record StateFile(byte[] bytes, RegisteredState state) {
             return Optional.of("it is the output of `show -json`, which lacks lineage and serial. " + PULL);
         }
         if (fields.containsKey("backend") && !fields.containsKey("resources")) {
-            return Optional.of("it is .terraform/terraform.tfstate, which contains only the backend's settings. " + PULL);
+            return Optional.of(
+                    "it is .terraform/terraform.tfstate, which contains only the backend's settings. " + PULL);
         }
         String version = fields.getOrDefault("version", "");
         if (version.matches("[123]")) {
-            return Optional.of("it has state format " + version + ", from Terraform 0.11 or older. Upgrade it to format 4"
-                    + " by applying with Terraform 0.12 and then 0.13, and pull it again.");
+            return Optional.of(
+                    "it has state format " + version + ", from Terraform 0.11 or older. Upgrade it to format 4"
+                            + " by applying with Terraform 0.12 and then 0.13, and pull it again.");
         }
         return version.matches("[5-9]")
                 ? Optional.of("it has state format " + version + ", and only format 4 is supported.")
@@ -155,8 +160,10 @@ record StateFile(byte[] bytes, RegisteredState state) {
     }
 
     private static UserError tooLarge(String name) {
-        return error(name, "it is larger than the limit of " + (StateCustody.MAX_STATE >> 20)
-                + " MiB. Split it into several stacks with `state mv`.");
+        return error(
+                name,
+                "it is larger than the limit of " + (StateCustody.MAX_STATE >> 20)
+                        + " MiB. Split it into several stacks with `state mv`.");
     }
 
     private static UserError error(String name, String why) {

@@ -57,7 +57,10 @@ public final class StateImportCommand implements Callable<Integer> {
     @Option(names = "--name", description = "name of the change (default: import-STACK-DIGEST)")
     private String name;
 
-    @Option(names = "--reason", paramLabel = "TEXT", description = "for the reviewers, such as where the state comes from")
+    @Option(
+            names = "--reason",
+            paramLabel = "TEXT",
+            description = "for the reviewers, such as where the state comes from")
     private String reason = "Moves the existing state of this stack to Holdpoint.";
 
     @Option(
@@ -117,7 +120,8 @@ public final class StateImportCommand implements Callable<Integer> {
             }
             if (name != null) {
                 throw new UserError(
-                        Exit.BAD_INPUT, "the change " + namespace + "/" + name + " already exists; choose another --name");
+                        Exit.BAD_INPUT,
+                        "the change " + namespace + "/" + name + " already exists; choose another --name");
             }
             change.getSpec().supersedes =
                     isSame(found.get(), change) ? change.getMetadata().getName() : null;

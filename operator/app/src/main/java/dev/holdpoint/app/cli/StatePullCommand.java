@@ -1,7 +1,7 @@
 package dev.holdpoint.app.cli;
 
-import java.io.PrintStream;
 import dev.holdpoint.app.adapter.kube.StateClient;
+import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;

@@ -55,11 +55,12 @@ final class StateReader {
             pause();
             found = published(current());
         }
-        return found.orElseThrow(() -> new UserError(
-                Exit.REFUSED,
-                "the outputs of " + stack + " are not published for this key. Add its public key "
-                        + PrivateKeys.publicKeys(keys.orElseThrow()).getFirst()
-                        + " to spec.outputReaders of the stack, and sign the stack. If it is there, see the operator's log."));
+        return found.orElseThrow(
+                () -> new UserError(
+                        Exit.REFUSED,
+                        "the outputs of " + stack + " are not published for this key. Add its public key "
+                                + PrivateKeys.publicKeys(keys.orElseThrow()).getFirst()
+                                + " to spec.outputReaders of the stack, and sign the stack. If it is there, see the operator's log."));
     }
 
     private Optional<byte[]> published(StateVersion version) {
@@ -80,7 +81,8 @@ final class StateReader {
         String pem = keys.or(cluster::privateStatesKeys)
                 .orElseThrow(() -> new UserError(
                         Exit.REFUSED,
-                        "the state of " + stack + " is encrypted, and you cannot read the key from the cluster; pass it with"
+                        "the state of " + stack
+                                + " is encrypted, and you cannot read the key from the cluster; pass it with"
                                 + " --key FILE (docs/state.md)"));
         return Optional.of(cluster.state(version, HybridSeal.of(pem, "")));
     }
@@ -104,7 +106,8 @@ final class StateReader {
         } catch (Stalled | IllegalArgumentException e) {
             throw new UserError(
                     Exit.BAD_INPUT,
-                    file + " is not an X25519 private key in PEM format, as `openssl genpkey -algorithm X25519` writes it");
+                    file
+                            + " is not an X25519 private key in PEM format, as `openssl genpkey -algorithm X25519` writes it");
         }
     }
 

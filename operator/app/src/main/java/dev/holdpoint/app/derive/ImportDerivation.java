@@ -2,6 +2,7 @@ package dev.holdpoint.app.derive;
 
 import dev.holdpoint.api.ForgeReviews;
 import dev.holdpoint.api.InfrastructureChange;
+import dev.holdpoint.app.port.PlanBundle;
 import dev.holdpoint.app.port.StateHead;
 import dev.holdpoint.app.review.ImportReview;
 import dev.holdpoint.app.review.PendingChanges;
@@ -81,7 +82,10 @@ public final class ImportDerivation {
         StateHead head = StateHead.read(state).orElseThrow();
         Set<String> managed = derivation.managed(state).orElseThrow();
         UnaryOperator<String> scrub = derivation.scrub(new KnownSecrets(
-                List.of(state), Optional.of(sources.planJson()), StaticScan.sensitive(sources.tree())));
+                List.of(state),
+                Optional.of(sources.planJson()),
+                PlanBundle.read(sources.planFile())
+                        .flatMap(plan -> StaticScan.sensitive(sources.tree()).map(plan.secrets()::and))));
         Finding finding = RULE.ask(Tier.HIGH)
                 .saw("imports a state with " + managed.size() + (managed.size() == 1 ? " resource" : " resources")
                         + " at serial " + head.serial() + ".")

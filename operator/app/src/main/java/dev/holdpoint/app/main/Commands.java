@@ -1,7 +1,7 @@
 package dev.holdpoint.app.main;
 
-import dev.holdpoint.app.cli.OutputCommand;
 import dev.holdpoint.app.cli.CheckCommand;
+import dev.holdpoint.app.cli.OutputCommand;
 import dev.holdpoint.app.cli.PoliciesCommand;
 import dev.holdpoint.app.cli.ReviewCommand;
 import dev.holdpoint.app.cli.ScanCommand;

@@ -46,8 +46,12 @@ final class EncryptedStateTest {
         custody = new KubeStateCustody(
                 world.kube.client(), ShopWorld.CLOCK, HybridSeal.of(SealKeys.OPENSSL, SealKeys.PUBLIC));
         cli = StateCli.on(world.kube, folder);
-        statesKey = Files.writeString(folder.resolve("states"), SealKeys.OPENSSL).toString();
-        byte[] der = KeyPairGenerator.getInstance("X25519").generateKeyPair().getPrivate().getEncoded();
+        statesKey =
+                Files.writeString(folder.resolve("states"), SealKeys.OPENSSL).toString();
+        byte[] der = KeyPairGenerator.getInstance("X25519")
+                .generateKeyPair()
+                .getPrivate()
+                .getEncoded();
         String pem = "-----BEGIN PRIVATE KEY-----\r\n" + Base64.getEncoder().encodeToString(der)
                 + "\r\n-----END PRIVATE KEY-----\r\n";
         pipelineKey = Files.writeString(folder.resolve("pipeline"), pem, UTF_16).toString();
@@ -115,7 +119,8 @@ final class EncryptedStateTest {
         assertBadInput(cli.state("pull", "shop-dev"), "there is no stack shop-dev");
         assertBadInput(cli.state("pull", "../x"), "not a stack name");
         assertBadInput(cli.state("pull", Shop.STACK, "--context", "prod"), "no context prod");
-        assertBadInput(cli.state("pull", Shop.STACK, "--key", cli.kubeconfig().toString()), "not an X25519 private key");
+        assertBadInput(
+                cli.state("pull", Shop.STACK, "--key", cli.kubeconfig().toString()), "not an X25519 private key");
         assertBadInput(cli.output(Shop.STACK, "uri", "--key", statesKey), "it has password, url, zones");
         assertBadInput(cli.output(Shop.STACK, "-raw", "zones", "--key", statesKey), "use -json");
         assertBadInput(cli.output(Shop.STACK, "-raw"), "-raw needs the name");
@@ -134,11 +139,17 @@ final class EncryptedStateTest {
     private void readBy(boolean signed) {
         InfrastructureStack stack = world.shop.signed(world.shop.stack(2), "ada", "ben");
         stack.getSpec().outputReaders = List.of(pipelinePublicKey);
-        world.kube.client().resource(signed ? world.shop.signed(stack, "ada", "ben") : stack).update();
+        world.kube
+                .client()
+                .resource(signed ? world.shop.signed(stack, "ada", "ben") : stack)
+                .update();
     }
 
     private void publish() {
-        new OutputPublisher(world.kube.client(), new ShopAtWork(world).with(world.ports().plans(), custody)).publish();
+        new OutputPublisher(
+                        world.kube.client(),
+                        new ShopAtWork(world).with(world.ports().plans(), custody))
+                .publish();
     }
 
     private void store(long serial, String state) {

@@ -20,7 +20,8 @@ public record StateCli(Path kubeconfig) {
     }
 
     public static StateCli on(KubeServer server, Path folder) throws IOException {
-        return new StateCli(Files.writeString(folder.resolve("kubeconfig"), """
+        return new StateCli(Files.writeString(
+                folder.resolve("kubeconfig"), """
                 apiVersion: v1
                 kind: Config
                 current-context: test

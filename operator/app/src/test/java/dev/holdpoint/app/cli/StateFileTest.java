@@ -53,7 +53,8 @@ final class StateFileTest {
     void other_documents_of_the_engines_are_named() {
         assertRefused("{\"format_version\": \"1.0\", \"values\": {}}", "output of `show -json`");
         assertRefused("{\"version\": 3, \"backend\": {\"type\": \"s3\"}}", "only the backend's settings");
-        assertRefused("{\"version\": 3, \"serial\": 1, \"lineage\": \"l\", \"modules\": []}", "Terraform 0.11 or older");
+        assertRefused(
+                "{\"version\": 3, \"serial\": 1, \"lineage\": \"l\", \"modules\": []}", "Terraform 0.11 or older");
         assertRefused(STATE.replace("\"version\": 4", "\"version\": 5"), "only format 4");
         assertRefused(
                 "{\"serial\": 1, \"lineage\": \"l\", \"encrypted_data\": \"AA==\", \"encryption_version\": \"v0\"}",

@@ -2,7 +2,6 @@ package dev.holdpoint.app.reconcile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.function.Function;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.Withdrawal;
@@ -35,6 +34,7 @@ import java.time.InstantSource;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * The shop's change on its way to the engine: controller and attestor are the real ones and do all that they do in a

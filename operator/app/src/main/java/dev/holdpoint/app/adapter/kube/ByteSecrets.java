@@ -1,6 +1,5 @@
 package dev.holdpoint.app.adapter.kube;
 
-import java.util.Optional;
 import dev.holdpoint.app.port.Stalled;
 import dev.holdpoint.app.port.StateCustody;
 import dev.holdpoint.core.digest.Sha256;
@@ -15,6 +14,7 @@ import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * Bytes in immutable Secrets, cut into chunks because one Secret holds at most 1 MiB. A chunk is named by what it
@@ -90,8 +90,8 @@ final class ByteSecrets {
         ByteArrayOutputStream all = new ByteArrayOutputStream();
         for (String name : names) {
             all.writeBytes(find(name)
-                    .orElseThrow(() ->
-                            new Stalled("Secret " + namespace + "/" + name + " is missing; restore it from the backup")));
+                    .orElseThrow(() -> new Stalled(
+                            "Secret " + namespace + "/" + name + " is missing; restore it from the backup")));
         }
         return all.toByteArray();
     }
@@ -100,7 +100,10 @@ final class ByteSecrets {
     Optional<byte[]> find(String name) {
         return Optional.ofNullable(KubeFailure.of(
                         "read " + namespace + "/" + name,
-                        () -> client.secrets().inNamespace(namespace).withName(name).get()))
+                        () -> client.secrets()
+                                .inNamespace(namespace)
+                                .withName(name)
+                                .get()))
                 .map(Secret::getData)
                 .map(data -> data.get(KEY))
                 .map(Base64.getDecoder()::decode);

@@ -65,8 +65,8 @@ public final class StateClient implements AutoCloseable {
                 .filter(variable -> variable.getName().equals(Installation.STATES_KEY))
                 .map(variable -> Objects.requireNonNullElse(variable.getValue(), ""))
                 .findFirst()
-                .orElseThrow(() -> new Stalled("there is no Deployment operator with " + Installation.STATES_KEY + " in "
-                        + Places.SYSTEM + "; is Holdpoint installed on this cluster?"));
+                .orElseThrow(() -> new Stalled("there is no Deployment operator with " + Installation.STATES_KEY
+                        + " in " + Places.SYSTEM + "; is Holdpoint installed on this cluster?"));
     }
 
     /** The private keys for states as PEM; empty when they are in a KMS or the user may not read them. */
@@ -110,7 +110,8 @@ public final class StateClient implements AutoCloseable {
 
     /** Runs validation and admission, and stores nothing. */
     public void dryRun(InfrastructureChange change) {
-        KubeFailure.of("create the change", () -> client.resource(change).dryRun().create());
+        KubeFailure.of(
+                "create the change", () -> client.resource(change).dryRun().create());
     }
 
     /** The change as stored. */

@@ -52,7 +52,10 @@ public final class OutputPublisher {
             try {
                 publish(stack);
             } catch (Unavailable | Stalled e) {
-                LOG.warn("stack={} outputs not published: {}", stack.getMetadata().getName(), e.getMessage());
+                LOG.warn(
+                        "stack={} outputs not published: {}",
+                        stack.getMetadata().getName(),
+                        e.getMessage());
             }
         }
     }

@@ -1,6 +1,5 @@
 package dev.holdpoint.app.reconcile.controller;
 
-import dev.holdpoint.app.reconcile.chores.OutputPublisher;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.app.port.RunDesk;
 import dev.holdpoint.app.reconcile.Announcer;
@@ -14,6 +13,7 @@ import dev.holdpoint.app.reconcile.ThriftyRole;
 import dev.holdpoint.app.reconcile.chores.Chores;
 import dev.holdpoint.app.reconcile.chores.LeftRefs;
 import dev.holdpoint.app.reconcile.chores.Orphans;
+import dev.holdpoint.app.reconcile.chores.OutputPublisher;
 import dev.holdpoint.app.reconcile.pullrequest.PullRequestRole;
 import dev.holdpoint.app.reconcile.runs.DeskParts;
 import dev.holdpoint.app.reconcile.runs.RunBook;

@@ -7,6 +7,7 @@ import dev.holdpoint.app.derive.CloudEnvironment;
 import dev.holdpoint.app.derive.RoundDerivation;
 import dev.holdpoint.app.derive.RoundSources;
 import dev.holdpoint.app.derive.StackLock;
+import dev.holdpoint.app.derive.StackSecretValues;
 import dev.holdpoint.app.port.PushResult;
 import dev.holdpoint.app.port.RefMove;
 import dev.holdpoint.app.port.RunKind;
@@ -66,7 +67,7 @@ final class ControllerPerformer {
             case Step.BuildBranch build -> buildBranch(scene(seen), seen);
             case Step.MarkOpen open -> Outcome.status(s -> s.phase = Phase.Open);
             case Step.BeginPlanning begin -> beginPlanning(begin, seen);
-            case Step.StartPlan start -> startPlan(start, seen);
+            case Step.StartPlan start -> missingSecrets(RunKind.PLAN, seen).orElseGet(() -> startPlan(start, seen));
             case Step.StartRender start -> {
                 ports.runs().start(order(RunKind.RENDER, start.attempt(), seen));
                 yield Outcome.DONE;
@@ -86,17 +87,27 @@ final class ControllerPerformer {
                     PlanReport.refuse(s, seen, refuse.findings());
                 });
             }
-            case Step.StartApply apply -> {
-                RunOrder order = order(RunKind.APPLY, 1, seen);
-                next.giveWay(order.stack());
-                ports.runs().start(order);
-                yield Outcome.DONE;
-            }
+            case Step.StartApply apply -> missingSecrets(RunKind.APPLY, seen).orElseGet(() -> startApply(seen));
             case Step.Merge merge -> merge(scene(seen));
             case Step.CleanUp clean -> cleanUp(scene(seen));
             case Step.End end -> Outcome.status(s -> s.phase = Phases.phase(end.stage()));
             case Step.Wait wait -> Outcome.DONE;
         };
+    }
+
+    /** A missing Secret stalls the change with a message, instead of failing a pod. */
+    private Optional<Outcome> missingSecrets(RunKind kind, ControllerSeen seen) {
+        Scene scene = scene(seen);
+        return StackSecretValues.problem(
+                        ports.secrets(), scene.stack(), scene.settings().stack().getSpec(), kind)
+                .map(Outcome::stalled);
+    }
+
+    private Outcome startApply(ControllerSeen seen) {
+        RunOrder order = order(RunKind.APPLY, 1, seen);
+        next.giveWay(order.stack());
+        ports.runs().start(order);
+        return Outcome.DONE;
     }
 
     /** Where a plan would find no place, none is made. */

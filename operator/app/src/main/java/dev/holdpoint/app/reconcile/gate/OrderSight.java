@@ -90,7 +90,8 @@ final class OrderSight {
         if (plan.isEmpty() || standing.isEmpty()) {
             return Look.stops("the plan or the branch of this round is not as it was approved");
         }
-        secrets = StaticScan.sensitive(standing.get().tree());
+        secrets = StaticScan.sensitive(standing.get().tree())
+                .map(assignment.inputs().secrets()::and);
         String digest = Sha256.of(file).hex();
         if (!digest.equals(plan.get().getSpec().digest)
                 || !digest.equals(scene.change().getStatus().plan.digest)) {
