@@ -85,7 +85,10 @@ public final class ImportDerivation {
                 List.of(state),
                 Optional.of(sources.planJson()),
                 PlanBundle.read(sources.planFile())
-                        .flatMap(plan -> StaticScan.sensitive(sources.tree()).map(plan.secrets()::and))));
+                        .flatMap(plan -> StaticScan.sensitive(
+                                        sources.tree(),
+                                        sources.settings().stack().getSpec())
+                                .map(plan.secrets()::and))));
         Finding finding = RULE.ask(Tier.HIGH)
                 .saw("imports a state with " + managed.size() + (managed.size() == 1 ? " resource" : " resources")
                         + " at serial " + head.serial() + ".")

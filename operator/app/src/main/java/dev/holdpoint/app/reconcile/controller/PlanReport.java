@@ -43,7 +43,10 @@ final class PlanReport {
         plan.head = seen.branch().standing().orElseThrow().head();
         plan.lineage = sources.plan().getSpec().lineage;
         plan.serial = sources.plan().getSpec().serial;
-        plan.stateDigest = sources.plan().getSpec().stateDigest;
+        // Agents read the status, and the digest of a small state can confirm a guessed password.
+        plan.stateDigest = sources.settings().stack().getSpec().secrets == null
+                ? sources.plan().getSpec().stateDigest
+                : null;
         plan.tier = Phases.tier(template.tier());
         plan.required = preview.derived().asked().required();
         plan.signedTags = preview.derived().asked().signedTags();
@@ -53,7 +56,7 @@ final class PlanReport {
         plan.expires = template.expires().toString();
         status.plan = plan;
         status.tier = plan.tier;
-        status.summary = summary(template.actions());
+        status.summary = sources.change().getSpec().source.state == null ? summary(template.actions()) : "state import";
         status.approvals = "0/" + plan.required;
         status.findings = findings(preview.derived().verdict().findings());
     }

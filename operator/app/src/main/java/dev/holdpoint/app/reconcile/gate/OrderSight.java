@@ -90,7 +90,8 @@ final class OrderSight {
         if (plan.isEmpty() || standing.isEmpty()) {
             return Look.stops("the plan or the branch of this round is not as it was approved");
         }
-        secrets = StaticScan.sensitive(standing.get().tree())
+        secrets = StaticScan.sensitive(
+                        standing.get().tree(), scene.settings().stack().getSpec())
                 .map(assignment.inputs().secrets()::and);
         String digest = Sha256.of(file).hex();
         if (!digest.equals(plan.get().getSpec().digest)
@@ -108,8 +109,8 @@ final class OrderSight {
                 scene.change(),
                 scene.settings(),
                 scene.lifts(plan.get()),
-                scene.standing(plan.get()),
-                scene.remarks(plan.get()),
+                standing.get().rules(scene, plan.get()),
+                standing.get().remarks(scene, plan.get()),
                 plan.get(),
                 file,
                 planJson,
