@@ -12,6 +12,7 @@ import dev.holdpoint.app.port.RunDesk;
 import dev.holdpoint.app.port.ServerTime;
 import dev.holdpoint.app.port.Stalled;
 import dev.holdpoint.app.reconcile.ChangeReconciler;
+import dev.holdpoint.app.reconcile.Outlines;
 import dev.holdpoint.app.reconcile.RoleParts;
 import dev.holdpoint.app.retention.PlanShare;
 import dev.holdpoint.core.digest.Sha256;
@@ -99,7 +100,10 @@ abstract class RoleCommand implements Callable<Integer> {
                     files);
             handover.serve(new KubePodProof(client, desk, own), working.desk());
             Operator operator = new Operator(o -> o.withKubernetesClient(client).withCloseClientOnStop(false));
-            working.reconcilers().forEach((name, reconciler) -> operator.register(reconciler, it -> it.withName(name)));
+            // The SDK makes one store per class. Informers that share it take each other's new changes for old ones.
+            working.reconcilers()
+                    .forEach((name, reconciler) -> operator.register(
+                            reconciler, it -> it.withName(name).withItemStore(new Outlines())));
             operator.start();
             Thread watch = Thread.ofVirtual().name("watch").start(working.watch());
             Thread memory = Thread.ofVirtual().name("memory").start(new SpareHeap());

@@ -12,7 +12,7 @@ import io.javaoperatorsdk.operator.processing.event.source.informer.Transforming
  * Whoever needs more reads the change anew.
  */
 public final class Outlines extends TransformingItemStore<InfrastructureChange> {
-    Outlines() {
+    public Outlines() {
         super(Outlines::of);
     }
 
