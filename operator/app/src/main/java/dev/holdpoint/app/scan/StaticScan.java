@@ -18,6 +18,7 @@ import dev.holdpoint.core.scan.QuietChanges;
 import dev.holdpoint.core.scan.ScanFinding;
 import dev.holdpoint.core.scan.ScanLaw;
 import dev.holdpoint.core.scan.ScanReport;
+import dev.holdpoint.core.scan.SecretChanges;
 import dev.holdpoint.core.scan.SensitiveLiterals;
 import dev.holdpoint.core.scan.SharedModule;
 import dev.holdpoint.core.scan.SharedModules;
@@ -124,6 +125,11 @@ public final class StaticScan {
     /** What changes from one tree to the next and shows in no plan. */
     public static List<QuietChange> quiet(Tree before, Tree after, StackSpec stack) {
         return QuietChanges.between(before, after, loading(stack));
+    }
+
+    /** Why a change may not be planned with the stack's secrets; empty if it may, or if the stack has none. */
+    public static List<ScanFinding> secretChanges(Optional<Tree> before, Optional<Tree> after, StackSpec stack) {
+        return SecretChanges.between(before, after, loading(stack));
     }
 
     /** What only whoever reads a change would notice. */

@@ -20,7 +20,7 @@ import java.util.TreeMap;
  */
 public final class EngineSnapshot {
     /** More than that is a module that calls itself. */
-    private static final int MOST_MODULES = 2_000;
+    static final int MOST_MODULES = 2_000;
 
     private static final List<String> TERRAFORM = List.of(".tf", ".tf.json");
     private static final List<String> OPENTOFU = List.of(".tf", ".tf.json", ".tofu", ".tofu.json");

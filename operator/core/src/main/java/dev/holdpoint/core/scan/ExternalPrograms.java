@@ -16,11 +16,16 @@ public final class ExternalPrograms implements Rule {
     public void judge(Configuration all, Notes notes) {
         for (Source source : all.sources()) {
             for (Block block : source.objects()) {
-                if (TYPES.contains(block.label(0)) || hasPostRenderer(block)) {
+                if (starts(block)) {
                     note(all.law(), source.at(block.line()), block, notes);
                 }
             }
         }
+    }
+
+    /** Whether a resource or data source starts a program. */
+    static boolean starts(Block block) {
+        return TYPES.contains(block.label(0)) || hasPostRenderer(block);
     }
 
     /** A block in version 2 of the provider, and an attribute since version 3. */

@@ -9,6 +9,7 @@ import dev.holdpoint.core.scan.hcl.Body;
 import dev.holdpoint.core.scan.hcl.Expr;
 import dev.holdpoint.core.scan.hcl.HclReader;
 import dev.holdpoint.core.scan.hcl.HclReading;
+import dev.holdpoint.core.scan.hcl.Unreadable;
 import dev.holdpoint.core.text.Frozen;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -20,6 +21,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /** The configuration that one engine loads from a tree, and the values that files give to its variables. */
 final class LoadedTree {
@@ -28,7 +30,9 @@ final class LoadedTree {
     private final SortedMap<String, ModuleCall> calls = new TreeMap<>();
     private final Map<String, Expr> given = new TreeMap<>();
     private final Map<RepoPath, Body> read = new HashMap<>();
+    private final Map<RepoPath, Sha256> digests = new HashMap<>();
     private final Map<String, Body> folders = new HashMap<>();
+    private Optional<Sha256> assets = Optional.empty();
     private boolean whole = true;
     private Optional<Sha256> everything = Optional.empty();
 
@@ -175,17 +179,78 @@ final class LoadedTree {
                 .map(Sha256::of);
     }
 
+    /** Changes with what a file function returns. A template that calls such functions itself may read any file. */
+    Sha256 read(Expr.Call call, ModuleCall from) {
+        Optional<String> path = call.arguments().stream()
+                .findFirst()
+                .flatMap(it -> TreeFile.of(it, how.root(), Optional.of(from.folder())));
+        if (path.isEmpty()) {
+            return everything();
+        }
+        Sha256 content = digest(
+                file -> RepoPath.isWithin(file.text(), path.get()), !call.name().equals("fileset"));
+        return call.name().equals("templatefile") && readsFiles(path.get()) ? everything() : content;
+    }
+
+    private boolean readsFiles(String template) {
+        byte[] bytes = RepoPath.problem(template).isEmpty() ? tree.files().get(new RepoPath(template)) : null;
+        try {
+            return bytes != null
+                    && !PathReference.in(HclReader.template(new String(bytes, StandardCharsets.UTF_8)))
+                            .isEmpty();
+        } catch (Unreadable e) {
+            return true;
+        }
+    }
+
+    /** The file of a top-level block, or of a data source in a check. */
+    @SuppressWarnings("ReferenceEquality") // Two files may have equal blocks.
+    RepoPath fileOf(Block block) {
+        return read.entrySet().stream()
+                .filter(file ->
+                        !Source.inside(file.getValue(), other -> other == block).isEmpty())
+                .map(Map.Entry::getKey)
+                .findFirst()
+                .orElseThrow();
+    }
+
+    /** Changes with any file that a program may run or read: all but configuration, variable files, lock files and Markdown. */
+    Sha256 assets() {
+        if (assets.isEmpty()) {
+            assets = Optional.of(digest(
+                    file -> !read.containsKey(file)
+                            && !Source.isConfiguration(file.text())
+                            && !ConfigurationScan.isVariables(file.text())
+                            && !file.text().endsWith(".md")
+                            && !file.text().endsWith(SharedModules.LIST)
+                            && !file.segments().getLast().equals(".terraform.lock.hcl"),
+                    true));
+        }
+        return assets.get();
+    }
+
     /** Changes with any file of the tree. */
     Sha256 everything() {
         if (everything.isEmpty()) {
-            StringBuilder all = new StringBuilder();
-            tree.files()
-                    .forEach((path, content) -> all.append(path.text())
-                            .append('\0')
-                            .append(Sha256.of(content).hex())
-                            .append('\n'));
-            everything = Optional.of(Sha256.of(all.toString().getBytes(StandardCharsets.UTF_8)));
+            everything = Optional.of(digest(file -> true, true));
         }
         return everything.get();
+    }
+
+    private Sha256 digest(Predicate<RepoPath> files, boolean withContent) {
+        StringBuilder all = new StringBuilder();
+        tree.files().forEach((path, content) -> {
+            if (files.test(path)) {
+                all.append(path.text())
+                        .append('\0')
+                        .append(
+                                withContent
+                                        ? digests.computeIfAbsent(path, any -> Sha256.of(content))
+                                                .hex()
+                                        : "")
+                        .append('\n');
+            }
+        });
+        return Sha256.of(all.toString().getBytes(StandardCharsets.UTF_8));
     }
 }

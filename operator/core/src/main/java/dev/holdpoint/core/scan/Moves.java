@@ -26,7 +26,7 @@ final class Moves {
         }
     }
 
-    private static String address(Block moved, String attribute) {
+    static String address(Block moved, String attribute) {
         return moved.body()
                 .attribute(attribute)
                 .map(Attribute::value)

@@ -25,7 +25,7 @@ final class Provisioners implements Rule {
         }
     }
 
-    private static boolean runs(Block block) {
+    static boolean runs(Block block) {
         return isName(block.type()) || (block.type().equals("dynamic") && isName(block.label(0)));
     }
 

@@ -3,9 +3,11 @@ package dev.holdpoint.core.scan;
 import dev.holdpoint.core.change.RepoPath;
 import dev.holdpoint.core.scan.hcl.Attribute;
 import dev.holdpoint.core.scan.hcl.Block;
+import dev.holdpoint.core.scan.hcl.Expr;
+import java.util.List;
 import java.util.Optional;
 
-/** Checks that the variable files and plain variables of a stack fit its root module. */
+/** Checks that the variable files, plain variables and secret variables of a stack fit its root module. */
 final class VariableSettings implements Rule {
     private static final String FILE = "scan-var-file";
     private static final String VALUE = "scan-variable";
@@ -15,6 +17,46 @@ final class VariableSettings implements Rule {
         StackVariables variables = all.law().variables();
         variables.files().forEach(file -> file(all, file, notes));
         variables.values().forEach((name, value) -> value(all, name, value, notes));
+        variables.secrets().forEach(name -> secret(all, name, notes));
+    }
+
+    /** The engine marks values in the state only if the variable is sensitive. An unmarked old value would show in the diff after a rotation. */
+    private static void secret(Configuration all, String name, Notes notes) {
+        Place place = new Place("spec.secrets.variables", 0, 0);
+        for (Source source : rootFiles(all)) {
+            for (Block variable : declarations(source, name)) {
+                if (isTrue(variable, "sensitive") || isTrue(variable, "ephemeral")) {
+                    return;
+                }
+                place = source.at(variable.line());
+            }
+        }
+        notes.refuse(
+                VALUE,
+                place,
+                "the stack passes a secret to the variable " + Place.quoted(name)
+                        + ", which the root module does not declare as sensitive.",
+                "Ask a platform engineer to declare it with sensitive = true on the base branch.");
+    }
+
+    private static boolean isTrue(Block variable, String argument) {
+        return variable.body()
+                .attribute(argument)
+                .filter(it -> it.value() instanceof Expr.Scalar scalar
+                        && scalar.text().equals("true"))
+                .isPresent();
+    }
+
+    private static List<Source> rootFiles(Configuration all) {
+        return all.sources().stream()
+                .filter(source -> source.folder().equals(all.law().root()))
+                .toList();
+    }
+
+    private static List<Block> declarations(Source source, String name) {
+        return source.body().blocks("variable").stream()
+                .filter(variable -> variable.label(0).equals(name))
+                .toList();
     }
 
     private static void file(Configuration all, String file, Notes notes) {
@@ -36,14 +78,11 @@ final class VariableSettings implements Rule {
 
     /** The engine reports a variable that is not declared. */
     private static void value(Configuration all, String name, String value, Notes notes) {
-        for (Source source : all.sources()) {
-            for (Block variable : source.body().blocks("variable")) {
-                boolean meant = source.folder().equals(all.law().root())
-                        && variable.label(0).equals(name);
-                if (meant
-                        && StackVariables.parse(
-                                        value, variable.body().attribute("type").map(Attribute::value))
-                                .isEmpty()) {
+        for (Source source : rootFiles(all)) {
+            for (Block variable : declarations(source, name)) {
+                if (StackVariables.parse(
+                                value, variable.body().attribute("type").map(Attribute::value))
+                        .isEmpty()) {
                     notes.refuse(
                             VALUE,
                             source.at(variable.line()),

@@ -17,7 +17,7 @@ import dev.holdpoint.core.change.RepoPath;
 import dev.holdpoint.core.change.Tree;
 import dev.holdpoint.core.flow.Objection;
 import dev.holdpoint.core.flow.Source;
-import dev.holdpoint.core.scan.StackInputs;
+import dev.holdpoint.core.scan.ScanFinding;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -258,15 +258,18 @@ public final class ChangeBranch {
         findings.addAll(
                 switch (diff.after().tree()) {
                     case Tree.Reading.Refused refused -> objections(refused.findings());
-                    case Tree.Reading.Sound sound ->
-                        ports
-                                .rounds()
-                                .scan(sound.tree(), scene.settings().stack().getSpec())
-                                .stream()
-                                .map(it -> new Objection(it.rule(), it.place(), it.saw(), it.remedy()))
-                                .toList();
+                    case Tree.Reading.Sound sound -> scan(scene, diff, sound.tree());
                 });
         return findings;
+    }
+
+    private List<Objection> scan(Scene scene, ChangeDiff diff, Tree tree) {
+        StackSpec stack = scene.settings().stack().getSpec();
+        List<ScanFinding> refused = ports.rounds().scan(tree, stack);
+        return (refused.isEmpty() ? StaticScan.secretChanges(diff.baseTree(), Optional.of(tree), stack) : refused)
+                .stream()
+                        .map(it -> new Objection(it.rule(), it.place(), it.saw(), it.remedy()))
+                        .toList();
     }
 
     private ChangeDiff diff(Scene scene, String base, String commit) {
@@ -275,19 +278,8 @@ public final class ChangeBranch {
                 base,
                 commit,
                 List.copyOf(scene.repository().touched(base, commit).keySet()),
-                baseTrees.of(scene, base, () -> inputs(scene, stack, base)),
-                inputs(scene, stack, commit));
-    }
-
-    /** A stack's inputs at a commit, with the modules of other repositories that it lists. */
-    static StackInputs inputs(Scene scene, StackSpec stack, String commit) {
-        StackInputs own = StaticScan.inputs(path -> scene.repository().tree(commit, path), stack);
-        return own.tree() instanceof Tree.Reading.Sound(var tree)
-                ? new StackInputs(
-                        StaticScan.whole(tree, stack, module -> ModuleCommits.files(scene, module)),
-                        own.paths(),
-                        own.used())
-                : own;
+                baseTrees.of(scene, base, () -> ChangeDiff.inputs(scene, stack, base)),
+                ChangeDiff.inputs(scene, stack, commit));
     }
 
     private static String baseHead(Scene scene) {

@@ -1,5 +1,7 @@
 package dev.holdpoint.app.reconcile.scene;
 
+import dev.holdpoint.api.StackSpec;
+import dev.holdpoint.app.scan.StaticScan;
 import dev.holdpoint.core.change.Tree;
 import dev.holdpoint.core.scan.StackInputs;
 import java.util.List;
@@ -18,6 +20,22 @@ record ChangeDiff(String base, String commit, List<String> edited, StackInputs b
 
     /** Empty if it cannot be read. */
     Optional<Tree> baseTree() {
-        return before.tree() instanceof Tree.Reading.Sound(var files) ? Optional.of(files) : Optional.empty();
+        return files(before);
+    }
+
+    /** Empty if they cannot be read. */
+    static Optional<Tree> files(StackInputs inputs) {
+        return inputs.tree() instanceof Tree.Reading.Sound(var files) ? Optional.of(files) : Optional.empty();
+    }
+
+    /** A stack's inputs at a commit, with the modules of other repositories that it lists. */
+    static StackInputs inputs(Scene scene, StackSpec stack, String commit) {
+        StackInputs own = StaticScan.inputs(path -> scene.repository().tree(commit, path), stack);
+        return files(own)
+                .map(tree -> new StackInputs(
+                        StaticScan.whole(tree, stack, module -> ModuleCommits.files(scene, module)),
+                        own.paths(),
+                        own.used()))
+                .orElse(own);
     }
 }

@@ -7,17 +7,20 @@ import dev.holdpoint.app.scan.StaticScan;
 import dev.holdpoint.app.settings.RecordedStack;
 import dev.holdpoint.core.change.EditRules;
 import dev.holdpoint.core.change.EditScope;
+import dev.holdpoint.core.change.Tree;
 import dev.holdpoint.core.flow.Objection;
 import dev.holdpoint.core.scan.InputPaths;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 
 /** Finds the other stacks of a repository that a change's edits affect. Stacks come from the ledger, so only signed versions count. */
 final class OtherStacks {
     private final SettingsSource settings;
     private final Remembered<InputPaths> used = new Remembered<>();
+    private final Remembered<List<Objection>> secretChanges = new Remembered<>();
 
     OtherStacks(SettingsSource settings) {
         this.settings = settings;
@@ -28,7 +31,7 @@ final class OtherStacks {
         if (edited.isEmpty()) {
             return List.of();
         }
-        String key = stack.spec().repository + " " + stack.name() + " " + stack.version() + " " + commit;
+        String key = key(stack, commit);
         InputPaths paths = used.get(key)
                 .orElseGet(() -> StaticScan.inputs(path -> scene.repository().tree(commit, path), stack.spec())
                         .used());
@@ -67,8 +70,14 @@ final class OtherStacks {
                         "Open a separate change for that stack."))
                 .toList();
         String requester = scene.change().getSpec().requester;
-        if (!foreign.isEmpty() || allows(other.spec(), requester)) {
+        if (!foreign.isEmpty()) {
             return foreign;
+        }
+        if (allows(other.spec(), requester)) {
+            return other.spec().secrets == null
+                            || usedBy(scene, other, diff.base(), diff.edited()).isEmpty()
+                    ? List.of()
+                    : secrets(scene, diff, other);
         }
         return usedBy(scene, other, baseHead, diff.edited()).stream()
                 .limit(1)
@@ -79,6 +88,27 @@ final class OtherStacks {
                                 + " may not request changes to that stack.",
                         "Leave the file unchanged, or ask the platform team to add the requester to that stack."))
                 .toList();
+    }
+
+    /** Once merged, an edit is part of the other stack's base, and its next plan runs it with its secrets. */
+    private List<Objection> secrets(Scene scene, ChangeDiff diff, RecordedStack other) {
+        String key = key(other, diff.commit());
+        List<Objection> found = secretChanges.get(key).orElseGet(() -> compare(scene, diff, other));
+        secretChanges.put(key, found);
+        return found;
+    }
+
+    private static List<Objection> compare(Scene scene, ChangeDiff diff, RecordedStack other) {
+        Optional<Tree> after = ChangeDiff.files(ChangeDiff.inputs(scene, other.spec(), diff.commit()));
+        Optional<Tree> before = ChangeDiff.files(ChangeDiff.inputs(scene, other.spec(), diff.base()));
+        return StaticScan.secretChanges(before, after, other.spec()).stream()
+                .map(it -> new Objection(
+                        it.rule(), it.place(), "in the stack " + other.name() + ", " + it.saw(), it.remedy()))
+                .toList();
+    }
+
+    private static String key(RecordedStack stack, String commit) {
+        return stack.spec().repository + " " + stack.name() + " " + stack.version() + " " + commit;
     }
 
     /** Whether a stack lists a requester, by name or by a name that ends in {@code :*}. */

@@ -1,0 +1,200 @@
+package dev.holdpoint.core.scan;
+
+import dev.holdpoint.core.change.Tree;
+import dev.holdpoint.core.scan.SecretExposure.Kind;
+import dev.holdpoint.core.scan.SecretExposure.Site;
+import dev.holdpoint.core.scan.SymbolicValue.Shape;
+import dev.holdpoint.core.scan.hcl.Attribute;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Keeps a stack's secrets from unreviewed code. A plan runs before anybody has read the change, so it must use secrets exactly as the
+ * base branch does: no provider block, external program or use of a secret may be new or changed, nor any value that flows into one.
+ */
+public final class SecretChanges {
+    private static final String PROVIDER = "scan-secret-provider";
+    private static final String PROGRAM = "scan-secret-program";
+    private static final String USE = "scan-secret-use";
+    private static final String UNKNOWN = "scan-secret-unknown";
+    private static final String REMEDY =
+            "This stack has secrets, and a plan runs before review. Leave this edit out, or ask a"
+                    + " platform engineer to commit it to the base branch.";
+
+    private static final int MAX_STEPS = 1_000_000;
+    private static final int MAX_DEPTH = 100;
+
+    private final Declarations before;
+    private final Declarations after;
+    private final Notes notes = new Notes();
+    private int steps;
+
+    private SecretChanges(Declarations before, Declarations after) {
+        this.before = before;
+        this.after = after;
+    }
+
+    /**
+     * The refusals; none on a stack without secrets.
+     *
+     * @param before empty if it cannot be read
+     * @param after likewise
+     */
+    public static List<ScanFinding> between(Optional<Tree> before, Optional<Tree> after, Loading how) {
+        if (!how.variables().hasSecrets()
+                || (after.isPresent() && before.map(Tree::digest).equals(after.map(Tree::digest)))) {
+            return List.of();
+        }
+        try {
+            return new SecretChanges(load(before, "before", how), load(after, "after", how)).compare();
+        } catch (Undecidable e) {
+            return List.of(new ScanFinding(
+                    UNKNOWN,
+                    "(all)",
+                    0,
+                    0,
+                    "the scan cannot tell where the stack's secrets go: " + e.getMessage() + ".",
+                    REMEDY,
+                    ScanFinding.Weight.REFUSE));
+        }
+    }
+
+    private static Declarations load(Optional<Tree> tree, String when, Loading how) {
+        return tree.map(files -> new LoadedTree(files, how))
+                .filter(loaded -> loaded.isWhole() && loaded.calls().size() < EngineSnapshot.MOST_MODULES)
+                .map(Declarations::new)
+                .orElseThrow(() -> new Undecidable("the configuration " + when + " the change cannot be read"));
+    }
+
+    private List<ScanFinding> compare() {
+        Map<String, Site> old = SecretExposure.of(before, before);
+        Map<String, Site> now = SecretExposure.of(after, before);
+        now.forEach((key, site) -> changed(site, Optional.ofNullable(old.get(key))));
+        old.forEach((key, site) -> left(site, Optional.ofNullable(now.get(key))));
+        return notes.report().refused();
+    }
+
+    private void changed(Site site, Optional<Site> old) {
+        if (old.filter(it -> it.value().digest().equals(site.value().digest())).isPresent()) {
+            return;
+        }
+        String how = old.isEmpty() ? " is new." : " changes, or a value that flows into it does.";
+        switch (site.kind()) {
+            case PROVIDER -> refuse(PROVIDER, after, site, "", name(site) + how);
+            case PROGRAM ->
+                refuse(
+                        PROGRAM,
+                        after,
+                        site,
+                        "",
+                        name(site) + " runs a program that "
+                                + (old.isEmpty() ? "is new." : "changes, or whose arguments or files change."));
+            case READ -> refuse(USE, after, site, "", name(site) + " takes a secret and" + how);
+            case RESOURCE, EXPRESSION -> uses(site, old.map(Site::value));
+        }
+    }
+
+    private void uses(Site site, Optional<SymbolicValue> old) {
+        SymbolicValue now = site.value();
+        if (now.isSecret()
+                && old.filter(it -> it.isSecret() && !it.context().equals(now.context()))
+                        .isPresent()) {
+            refuse(
+                    USE,
+                    after,
+                    site,
+                    "",
+                    name(site) + " takes a secret, and "
+                            + (site.kind() == Kind.RESOURCE
+                                    ? "its provider, its ignore_changes or an argument that names a destination changes."
+                                    : "its sensitivity changes."));
+            return;
+        }
+        now.members().forEach((argument, value) -> {
+            Optional<SymbolicValue> was = old.map(it -> it.members().get(argument));
+            if (!isCovered(value, was, false, 0)) {
+                refuse(
+                        USE,
+                        after,
+                        site,
+                        argument,
+                        Place.quoted(argument) + " of " + name(site)
+                                + (was.filter(SymbolicValue::isSecret).isEmpty()
+                                        ? " is a new use of a secret, or of an attribute that may contain one."
+                                        : " uses a secret, and that expression or one of its inputs changes."));
+            }
+        });
+    }
+
+    /** A resource's state keeps its secret, where a change could read it once the configuration no longer shows that. */
+    private void left(Site old, Optional<Site> now) {
+        if (old.kind() == Kind.PROVIDER
+                && now.isEmpty()
+                && after.same(old.module()).isPresent()) {
+            refuse(PROVIDER, before, old, "", name(old) + " is removed.");
+        }
+        if (old.kind() != Kind.RESOURCE || !old.value().isSecret()) {
+            return;
+        }
+        if (!before.relocations(old.block(), old.module()).containsAll(after.relocations(old.block(), old.module()))) {
+            refuse(USE, before, old, "", name(old) + " takes a secret, and is moved or imported.");
+        }
+        now.ifPresent(site -> old.value().members().forEach((argument, value) -> {
+            Optional<SymbolicValue> kept =
+                    Optional.ofNullable(site.value().members().get(argument));
+            boolean reported = kept.filter(it -> !isCovered(it, Optional.of(value), false, 0))
+                    .isPresent();
+            if (!argument.equals("for_each") && !reported && !isCovered(value, kept, true, 0)) {
+                refuse(
+                        USE,
+                        after,
+                        site,
+                        argument,
+                        Place.quoted(argument) + " of " + name(site)
+                                + " no longer takes its secret, which stays in the state.");
+            }
+        }));
+    }
+
+    /**
+     * Whether every use of a secret in one value is also in the other.
+     *
+     * @param fewerInstances whether the other value may lack elements of a {@code for_each}
+     */
+    private boolean isCovered(SymbolicValue value, Optional<SymbolicValue> by, boolean fewerInstances, int depth) {
+        if (++steps > MAX_STEPS || depth > MAX_DEPTH) {
+            throw new Undecidable("its values are too large or too deeply nested");
+        }
+        if (!value.isSecret()
+                || by.filter(it -> it.digest().equals(value.digest())).isPresent()) {
+            return true;
+        }
+        if (by.isEmpty()
+                || value.shape() == Shape.OPAQUE
+                || value.shape() != by.get().shape()
+                || !value.context().equals(by.get().context())) {
+            return false;
+        }
+        return value.members().entrySet().stream().allMatch(member -> {
+            Optional<SymbolicValue> other =
+                    Optional.ofNullable(by.get().members().get(member.getKey()));
+            return (other.isEmpty() && fewerInstances && value.shape() == Shape.ANY_OF)
+                    || isCovered(member.getValue(), other, fewerInstances, depth + 1);
+        });
+    }
+
+    private static String name(Site site) {
+        return Place.quoted(
+                site.module().path() + Declarations.address(site.block()).replaceFirst("^resource\\.", ""));
+    }
+
+    private void refuse(String rule, Declarations in, Site site, String argument, String saw) {
+        int line = site.block()
+                .body()
+                .attribute(argument)
+                .map(Attribute::line)
+                .orElse(site.block().line());
+        notes.refuse(rule, Place.of(in.tree().fileOf(site.block()), line), saw, REMEDY);
+    }
+}
