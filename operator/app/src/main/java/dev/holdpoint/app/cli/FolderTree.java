@@ -4,6 +4,8 @@ import dev.holdpoint.core.change.Tree;
 import dev.holdpoint.core.change.TreeEntry;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -21,25 +23,42 @@ import java.util.regex.Pattern;
  */
 final class FolderTree {
     private static final Set<String> NOT_READ = Set.of(".terraform", "terraform.d");
-    private static final int LINK = 0120000;
     private static final Pattern CONFIGURATION = Pattern.compile("\\.(tf|tofu|tfvars)(\\.json)?$");
 
     private FolderTree() {}
 
-    static Tree.Reading read(Path folder) throws IOException {
-        return Tree.read(entries(folder, true));
+    /** Lists a path of a checkout as {@code Repository.tree} lists one of a commit. */
+    static List<TreeEntry> list(Path root, String path, boolean engines) {
+        try {
+            Path at = root;
+            for (String name : path.isEmpty() ? new String[0] : path.split("/", -1)) {
+                at = at.resolve(name);
+                if (!Files.isDirectory(at, LinkOption.NOFOLLOW_LINKS)) {
+                    return Files.exists(at, LinkOption.NOFOLLOW_LINKS)
+                            ? List.of(entry(
+                                    raw(root, at),
+                                    at,
+                                    Files.readAttributes(at, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS)))
+                            : List.of();
+                }
+            }
+            return entries(root, at, engines, true);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /**
-     * The same without what only lies beside a configuration: the engine's own folders, which are there wherever it was run, and
-     * links and large files that no engine loads.
+     * The files of a module from another repository.
+     *
+     * @param engines false to leave out the engine's own folders, and links and large files that no engine loads
      */
-    static Tree.Reading configuration(Path folder) throws IOException {
-        return Tree.read(entries(folder, false));
+    static List<TreeEntry> entries(Path folder, boolean engines) throws IOException {
+        return entries(folder, folder, engines, false);
     }
 
-    /** @param engines false for what {@link #configuration} leaves out */
-    static List<TreeEntry> entries(Path folder, boolean engines) throws IOException {
+    /** @param links whether links that lead to a file or folder beside them in the checkout are always listed */
+    private static List<TreeEntry> entries(Path root, Path folder, boolean engines, boolean links) throws IOException {
         List<TreeEntry> entries = new ArrayList<>();
         Files.walkFileTree(folder, new SimpleFileVisitor<>() {
             @Override
@@ -47,7 +66,7 @@ final class FolderTree {
                 String name = at.equals(folder) ? "" : at.getFileName().toString();
                 if (NOT_READ.contains(name)) {
                     if (engines) {
-                        entries.add(new TreeEntry(raw(folder, at) + "/any", TreeEntry.REGULAR, new byte[0]));
+                        entries.add(new TreeEntry(raw(root, at) + "/any", TreeEntry.REGULAR, new byte[0]));
                     }
                     return FileVisitResult.SKIP_SUBTREE;
                 }
@@ -57,10 +76,11 @@ final class FolderTree {
             @Override
             public FileVisitResult visitFile(Path at, BasicFileAttributes attributes) throws IOException {
                 boolean beside = !engines
+                        && !(links && attributes.isSymbolicLink() && staysInside(root, at))
                         && !CONFIGURATION.matcher(at.toString()).find()
                         && (!attributes.isRegularFile() || attributes.size() > Tree.MAX_FILE);
                 if (!beside && !at.getFileName().toString().equals(".git")) {
-                    entries.add(entry(raw(folder, at), at, attributes));
+                    entries.add(entry(raw(root, at), at, attributes));
                 }
                 return entries.size() > Tree.MAX_FILES ? FileVisitResult.TERMINATE : FileVisitResult.CONTINUE;
             }
@@ -68,9 +88,18 @@ final class FolderTree {
         return entries;
     }
 
+    private static boolean staysInside(Path root, Path link) throws IOException {
+        return Files.exists(link)
+                && !Files.readSymbolicLink(link).isAbsolute()
+                && link.toRealPath().startsWith(root)
+                && !link.startsWith(link.toRealPath());
+    }
+
     private static TreeEntry entry(String raw, Path file, BasicFileAttributes attributes) throws IOException {
         if (!attributes.isRegularFile()) {
-            return new TreeEntry(raw, LINK, new byte[0]);
+            String target =
+                    attributes.isSymbolicLink() ? Files.readSymbolicLink(file).toString() : "";
+            return new TreeEntry(raw, TreeEntry.LINK, target.getBytes(StandardCharsets.UTF_8));
         }
         try (InputStream in = Files.newInputStream(file, LinkOption.NOFOLLOW_LINKS)) {
             return new TreeEntry(raw, TreeEntry.REGULAR, in.readNBytes(Tree.MAX_FILE + 1));

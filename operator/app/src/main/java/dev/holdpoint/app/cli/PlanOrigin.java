@@ -105,7 +105,7 @@ final class PlanOrigin {
                     + (path(stack).isEmpty() ? "" : ", and the stack's path is " + path(stack)));
         }
         try {
-            Tree.Reading own = FolderTree.configuration(folder.toRealPath());
+            Tree.Reading own = new Checkout(folder.toRealPath(), path(stack)).inputs(stack, false);
             return switch (own instanceof Tree.Reading.Sound(var tree) ? modules.with(tree, stack, false) : own) {
                 case Tree.Reading.Sound(var tree) -> tree;
                 case Tree.Reading.Refused(var findings) ->

@@ -14,6 +14,7 @@ import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -27,7 +28,7 @@ import picocli.CommandLine.Spec;
 @Command(
         mixinStandardHelpOptions = true,
         description = {
-            "Reads the configuration in a stack's folder and says what of it may not be planned, without running any of it.",
+            "Checks a root module, and the modules and files that it uses in its repository, without running any code.",
             "Exit 0 when it may be planned, 4 when not."
         })
 public final class ScanCommand implements Callable<Integer> {
@@ -50,6 +51,13 @@ public final class ScanCommand implements Callable<Integer> {
                     + " and providers are not compared with a list")
     private Path stack;
 
+    @Option(
+            names = "--base",
+            paramLabel = "DIR",
+            description = "a checkout of the repository before the change; on a stack with secrets, provider blocks,"
+                    + " programs and uses of secrets are compared with it")
+    private Path base;
+
     @Mixin
     private ModuleFolders modules;
 
@@ -61,7 +69,11 @@ public final class ScanCommand implements Callable<Integer> {
         if (!Files.isDirectory(folder)) {
             throw new CommandLine.ParameterException(spec.commandLine(), folder + " is no folder");
         }
-        ScanReport report = scan(FolderTree.read(folder.toRealPath()));
+        if (base != null && stack == null) {
+            throw new CommandLine.ParameterException(
+                    spec.commandLine(), "--base needs --stack, which names the secrets");
+        }
+        ScanReport report = scan();
         switch (output) {
             case text -> printText(report);
             case json -> printJson(report);
@@ -70,9 +82,11 @@ public final class ScanCommand implements Callable<Integer> {
         return report.isClean() ? Exit.DONE : Exit.REFUSED;
     }
 
-    private ScanReport scan(Tree.Reading own) {
+    private ScanReport scan() throws IOException {
         StackSpec given = stack == null ? new StackSpec() : stackSpec();
-        return switch (own instanceof Tree.Reading.Sound(Tree tree) ? whole(tree, given) : own) {
+        Checkout checkout = Checkout.around(folder, given.path);
+        given.path = checkout.path();
+        ScanReport report = switch (read(checkout, given)) {
             case Tree.Reading.Refused(List<EditFinding> findings) ->
                 new ScanReport(
                         findings.stream()
@@ -82,8 +96,42 @@ public final class ScanCommand implements Callable<Integer> {
                         List.of(),
                         List.of());
             case Tree.Reading.Sound(Tree tree) ->
-                stack == null ? StaticScan.withoutStack(tree) : StaticScan.of(tree, given);
+                stack == null ? StaticScan.withoutStack(tree, given.path) : withStack(tree, given);
         };
+        return new ScanReport(
+                fromModule(report.refused(), checkout),
+                fromModule(report.permitted(), checkout),
+                fromModule(report.recorded(), checkout));
+    }
+
+    private ScanReport withStack(Tree tree, StackSpec given) throws IOException {
+        ScanReport report = StaticScan.of(tree, given);
+        if (base == null || !report.isClean()) {
+            return report;
+        }
+        if (!Files.isDirectory(base.resolve(given.path))) {
+            throw new CommandLine.ParameterException(
+                    spec.commandLine(),
+                    base.resolve(given.path) + " is no folder; --base names the root of a checkout");
+        }
+        Optional<Tree> before =
+                read(new Checkout(base.toRealPath(), given.path), given) instanceof Tree.Reading.Sound(var files)
+                        ? Optional.of(files)
+                        : Optional.empty();
+        return new ScanReport(
+                StaticScan.secretChanges(before, Optional.of(tree), given), report.permitted(), report.recorded());
+    }
+
+    private static List<ScanFinding> fromModule(List<ScanFinding> findings, Checkout checkout) {
+        return findings.stream()
+                .map(f -> new ScanFinding(
+                        f.rule(), checkout.fromModule(f.file()), f.line(), f.column(), f.saw(), f.remedy(), f.weight()))
+                .toList();
+    }
+
+    private Tree.Reading read(Checkout checkout, StackSpec given) throws IOException {
+        Tree.Reading own = checkout.inputs(given, true);
+        return own instanceof Tree.Reading.Sound(Tree tree) ? whole(tree, given) : own;
     }
 
     private Tree.Reading whole(Tree tree, StackSpec given) {
@@ -94,13 +142,9 @@ public final class ScanCommand implements Callable<Integer> {
         }
     }
 
-    /** The folder is the root module itself, wherever the stack has it in its repository. */
     private StackSpec stackSpec() {
         try {
-            StackSpec read =
-                    PlanCase.spec(stack, "InfrastructureStack", StackSpec.class).spec();
-            read.path = "";
-            return read;
+            return PlanCase.spec(stack, "InfrastructureStack", StackSpec.class).spec();
         } catch (PlanCase.BadInput e) {
             throw new CommandLine.ParameterException(spec.commandLine(), e.getMessage(), e);
         }

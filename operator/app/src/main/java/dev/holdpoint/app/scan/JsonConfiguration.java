@@ -27,6 +27,7 @@ final class JsonConfiguration {
             Map.entry(
                     "terraform",
                     Map.of("backend", 1, "cloud", 0, "encryption", 0, "required_providers", 0, "provider_meta", 1)),
+            Map.entry("language", Map.of("compatible_with", 0)),
             Map.entry("resource", OF_OBJECT),
             Map.entry("data", OF_OBJECT),
             Map.entry("ephemeral", OF_OBJECT),

@@ -143,4 +143,54 @@ final class ScanCommandTest {
         assertThat(ran.exit()).isEqualTo(4);
         assertThat(ran.out()).contains("scan-engine-folder").doesNotContain(".git/config");
     }
+
+    private Path write(String path, String text) throws IOException {
+        Files.createDirectories(temp.resolve(path).getParent());
+        return Files.writeString(temp.resolve(path), text);
+    }
+
+    @Test
+    void modules_elsewhere_in_the_checkout_are_scanned_and_named_from_the_root_module() throws IOException {
+        Path folder = write("stacks/shop/main.tf", "module \"a\" {\n source = \"../../modules/a\"\n}\n")
+                .getParent();
+        write("modules/a/main.tf", "terraform {\n cloud {}\n}\n");
+        write("stacks/other/main.tf", "not read {");
+        String finding = "refused    scan-cloud-block: ../../modules/a/main.tf:2:";
+
+        assertThat(scan(folder).out()).as("no repository around it").contains("scan-module-source: main.tf:2:");
+        assertThat(scan(folder, "--stack", write("stack.yaml", STACK)).out())
+                .startsWith(finding)
+                .endsWith("1 finding(s)\n");
+        write(".git/HEAD", "");
+        assertThat(scan(folder).out()).startsWith(finding).endsWith("1 finding(s)\n");
+    }
+
+    @Test
+    void the_uses_of_secrets_are_compared_with_a_base() throws IOException {
+        Path stack = write("stack.yaml", STACK + "  secrets: {variables: [{name: token, secret: a, key: b}]}\n");
+        String declared = "variable \"token\" { sensitive = true }\n";
+        write("old/stacks/shop/main.tf", declared);
+        Path folder = write("new/stacks/shop/main.tf", declared).getParent();
+        assertThat(scan(folder, "--stack", stack, "--base", temp.resolve("old")).exit())
+                .isZero();
+
+        write("new/stacks/shop/more.tf.json", "{\"output\": {\"x\": {\"value\": \"${nonsensitive(var.token)}\"}}}");
+        assertThat(scan(folder, "--stack", stack, "--base", temp.resolve("old")).out())
+                .contains("scan-secret-use: more.tf.json:1:");
+
+        write("new/stacks/shop/main.tf", "variable \"token\" {}\n");
+        assertThat(scan(folder, "--stack", stack).out()).contains("scan-variable: main.tf:1:", "sensitive = true");
+    }
+
+    @Test
+    void a_byte_order_mark_a_backend_a_lock_file_and_a_language_block_are_accepted() throws IOException {
+        folder("main.tf", "\uFEFFterraform {\r\n  backend \"s3\" {\r\n    bucket = \"a\"\r\n  }\r\n}\r\n");
+        folder("terraform.tfvars", "\uFEFFa = 1\r\n");
+        folder(".terraform.lock.hcl", "");
+        Path folder = folder("versions.tofu", "language {\n  compatible_with {\n    opentofu = \">= 1.12\"\n  }\n}\n");
+        assertThat(scan(folder).exit()).isZero();
+
+        folder("versions.tofu", "language {\n  other {}\n}\n");
+        assertThat(scan(folder).out()).contains("scan-unknown-setting: versions.tofu:2:");
+    }
 }

@@ -10,6 +10,7 @@ import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.app.reconcile.scene.ChangeBranch;
 import dev.holdpoint.app.reconcile.scene.Scene;
+import dev.holdpoint.app.runner.ApplyGate.Opening;
 import dev.holdpoint.app.shop.Processes;
 import dev.holdpoint.app.shop.Shop;
 import dev.holdpoint.core.change.RepoPath;
@@ -206,5 +207,26 @@ class SharedPathsTest {
         sign(Shop.STACK, stack -> stack.varFiles = List.of("../envs/prod.tfvars"));
 
         assertRefused(world.change(Phase.Open), "scan-var-file", "envs/prod.tfvars", "does not exist");
+    }
+
+    @Test
+    void all_roles_derive_the_same_review_while_other_stacks_change() throws IOException {
+        push("other/main.tf", "module \"shop\" {\n  source = \"../shop\"\n}\n");
+        sign("other", stack -> {});
+        ShopAtWork shop = new ShopAtWork(world);
+        shop.publish();
+        assertThat(world.git.atServer(
+                        "show", "holdpoint/agents/more-memory:.holdpoint/changes/agents/more-memory/REVIEW.md"))
+                .contains("Stack other also uses shop/more.tf");
+
+        sign("other", stack -> stack.path = "elsewhere");
+        sign("third", stack -> stack.path = "shop");
+        push("other/main.tf", "");
+        shop.vote("ada", 1, "approve");
+        shop.attest();
+        shop.name(ShopAtWork.POD);
+
+        assertThat(shop.change().getStatus().round).isEqualTo(1);
+        assertThat(shop.open(shop.assignment())).isInstanceOf(Opening.Go.class);
     }
 }

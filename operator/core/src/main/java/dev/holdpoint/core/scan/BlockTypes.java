@@ -7,6 +7,7 @@ public final class BlockTypes {
     /** Type, and how many labels a block of it has. */
     public static final Map<String, Integer> LABELS = Map.ofEntries(
             Map.entry("terraform", 0),
+            Map.entry("language", 0),
             Map.entry("provider", 1),
             Map.entry("resource", 2),
             Map.entry("data", 2),

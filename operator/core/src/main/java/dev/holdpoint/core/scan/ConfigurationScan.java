@@ -87,8 +87,7 @@ public final class ConfigurationScan {
                         "scan-hidden-text",
                         Place.of(path, at),
                         why,
-                        "Write the file as plain UTF-8 without a byte order mark; in a string, write an unusual"
-                                + " character as \\uXXXX.");
+                        "Save the file as UTF-8; in a string, write an unusual" + " character as \\uXXXX.");
             case SourceText.Plain(String text) -> {
                 HclReading reading = !path.text().endsWith(".json")
                         ? HclReader.read(text)

@@ -41,7 +41,7 @@ final class EngineFiles implements Rule {
                         "scan-state-file",
                         place,
                         "a state beside the configuration would be offered to the backend in place of the registered one.",
-                        "Remove the file; ask a platform engineer to import the state into custody.");
+                        "Remove the file; a platform engineer can import it with `holdpoint state import`.");
             } else if (name.equals(LOCK)) {
                 notes.record(
                         "scan-lock-file", place, "a dependency lock; it selects the versions of downloaded providers.");

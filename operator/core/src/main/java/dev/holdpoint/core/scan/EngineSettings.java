@@ -7,10 +7,12 @@ import java.util.Set;
 /** What a {@code terraform} block may say. A plain backend may stay: a run overrides it, and the plan proves it. */
 final class EngineSettings implements Rule {
     private static final Set<String> ARGUMENTS = Set.of("required_version", "experiments");
+    private static final Set<String> LANGUAGE = Set.of("edition", "experiments");
 
     @Override
     public void judge(Configuration all, Notes notes) {
         for (Source source : all.sources()) {
+            source.body().blocks("language").forEach(language -> language(source, language, notes));
             for (Block terraform : source.body().blocks("terraform")) {
                 terraform.body().blocks().forEach(block -> judge(source.at(block.line()), block, notes));
                 for (Attribute attribute : terraform.body().attributes()) {
@@ -22,20 +24,30 @@ final class EngineSettings implements Rule {
         }
     }
 
+    /** OpenTofu 1.12 states the versions that a module works with in this block. */
+    private static void language(Source source, Block language, Notes notes) {
+        language.body().attributes().stream()
+                .filter(attribute -> !LANGUAGE.contains(attribute.name()))
+                .forEach(attribute -> unknown(source.at(attribute.line()), attribute.name(), notes));
+        language.body().blocks().stream()
+                .filter(block -> !block.type().equals("compatible_with"))
+                .forEach(block -> unknown(source.at(block.line()), block.type(), notes));
+    }
+
     private static void judge(Place place, Block block, Notes notes) {
         switch (block.type()) {
             case "cloud" ->
                 notes.refuse(
                         "scan-cloud-block",
                         place,
-                        "a cloud block moves state and runs to another service, past every hold.",
-                        "Remove the block; the stack's state is in the operator's custody.");
+                        "a cloud block moves state and runs to another service, which bypasses the approval.",
+                        "Remove the block; Holdpoint stores the stack's state.");
             case "encryption" ->
                 notes.refuse(
                         "scan-encryption-block",
                         place,
                         "an encryption block can start a program while the engine initialises.",
-                        "Remove the block; states and plans are encrypted in custody.");
+                        "Remove the block; Holdpoint encrypts stored states and plans itself.");
             case "backend" ->
                 notes.record(
                         "scan-backend",

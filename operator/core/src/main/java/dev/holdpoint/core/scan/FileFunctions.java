@@ -15,7 +15,7 @@ import java.util.Set;
 final class FileFunctions implements Rule {
     private static final String RULE = "scan-file-function";
     private static final String REMEDY =
-            "Name the file by a literal path inside the repository, as \"${path.module}/files/NAME\".";
+            "Name the file by a literal path below the module, as \"${path.module}/files/NAME\", or elsewhere in the repository.";
     private static final Set<String> READS = Set.of(
             "file",
             "fileexists",

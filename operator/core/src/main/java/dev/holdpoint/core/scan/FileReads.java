@@ -34,7 +34,7 @@ final class FileReads implements Rule {
                                 source.at(attribute.line()),
                                 Place.quoted(block.label(0))
                                         + " reads a path that is computed or leads out of the tree.",
-                                "Name the file by a literal path inside the repository, as \"${path.module}/files/NAME\".");
+                                "Name the file by a literal path below the module, as \"${path.module}/files/NAME\", or elsewhere in the repository.");
                     }
                 }
             }

@@ -37,7 +37,7 @@ final class KnownBlocks implements Rule {
 
     private static void remember(Notes notes, Place place, String type) {
         switch (type) {
-            case "import" -> notes.record("scan-import", place, "an existing thing is taken under management.");
+            case "import" -> notes.record("scan-import", place, "an existing resource is imported.");
             case "moved" -> notes.record("scan-moved", place, "a resource gets another address.");
             case "removed" -> notes.record("scan-removed", place, "a resource leaves the configuration.");
             case "check" -> notes.record("scan-check", place, "a check that warns and never stops an apply.");

@@ -56,7 +56,11 @@ public final class SensitiveLiterals {
             if (!variables && Source.ending(file.getKey()).isEmpty()) {
                 continue;
             }
-            switch (read(path, variables, new String(file.getValue(), StandardCharsets.UTF_8), json)) {
+            switch (read(
+                    path,
+                    variables,
+                    SourceText.withoutByteOrderMark(new String(file.getValue(), StandardCharsets.UTF_8)),
+                    json)) {
                 case HclReading.Bad bad -> {
                     return Optional.empty();
                 }

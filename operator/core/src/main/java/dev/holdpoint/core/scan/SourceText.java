@@ -30,8 +30,9 @@ sealed interface SourceText {
                     .decode(ByteBuffer.wrap(bytes))
                     .toString();
         } catch (CharacterCodingException e) {
-            return whole("it is not UTF-8.");
+            return whole("it is not UTF-8, which the engines require.");
         }
+        text = withoutByteOrderMark(text);
         int line = 1;
         int column = 0;
         for (int at = 0; at < text.length(); ) {
@@ -48,6 +49,11 @@ sealed interface SourceText {
             }
         }
         return new Plain(text);
+    }
+
+    /** Windows editors write one, and the engines skip it. */
+    static String withoutByteOrderMark(String text) {
+        return text.startsWith("\uFEFF") ? text.substring(1) : text;
     }
 
     private static boolean hides(int c) {

@@ -378,13 +378,19 @@ final class AttackCorpusTest {
 
     @ParameterizedTest
     @ValueSource(
-            strings = {"\uFEFFlocals {}\n", "locals {} # \u202E\n", "locals {} # \u200B\n", "# \u0007\n", "# a\rb\n"})
+            strings = {
+                "\uFEFF\uFEFFlocals {}\n",
+                "locals {} # \u202E\n",
+                "locals {} # \u200B\n",
+                "# \u0007\n",
+                "# a\rb\n"
+            })
     void text_that_hides_something_is_refused(String main) {
         refuses("scan-hidden-text", "main.tf", main);
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"state_store \"x\" {}\n", "x = 1\n", "resource \"aws_vpc\" {}\n", "language {}\n"})
+    @ValueSource(strings = {"state_store \"x\" {}\n", "x = 1\n", "resource \"aws_vpc\" {}\n", "dialect {}\n"})
     void a_block_that_the_scan_does_not_know_is_refused(String main) {
         refuses("scan-unknown-block", "main.tf", main);
     }
