@@ -100,6 +100,11 @@ spec:
                     maximum: 1000.0
                     minimum: 1.0
                     type: integer
+                  minCount:
+                    description: "The percentage applies only to plans that destroy at least this many resources. Default: 2 if percent is set, otherwise 3."
+                    maximum: 1000.0
+                    minimum: 1.0
+                    type: integer
                   percent:
                     maximum: 100.0
                     minimum: 1.0

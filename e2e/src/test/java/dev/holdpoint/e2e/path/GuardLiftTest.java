@@ -74,7 +74,7 @@ final class GuardLiftTest {
         place.ask(removal("in-time"));
         place.await("in-time", Phase.AwaitingApproval);
         assertThat(place.voter("ben").page("in-time", "REVIEW.md"))
-                .contains("the guard 'retired' covers it. People lifted it for " + THING);
+                .contains("the guard 'retired' covers it. People lifted it for `" + THING + "`");
         place.approve("in-time");
         Place.until(
                 () -> "two votes are counted, it is " + place.told("in-time"),

@@ -1,6 +1,7 @@
 package dev.holdpoint.api;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Max;
 import io.fabric8.generator.annotation.Min;
 
@@ -14,4 +15,10 @@ public final class MassDestroySpec {
     @Min(1)
     @Max(100)
     public Integer percent;
+
+    @Min(1)
+    @Max(1000)
+    @JsonPropertyDescription("The percentage applies only to plans that destroy at least this many resources."
+            + " Default: 2 if percent is set, otherwise 3.")
+    public Integer minCount;
 }

@@ -3,6 +3,7 @@ package dev.holdpoint.app.cli;
 import dev.holdpoint.app.review.Dossier;
 import dev.holdpoint.app.review.RuleBook;
 import dev.holdpoint.app.review.SarifJson;
+import dev.holdpoint.app.review.Sentences;
 import dev.holdpoint.app.review.VerdictJson;
 import dev.holdpoint.core.plan.Counts;
 import dev.holdpoint.core.verdict.Verdict;
@@ -20,8 +21,8 @@ import picocli.CommandLine.Spec;
 @Command(
         mixinStandardHelpOptions = true,
         description = {
-            "Judges a plan without any cluster. Exit 0 when nobody needs to be asked, 3 when humans must decide,",
-            "4 when it is refused, 2 when something cannot be read."
+            "Checks a plan; needs no cluster. Exit code 0: no approval needed, 3: approval required,",
+            "4: refused, 2: bad input."
         })
 public final class CheckCommand implements Callable<Integer> {
     /** How results are printed. */
@@ -43,7 +44,7 @@ public final class CheckCommand implements Callable<Integer> {
             description = "format of the result (default: ${DEFAULT-VALUE})")
     private Output output = Output.text;
 
-    @Option(names = "--explain", paramLabel = "RULE", description = "says what a rule is about, and judges nothing")
+    @Option(names = "--explain", paramLabel = "RULE", description = "explain a rule instead of checking a plan")
     private String explain;
 
     /**
@@ -80,6 +81,10 @@ public final class CheckCommand implements Callable<Integer> {
                         Counts.of(dossier.seen().plan()));
             case sarif -> SarifJson.of(dossier.verdict(), input.place(), version());
         };
+        if (output != Output.text) {
+            // These formats have no field for notes, and a guard that matches nothing must not go unseen.
+            dossier.unmatchedGuards().forEach(note -> err().println("Note: " + Sentences.visible(note) + "."));
+        }
         PrintWriter out = out();
         out.print(text);
         out.flush();

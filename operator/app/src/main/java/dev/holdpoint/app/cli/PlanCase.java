@@ -6,7 +6,6 @@ import dev.holdpoint.api.PolicySpec;
 import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.app.adapter.catalog.CatalogFiles;
 import dev.holdpoint.app.adapter.cel.CelRules;
-import dev.holdpoint.app.adapter.engine.PlanJson;
 import dev.holdpoint.app.adapter.engine.StateJson;
 import dev.holdpoint.app.derive.Calendars;
 import dev.holdpoint.app.derive.Disposal;
@@ -16,12 +15,12 @@ import dev.holdpoint.app.derive.SettingsTerms;
 import dev.holdpoint.app.review.Dossier;
 import dev.holdpoint.app.review.Redactor;
 import dev.holdpoint.app.review.Subject;
+import dev.holdpoint.app.settings.TextEncoding;
 import dev.holdpoint.core.apply.Calendar;
 import dev.holdpoint.core.approval.Electorate;
 import dev.holdpoint.core.approval.Parsed;
 import dev.holdpoint.core.approval.Quorum;
 import dev.holdpoint.core.plan.Plan;
-import dev.holdpoint.core.plan.PlanReading;
 import dev.holdpoint.core.plan.StateReading;
 import dev.holdpoint.core.verdict.Verdict;
 import dev.holdpoint.core.verdict.check.Checks;
@@ -32,6 +31,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
 import java.net.URISyntaxException;
+import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
@@ -66,23 +66,22 @@ final class PlanCase {
             description = "the InfrastructureStack; without it production is assumed")
     private Path stack;
 
-    @Option(names = "--policy", paramLabel = "FILE", description = "a ChangePolicy; may be given several times")
+    @Option(names = "--policy", paramLabel = "FILE", description = "a file with ChangePolicy objects; repeatable")
     private List<Path> policies = new ArrayList<>();
 
-    @Option(names = "--guard", paramLabel = "FILE", description = "a DeletionGuard; may be given several times")
+    @Option(names = "--guard", paramLabel = "FILE", description = "a file with DeletionGuard objects; repeatable")
     private List<Path> guards = new ArrayList<>();
 
     @Option(
             names = "--state",
             paramLabel = "FILE",
-            description = "the registered state, as state pull prints it; without it state-lost is not judged")
+            description = "the current state, from state pull; needed to detect a plan made without it")
     private Path state;
 
     @Option(
             names = "--change",
             paramLabel = "FILE",
-            description =
-                    "the InfrastructureChange with its declared intent; without it undeclared-effect is not judged")
+            description = "the InfrastructureChange; needed to compare the plan with its declared intent")
     private Path change;
 
     @Mixin
@@ -133,7 +132,7 @@ final class PlanCase {
                 stack == null ? Optional.empty() : Optional.of(spec(stack, "InfrastructureStack", StackSpec.class));
         List<SpecFile<PolicySpec>> policyFiles = new ArrayList<>();
         for (Path file : policies) {
-            policyFiles.add(spec(file, "ChangePolicy", PolicySpec.class));
+            policyFiles.addAll(specs(file, "ChangePolicy", PolicySpec.class));
         }
         List<PolicySpec> policySpecs = policyFiles.stream().map(SpecFile::spec).toList();
         List<PolicySpec> counting =
@@ -163,7 +162,7 @@ final class PlanCase {
                 verdict.tier(),
                 verdict instanceof Verdict.Refused ? Quorum.nobody() : quorum)));
         new StandingRemarks(policyFiles, stackFile.map(SpecFile::spec), now)
-                .of(seen, verdict).stream().map(redactor::sentence).forEach(remarks::add);
+                .of(seen, verdict).stream().map(redactor::ownSentence).forEach(remarks::add);
         Dossier dossier = new Dossier(
                 seen,
                 verdict,
@@ -191,7 +190,8 @@ final class PlanCase {
         names.removeAll(given.stream().map(SpecFile::name).toList());
         return names.isEmpty()
                 ? ""
-                : "Not judged by policies that it lists and no --policy gives: " + String.join(", ", names) + ". ";
+                : "Not checked against these policies of the stack (give them with --policy): "
+                        + String.join(", ", names) + ". ";
     }
 
     private SpecFile<ChangeSpec> changeFile() throws BadInput {
@@ -199,7 +199,7 @@ final class PlanCase {
         boolean named = NAME.matcher(file.name()).matches()
                 && (file.namespace().isEmpty() || NAME.matcher(file.namespace()).matches());
         if (!named || file.spec().title == null || file.spec().reasoning == null || file.spec().requester == null) {
-            throw new BadInput(change + " holds a change without a proper name, title, reasoning or requester");
+            throw new BadInput(change + " contains a change without a valid name, title, reasoning or requester");
         }
         return file;
     }
@@ -219,30 +219,29 @@ final class PlanCase {
     private Map<String, GuardSpec> guards(Optional<String> stackName) throws BadInput {
         Map<String, GuardSpec> all = new TreeMap<>();
         for (Path file : guards) {
-            SpecFile<GuardSpec> guard = spec(file, "DeletionGuard", GuardSpec.class);
-            if (stackName.isPresent() && !stackName.get().equals(guard.spec().stack)) {
-                throw new BadInput(file + " guards the stack " + guard.spec().stack + ", not " + stackName.get());
+            for (SpecFile<GuardSpec> guard : specs(file, "DeletionGuard", GuardSpec.class)) {
+                if (stackName.isPresent() && !stackName.get().equals(guard.spec().stack)) {
+                    throw new BadInput(file + " guards the stack " + guard.spec().stack + ", not " + stackName.get());
+                }
+                if (all.put(guard.name(), guard.spec()) != null) {
+                    throw new BadInput(file + ": DeletionGuard '" + guard.name()
+                            + "' is given twice, and one would replace the other; give each guard its own name");
+                }
             }
-            all.put(guard.name(), guard.spec());
         }
         return all;
     }
 
-    /** As it comes: a plan of ten thousand things is larger than all that is kept of it. */
     private Plan readPlan() throws BadInput {
         try (InputStream in = plan.equals("-") ? System.in : Files.newInputStream(Path.of(plan))) {
-            return switch (PlanJson.read(in)) {
-                case PlanReading.Sound(var read) -> read;
-                case PlanReading.Unreadable(var where, var why) ->
-                    throw new BadInput("the plan " + plan + " cannot be read (" + where + "): " + why);
-            };
+            return PlanInput.read(plan, in);
         } catch (IOException e) {
             throw unreadable(plan, e);
         }
     }
 
     private Registered readState() throws BadInput {
-        return switch (StateJson.read(bytes(state))) {
+        return switch (StateJson.read(text(state).getBytes(StandardCharsets.UTF_8))) {
             case StateReading.Sound(var read) ->
                 new Registered.At(read, !read.managed().isEmpty());
             case StateReading.Unreadable(var where, var why) ->
@@ -250,10 +249,27 @@ final class PlanCase {
         };
     }
 
+    /** The only object of a kind in a file. */
     static <T> SpecFile<T> spec(Path file, String kind, Class<T> type) throws BadInput {
-        return switch (SpecFile.read(new String(bytes(file), StandardCharsets.UTF_8), kind, type)) {
-            case Parsed.Ok<SpecFile<T>>(var read) -> read;
-            case Parsed.Bad<SpecFile<T>>(var reason) -> throw new BadInput(file + ": " + reason);
+        List<SpecFile<T>> all = specs(file, kind, type);
+        if (all.size() > 1) {
+            throw new BadInput(
+                    file + " contains " + all.size() + " objects of kind " + kind + "; give a file with one");
+        }
+        return all.getFirst();
+    }
+
+    private static <T> List<SpecFile<T>> specs(Path file, String kind, Class<T> type) throws BadInput {
+        return switch (SpecFile.read(text(file), kind, type)) {
+            case Parsed.Ok<List<SpecFile<T>>>(var read) -> read;
+            case Parsed.Bad<List<SpecFile<T>>>(var reason) -> throw new BadInput(file + ": " + reason);
+        };
+    }
+
+    private static String text(Path file) throws BadInput {
+        return switch (TextEncoding.decode(bytes(file))) {
+            case Parsed.Ok<String>(var text) -> text;
+            case Parsed.Bad<String>(var reason) -> throw new BadInput(file + ": " + reason);
         };
     }
 
@@ -274,6 +290,7 @@ final class PlanCase {
                 switch (problem) {
                     case NoSuchFileException none -> "there is no file " + file;
                     case AccessDeniedException denied -> "you may not read " + file;
+                    case CharacterCodingException coding -> file + " is not valid UTF-16; save it as UTF-8";
                     case IOException other -> "cannot read " + file + ": " + other.getMessage();
                 });
     }

@@ -17,7 +17,7 @@ final class PlanVoters {
     @Option(
             names = "--roster",
             paramLabel = "FILE",
-            description = "the ApproverRoster; without it nobody knows who may approve, and whether they are enough")
+            description = "the ApproverRoster; shows who may approve, and whether there are enough of them")
     private Path roster;
 
     /** For people; empty without a roster. */

@@ -14,7 +14,7 @@ import picocli.CommandLine.Spec;
 /** {@code review PLAN.json}: the Markdown that a reviewer would get in the pull request. */
 @Command(
         mixinStandardHelpOptions = true,
-        description = "Prints the review of a plan as Markdown. Exit codes as of check.")
+        description = "Prints the review of a plan as Markdown. Exit codes are those of check.")
 public final class ReviewCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec;
@@ -25,8 +25,7 @@ public final class ReviewCommand implements Callable<Integer> {
     @Option(
             names = "-o",
             paramLabel = "text|json",
-            description =
-                    "json: the plan.json that lies beside the review, and has what that leaves out (default: ${DEFAULT-VALUE})")
+            description = "json: the redacted plan.json that accompanies the review (default: ${DEFAULT-VALUE})")
     private Output output = Output.text;
 
     private enum Output {

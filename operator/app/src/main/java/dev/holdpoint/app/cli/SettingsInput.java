@@ -3,12 +3,12 @@ package dev.holdpoint.app.cli;
 import dev.holdpoint.api.ApproverRoster;
 import dev.holdpoint.app.settings.CanonicalSettings;
 import dev.holdpoint.app.settings.SettingsFile;
+import dev.holdpoint.app.settings.TextEncoding;
 import dev.holdpoint.core.approval.Parsed;
 import dev.holdpoint.core.approval.Roster;
 import dev.holdpoint.core.digest.Sha256;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -41,10 +41,16 @@ final class SettingsInput {
         }
     }
 
+    String text(Path file) {
+        return switch (TextEncoding.decode(bytes(file))) {
+            case Parsed.Ok<String>(var text) -> text;
+            case Parsed.Bad<String>(var reason) -> throw wrong(file + ": " + reason);
+        };
+    }
+
     List<HasMetadata> objects(Path file) {
         try {
-            List<HasMetadata> objects =
-                    SettingsFile.read(file.toString(), new String(bytes(file), StandardCharsets.UTF_8));
+            List<HasMetadata> objects = SettingsFile.read(file.toString(), text(file));
             if (objects.isEmpty()) {
                 throw wrong(file + " has no document in it");
             }

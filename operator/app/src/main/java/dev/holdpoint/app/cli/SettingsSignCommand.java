@@ -15,7 +15,6 @@ import dev.holdpoint.core.approval.SshSignature;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -68,7 +67,7 @@ public final class SettingsSignCommand implements Callable<Integer> {
         CanonicalSettings texts = new CanonicalSettings();
         List<HasMetadata> objects = input.objects(file);
         Optional<ApproverRoster> roster = input.roster(file, objects);
-        String text = new String(input.bytes(file), StandardCharsets.UTF_8);
+        String text = input.text(file);
         for (int i = 0; i < objects.size(); i++) {
             if (objects.get(i) instanceof ChangePolicy policy) {
                 Optional<String> problem =

@@ -1,53 +1,92 @@
 package dev.holdpoint.app.cli;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.StreamReadFeature;
-import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.exc.MismatchedInputException;
-import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.holdpoint.api.Holdpoint;
+import dev.holdpoint.app.settings.AddressPatterns;
 import dev.holdpoint.app.settings.KindSchema;
 import dev.holdpoint.app.settings.WholeItems;
 import dev.holdpoint.app.settings.WrongField;
+import dev.holdpoint.app.settings.YamlDocuments;
 import dev.holdpoint.core.approval.Parsed;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 
 /**
- * One of our kinds as a file, exactly as in the cluster. Only the spec is bound: the Kubernetes classes would start slowly.
+ * One Holdpoint object from a file. Only the spec is bound, because the Kubernetes classes are slow to load.
  *
- * @param namespace of the object; empty for cluster-scoped kinds
- * @param name of the object
- * @param spec what it says
+ * @param namespace empty for cluster-scoped kinds
  */
 record SpecFile<T>(String namespace, String name, T spec) {
-    private static final YAMLMapper YAML = YAMLMapper.builder()
-            .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
-            .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
-            .build();
+    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final String VERSION = Holdpoint.GROUP + "/" + Holdpoint.VERSION;
 
-    /** Reads one object of a kind, or says what it is instead or which field is wrong. */
-    static <T> Parsed<SpecFile<T>> read(String yaml, String kind, Class<T> type) {
-        JsonNode object;
-        try {
-            object = YAML.readTree(yaml);
-        } catch (MismatchedInputException e) {
+    private static final Set<String> KINDS = Set.of(
+            "ApproverRoster",
+            "ChangeRepository",
+            "InfrastructureStack",
+            "ChangePolicy",
+            "DeletionGuard",
+            "InfrastructureChange");
+
+    /** All objects of one kind in a file, at least one. Other kinds are skipped, unless they look like a misspelt one of ours. */
+    static <T> Parsed<List<SpecFile<T>>> read(String yaml, String kind, Class<T> type) {
+        List<JsonNode> objects;
+        switch (YamlDocuments.read(yaml)) {
+            case Parsed.Bad<List<JsonNode>>(var reason) -> {
+                return new Parsed.Bad<>(reason);
+            }
+            case Parsed.Ok<List<JsonNode>>(var all) -> objects = all;
+        }
+        if (objects.stream().noneMatch(object -> is(object, kind))) {
             return new Parsed.Bad<>(
-                    "line " + line(e) + ": another document follows; give each object in a file of its own");
-        } catch (JsonProcessingException e) {
-            return new Parsed.Bad<>(WrongField.words("line " + line(e), e));
+                    objects.isEmpty() ? "the file is empty" : "it contains no " + kind + " of " + VERSION);
         }
-        String version = Holdpoint.GROUP + "/" + Holdpoint.VERSION;
-        if (!object.path("kind").asText().equals(kind)
-                || !object.path("apiVersion").asText().equals(version)) {
-            return new Parsed.Bad<>("it holds no " + kind + " of " + version);
+        List<SpecFile<T>> found = new ArrayList<>();
+        for (int i = 0; i < objects.size(); i++) {
+            JsonNode object = objects.get(i);
+            String where = objects.size() == 1 ? "" : "document " + (i + 1) + ": ";
+            if (is(object, kind)) {
+                switch (one(object, kind, type)) {
+                    case Parsed.Ok<SpecFile<T>>(var read) -> found.add(read);
+                    case Parsed.Bad<SpecFile<T>>(var reason) -> {
+                        return new Parsed.Bad<>(where + reason);
+                    }
+                }
+            } else if (isMisspelt(object)) {
+                return new Parsed.Bad<>(
+                        where + "unknown kind '" + object.path("kind").asText() + "' of apiVersion '"
+                                + object.path("apiVersion").asText() + "'; expected " + kind + " of " + VERSION);
+            }
         }
-        if (!object.path("spec").isObject()) {
-            return new Parsed.Bad<>("spec: expected fields");
+        return new Parsed.Ok<>(found);
+    }
+
+    private static boolean is(JsonNode object, String kind) {
+        return object.path("kind").asText().equals(kind)
+                && object.path("apiVersion").asText().equals(VERSION);
+    }
+
+    private static boolean isMisspelt(JsonNode object) {
+        String version = object.path("apiVersion").asText();
+        return KINDS.contains(object.path("kind").asText())
+                ? !version.equals(VERSION)
+                : version.isEmpty() || version.startsWith(Holdpoint.GROUP);
+    }
+
+    private static <T> Parsed<SpecFile<T>> one(JsonNode object, String kind, Class<T> type) {
+        Optional<String> stray = YamlDocuments.strayField(object);
+        if (stray.isPresent() || !object.path("spec").isObject()) {
+            return new Parsed.Bad<>(stray.orElse("spec: expected fields"));
         }
         try {
-            T spec = YAML.treeToValue(object.path("spec"), type);
+            T spec = JSON.treeToValue(object.path("spec"), type);
             return WholeItems.problem(spec)
                     .or(() -> KindSchema.of(kind).problem(object.path("spec")))
+                    .or(() -> AddressPatterns.problem(spec))
                     .<Parsed<SpecFile<T>>>map(Parsed.Bad::new)
                     .orElseGet(() -> new Parsed.Ok<>(new SpecFile<>(
                             object.path("metadata").path("namespace").asText(),
@@ -56,11 +95,5 @@ record SpecFile<T>(String namespace, String name, T spec) {
         } catch (JsonProcessingException e) {
             return new Parsed.Bad<>(WrongField.words("spec", e));
         }
-    }
-
-    private static String line(JsonProcessingException problem) {
-        return problem.getLocation() == null
-                ? "?"
-                : Integer.toString(problem.getLocation().getLineNr());
     }
 }

@@ -27,13 +27,15 @@ record StandingRemarks(List<SpecFile<PolicySpec>> policies, Optional<StackSpec> 
             List<StandingRuleSpec> rules = policy.spec().standing == null ? List.of() : policy.spec().standing;
             for (StandingRuleSpec rule : rules) {
                 String name = "the standing rule " + rule.name + " of ChangePolicy " + policy.name();
-                remarks.add(SettingsTerms.standing(rule)
-                        .objection(seen, verdict)
-                        .or(() -> ended(rule))
-                        .or(() -> others(policy, verdict))
-                        .map(why -> name + " does not cover this plan: " + why)
-                        .orElse(name + " covers this plan until " + rule.until + ", as far as a plan tells; that people"
-                                + " signed it, and how often it was used, is unproven without the ledger"));
+                remarks.add(
+                        SettingsTerms.standing(rule)
+                                .objection(seen, verdict)
+                                .or(() -> ended(rule))
+                                .or(() -> others(policy, verdict))
+                                .map(why -> name + " does not cover this plan: " + why)
+                                .orElse(
+                                        name + " covers this plan until " + rule.until
+                                                + ", as far as a plan tells; its signatures and its use so far can only be checked with the ledger"));
             }
         }
         return remarks;

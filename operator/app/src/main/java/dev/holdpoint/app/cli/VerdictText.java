@@ -25,7 +25,7 @@ final class VerdictText {
         Sentences.summary(dossier.seen().plan())
                 .ifPresent(summary -> out.append(summary).append('\n'));
         out.append(plain(dossier.place().strip())).append('\n');
-        dossier.remarks()
+        dossier.notes()
                 .forEach(remark -> out.append("Note: ").append(plain(remark)).append(".\n"));
         List<Finding> findings = dossier.verdict().findings().stream()
                 .filter(finding -> finding.notChecked().isEmpty())

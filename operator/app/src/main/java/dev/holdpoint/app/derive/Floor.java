@@ -28,7 +28,10 @@ public final class Floor {
         if (stack.floor.massDestroy != null) {
             MassDestroySpec own = stack.floor.massDestroy;
             floor.massDestroy.count = own.count == null ? floor.massDestroy.count : own.count;
-            floor.massDestroy.percent = own.percent == null ? floor.massDestroy.percent : own.percent;
+            if (own.percent != null || own.minCount != null) {
+                floor.massDestroy.percent = own.percent;
+                floor.massDestroy.minCount = own.minCount;
+            }
         }
         List<PolicySpec> all = new ArrayList<>(policies);
         all.add(floor);

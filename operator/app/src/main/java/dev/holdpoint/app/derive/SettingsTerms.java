@@ -79,17 +79,19 @@ public final class SettingsTerms {
     }
 
     private static Terms.MassDestroy massDestroy(List<PolicySpec> policies) {
-        Terms.MassDestroy limit = null;
-        for (PolicySpec policy : policies) {
-            MassDestroySpec spec = policy.massDestroy;
-            Terms.MassDestroy one = spec == null
-                    ? Terms.MassDestroy.DEFAULT
-                    : new Terms.MassDestroy(
-                            spec.count == null ? Terms.MassDestroy.DEFAULT.count() : spec.count,
-                            spec.percent == null ? Terms.MassDestroy.DEFAULT.percent() : spec.percent);
-            limit = limit == null ? one : limit.and(one);
-        }
-        return limit == null ? Terms.MassDestroy.DEFAULT : limit;
+        return policies.stream()
+                .map(policy -> policy.massDestroy == null ? Terms.MassDestroy.DEFAULT : massDestroy(policy.massDestroy))
+                .reduce(Terms.MassDestroy::and)
+                .orElse(Terms.MassDestroy.DEFAULT);
+    }
+
+    private static Terms.MassDestroy massDestroy(MassDestroySpec spec) {
+        Terms.Share share = spec.percent == null
+                ? Terms.MassDestroy.DEFAULT.shares().getFirst()
+                : new Terms.Share(spec.percent, Terms.MassDestroy.STATED_MINIMUM);
+        return new Terms.MassDestroy(
+                spec.count == null ? Terms.MassDestroy.DEFAULT.count() : spec.count,
+                List.of(spec.minCount == null ? share : new Terms.Share(share.percent(), spec.minCount)));
     }
 
     private static Terms.Permits permits(Optional<PermitsSpec> spec) {

@@ -9,6 +9,7 @@ import dev.holdpoint.core.verdict.Verdict;
 import dev.holdpoint.core.verdict.evidence.Case;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Everything that a review and a redacted plan are made from.
@@ -54,6 +55,16 @@ public record Dossier(
     public Dossier on(StackSpec stack) {
         boolean count = stack.forgeReviews == ForgeReviews.Count;
         return new Dossier(seen, verdict, quorum, standing, redactor, subject, place, remarks, count);
+    }
+
+    /** The remarks, and notes on guard entries that match nothing. */
+    public List<String> notes() {
+        return Stream.concat(unmatchedGuards().stream(), remarks.stream()).toList();
+    }
+
+    /** One note for each guard with entries that match no resource. */
+    public List<String> unmatchedGuards() {
+        return UnmatchedGuards.notes(seen, redactor);
     }
 
     Plan plan() {

@@ -37,6 +37,10 @@ public final class Redactor {
 
     private static final String KEY_TO_WRITE = "[\"(put the key here)\"]";
 
+    /** Rules whose sentences Holdpoint writes itself. Custom rules and the scan pass on other people's text. */
+    private static final Set<String> OWN_WORDS =
+            RuleBook.names().stream().filter(rule -> !rule.equals("own-rule")).collect(Collectors.toSet());
+
     /** Characters of a text of which a few are to be shown. */
     private static final int WINDOW = 8_192;
 
@@ -155,7 +159,7 @@ public final class Redactor {
      * A sentence of Holdpoint's own, which quotes every value between backticks. Masking one of its fixed words because a secret
      * happens to equal it would mangle the sentence and give the secret away.
      */
-    String ownSentence(String text) {
+    public String ownSentence(String text) {
         boolean[] quoted = {false};
         return aroundAddresses(text, between -> {
             String[] parts = taint.scrub(Patterns.scrub(taint.scrub(between, true)), true)
@@ -213,6 +217,7 @@ public final class Redactor {
 
     /** A finding, as it may leave. */
     public Finding finding(Finding raw) {
+        UnaryOperator<String> sentence = OWN_WORDS.contains(raw.rule()) ? this::ownSentence : this::sentence;
         return new Finding(
                 raw.rule(),
                 raw.severity(),
@@ -220,10 +225,10 @@ public final class Redactor {
                 raw.type().isEmpty() && raw.effect().isEmpty() ? sentence(raw.address()) : address(raw.address()),
                 raw.effect(),
                 raw.type(),
-                sentence(withoutShort(raw.saw(), shortOnes.getOrDefault(raw.address(), Set.of()))),
+                sentence.apply(withoutShort(raw.saw(), shortOnes.getOrDefault(raw.address(), Set.of()))),
                 raw.why(),
                 raw.remedy().stream()
-                        .map(this::sentence)
+                        .map(sentence)
                         .map(step -> HIDDEN_KEY.matcher(step).replaceAll(KEY_TO_WRITE))
                         .toList(),
                 raw.nextActor());

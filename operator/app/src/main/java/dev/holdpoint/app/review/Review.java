@@ -111,7 +111,7 @@ public final class Review {
     }
 
     private void remarks() {
-        List<String> lines = dossier.remarks().stream()
+        List<String> lines = dossier.notes().stream()
                 .filter(remark -> !(ReviewClosing.canBeApproved(dossier) && HowToApprove.shows(remark)))
                 .map(Page::note)
                 .toList();

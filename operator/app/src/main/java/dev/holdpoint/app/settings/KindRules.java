@@ -20,33 +20,50 @@ final class KindRules {
 
     private static final int FIRST_YEAR = 2026;
 
-    private static final Map<String, Predicate<JsonNode>> RULES = Map.of(
-            "timestamp(self.from) < timestamp(self.until)",
-            self -> moment(self.path("from").asText())
-                    .isBefore(moment(self.path("until").asText())),
-            "timestamp(self.taken) <= timestamp(self.restored)",
-            self -> !moment(self.path("taken").asText())
-                    .isAfter(moment(self.path("restored").asText())),
-            "timestamp(self).getFullYear() >= 2026",
-            self -> isToCome(self.asText()),
-            "timestamp(self + 'T00:00:00Z').getFullYear() >= 2026",
-            self -> isToCome(self.asText() + "T00:00:00Z"),
-            "self.all(one, self.exists_one(other, other.name == one.name))",
-            self -> self.valueStream().map(one -> one.path("name")).distinct().count() == self.size(),
-            "self.effects.exists(e, e == 'Update') == has(self.attributes)",
-            self -> self.path("effects")
-                            .valueStream()
-                            .anyMatch(effect -> effect.asText().equals("Update"))
-                    == self.hasNonNull("attributes"),
-            "self.all(type, type.matches('^[a-z][a-z0-9_]*$'))",
-            self -> self.valueStream().allMatch(type -> type.asText().matches("[a-z][a-z0-9_]*")),
-            "self.matches('^(Z|(UTC|GMT|UT)([+-](0?[0-9]|1[0-8]))?)$') || timestamp('2026-01-01T00:00:00Z').getHours(self) >= 0",
-            self -> !ZoneId.of(self.asText()).getId().isEmpty(),
-            "!has(self.disposable) || self.stage != 'Production'",
-            self -> !self.hasNonNull("disposable")
-                    || !self.path("stage").asText("Production").equals("Production"),
-            "has(self.addresses) || has(self.types) || has(self.holds)",
-            self -> self.hasNonNull("addresses") || self.hasNonNull("types") || self.hasNonNull("holds"));
+    private static final Map<String, Predicate<JsonNode>> RULES = Map.ofEntries(
+            Map.entry(
+                    "timestamp(self.from) < timestamp(self.until)",
+                    self -> moment(self.path("from").asText())
+                            .isBefore(moment(self.path("until").asText()))),
+            Map.entry(
+                    "timestamp(self.taken) <= timestamp(self.restored)",
+                    self -> !moment(self.path("taken").asText())
+                            .isAfter(moment(self.path("restored").asText()))),
+            Map.entry("timestamp(self).getFullYear() >= 2026", self -> isToCome(self.asText())),
+            Map.entry(
+                    "timestamp(self + 'T00:00:00Z').getFullYear() >= 2026",
+                    self -> isToCome(self.asText() + "T00:00:00Z")),
+            Map.entry(
+                    "self.all(one, self.exists_one(other, other.name == one.name))",
+                    self -> self.valueStream()
+                                    .map(one -> one.path("name"))
+                                    .distinct()
+                                    .count()
+                            == self.size()),
+            Map.entry(
+                    "self.effects.exists(e, e == 'Update') == has(self.attributes)",
+                    self -> self.path("effects")
+                                    .valueStream()
+                                    .anyMatch(effect -> effect.asText().equals("Update"))
+                            == self.hasNonNull("attributes")),
+            Map.entry(
+                    "self.all(type, type.matches('^[a-z][a-z0-9_]*$'))",
+                    self -> self.valueStream().allMatch(type -> type.asText().matches("[a-z][a-z0-9_]*"))),
+            Map.entry(
+                    "self.matches('^(Z|(UTC|GMT|UT)([+-](0?[0-9]|1[0-8]))?)$') || timestamp('2026-01-01T00:00:00Z').getHours(self) >= 0",
+                    self -> !ZoneId.of(self.asText()).getId().isEmpty()),
+            Map.entry(
+                    "!has(self.disposable) || self.stage != 'Production'",
+                    self -> !self.hasNonNull("disposable")
+                            || !self.path("stage").asText("Production").equals("Production")),
+            Map.entry(
+                    "has(self.image) ? has(self.version) && has(self.sha256) : self.name == 'OpenTofu' && !has(self.sha256)",
+                    self -> self.hasNonNull("image")
+                            ? self.hasNonNull("version") && self.hasNonNull("sha256")
+                            : self.path("name").asText().equals("OpenTofu") && !self.hasNonNull("sha256")),
+            Map.entry(
+                    "has(self.addresses) || has(self.types) || has(self.holds)",
+                    self -> self.hasNonNull("addresses") || self.hasNonNull("types") || self.hasNonNull("holds")));
 
     private KindRules() {}
 

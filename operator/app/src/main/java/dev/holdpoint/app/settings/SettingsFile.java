@@ -1,13 +1,7 @@
 package dev.holdpoint.app.settings;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.core.StreamReadFeature;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.MappingIterator;
-import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
-import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
-import com.fasterxml.jackson.dataformat.yaml.YAMLParser;
 import dev.holdpoint.api.ApproverRoster;
 import dev.holdpoint.api.ChangePolicy;
 import dev.holdpoint.api.ChangeRepository;
@@ -19,15 +13,13 @@ import dev.holdpoint.api.PolicySpec;
 import dev.holdpoint.api.RepositorySpec;
 import dev.holdpoint.api.RosterSpec;
 import dev.holdpoint.api.StackSpec;
+import dev.holdpoint.core.approval.Parsed;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.client.CustomResource;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * A YAML file of settings, one or more documents, read as strictly as the API server would: a field that no kind has, a
@@ -35,12 +27,6 @@ import java.util.Set;
  * they sign.
  */
 public final class SettingsFile {
-    private static final YAMLMapper YAML = YAMLMapper.builder(YAMLFactory.builder()
-                    .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
-                    .build())
-            .build();
-    private static final Set<String> TOP = Set.of("apiVersion", "kind", "metadata", "spec", "status");
-
     private SettingsFile() {}
 
     /** The file is not what it should be; the message names file, document and field. */
@@ -66,52 +52,16 @@ public final class SettingsFile {
     }
 
     private static List<JsonNode> documents(String file, String text) throws Unreadable {
-        List<JsonNode> documents = new ArrayList<>();
-        try {
-            refuseAliases(file, text);
-            try (MappingIterator<JsonNode> all = YAML.readerFor(JsonNode.class).readValues(text)) {
-                while (all.hasNextValue()) {
-                    JsonNode document = all.nextValue();
-                    if (!isEmpty(document)) {
-                        documents.add(document);
-                    }
-                }
-            }
-        } catch (JsonProcessingException e) {
-            throw new Unreadable(file + ", line "
-                    + (e.getLocation() == null ? "?" : e.getLocation().getLineNr()) + ": " + WrongField.firstLine(e));
-        } catch (IOException e) {
-            throw new UncheckedIOException("a text in memory cannot be read", e);
-        }
-        return documents;
-    }
-
-    /** A document without content is read as no value or as an empty text. */
-    private static boolean isEmpty(JsonNode document) {
-        return document == null
-                || document.isNull()
-                || document.isMissingNode()
-                || (document.isTextual() && document.textValue().isEmpty());
-    }
-
-    @SuppressWarnings("deprecation") // There is no other way to ask a YAML parser about aliases.
-    private static void refuseAliases(String file, String text) throws IOException, Unreadable {
-        try (YAMLParser parser = YAML.getFactory().createParser(text)) {
-            for (JsonToken token = parser.nextToken(); token != null; token = parser.nextToken()) {
-                if (parser.isCurrentAlias()) {
-                    throw new Unreadable(file + ", line "
-                            + parser.currentTokenLocation().getLineNr()
-                            + ": aliases are not used in settings; write the value out");
-                }
-            }
-        }
+        return switch (YamlDocuments.read(text)) {
+            case Parsed.Ok<List<JsonNode>>(var documents) -> documents;
+            case Parsed.Bad<List<JsonNode>>(var reason) -> throw new Unreadable(file + ", " + reason);
+        };
     }
 
     private static HasMetadata object(String where, JsonNode document) throws Unreadable {
-        for (var member : document.properties()) {
-            if (!TOP.contains(member.getKey())) {
-                throw new Unreadable(where + ": unknown field " + member.getKey());
-            }
+        Optional<String> stray = YamlDocuments.strayField(document);
+        if (stray.isPresent()) {
+            throw new Unreadable(where + ": " + stray.get());
         }
         String version = Holdpoint.GROUP + "/" + Holdpoint.VERSION;
         if (!document.path("apiVersion").asText().equals(version)) {
@@ -137,7 +87,8 @@ public final class SettingsFile {
             throw new Unreadable(where + ": metadata.name is missing");
         }
         object.setSpec(value(document.path("spec"), spec, where + ", spec"));
-        Optional<String> problem = WholeItems.problem(object.getSpec());
+        Optional<String> problem =
+                WholeItems.problem(object.getSpec()).or(() -> AddressPatterns.problem(object.getSpec()));
         if (problem.isPresent()) {
             throw new Unreadable(where + ": " + problem.get());
         }

@@ -1,7 +1,7 @@
 package dev.holdpoint.app.settings;
 
+import com.fasterxml.jackson.core.JsonPointer;
 import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
 import com.fasterxml.jackson.dataformat.yaml.YAMLParser;
 import dev.holdpoint.core.approval.SettingsDocument;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -24,6 +24,9 @@ public final class SignatureInsertion {
     private static final Pattern EMPTY_LIST = Pattern.compile("( *)signatures:\\s*(\\[\\s*\\])?\\s*(#.*)?");
     private static final Pattern ITEM = Pattern.compile("( *)- .*");
 
+    /** The spec of a document, or of an item of a {@code kind: List}. */
+    private static final Pattern SPEC = Pattern.compile("(?:/items/[0-9]+)*/spec");
+
     private SignatureInsertion() {}
 
     /** Where the spec of one document lies; lines count from 1, 0 means absent. */
@@ -37,11 +40,14 @@ public final class SignatureInsertion {
     /**
      * The text with one signature more.
      *
-     * @param index of the document, among those that are not empty, from 0
+     * @param index of the object in the file, from 0
      * @param armored the signature
      * @return empty when the file is laid out in a way that cannot be edited line by line
      */
     public static Optional<String> insert(String text, int index, String armored) {
+        if (text.contains("\r\n")) {
+            return insert(text.replaceAll("\r+\n", "\n"), index, armored).map(edited -> edited.replace("\n", "\r\n"));
+        }
         Layout layout = layouts(text).get(index);
         List<String> lines = new ArrayList<>(Arrays.asList(text.split("\n", -1)));
         if (layout.specLine == 0 || layout.childLine <= layout.specLine) {
@@ -115,21 +121,17 @@ public final class SignatureInsertion {
 
     private static List<Layout> layouts(String text) {
         List<Layout> layouts = new ArrayList<>();
-        try (YAMLParser parser = new YAMLFactory().createParser(text)) {
-            int depth = 0;
-            boolean inSpec = false;
-            Layout layout = new Layout();
+        try (YAMLParser parser = YamlDocuments.parser(text)) {
             for (JsonToken token = parser.nextToken(); token != null; token = parser.nextToken()) {
-                if (token.isStructStart() && depth++ == 0) {
-                    layout = new Layout();
-                    layouts.add(layout);
-                } else if (token.isStructEnd()) {
-                    depth--;
-                } else if (token == JsonToken.FIELD_NAME && depth == 1) {
-                    inSpec = parser.currentName().equals("spec");
-                    layout.specLine = inSpec ? parser.currentTokenLocation().getLineNr() : layout.specLine;
-                } else if (token == JsonToken.FIELD_NAME && depth == 2 && inSpec) {
-                    child(layout, parser);
+                if (token != JsonToken.FIELD_NAME) {
+                    continue;
+                }
+                JsonPointer path = parser.getParsingContext().pathAsPointer();
+                if (SPEC.matcher(path.toString()).matches()) {
+                    layouts.add(new Layout());
+                    layouts.getLast().specLine = parser.currentTokenLocation().getLineNr();
+                } else if (SPEC.matcher(path.head().toString()).matches()) {
+                    child(layouts.getLast(), parser);
                 }
             }
         } catch (IOException e) {

@@ -76,7 +76,7 @@ class CheckCommandTest {
     void a_rule_explains_itself_and_an_unknown_name_gets_the_list() {
         Cli known = check("--explain", "state-lost");
         assertThat(known.exit()).isEqualTo(Exit.DONE);
-        assertThat(known.output()).startsWith("state-lost\n\nWhen:  managed things");
+        assertThat(known.output()).startsWith("state-lost\n\nWhen:  resources");
         Cli scan = check("--explain", "scan-provisioner");
         assertThat(scan.exit()).isEqualTo(Exit.DONE);
         assertThat(scan.output()).startsWith("scan-provisioner\n\nWhen:  ").contains("\nDo:    ");
@@ -151,7 +151,7 @@ class CheckCommandTest {
 
         Cli none = check(Plans.file("one-update"), "--roster", Plans.file("state"));
         assertThat(none.exit()).isEqualTo(Exit.BAD_INPUT);
-        assertThat(none.output()).contains("holds no ApproverRoster");
+        assertThat(none.output()).contains("contains no ApproverRoster");
     }
 
     @Test
@@ -227,11 +227,11 @@ class CheckCommandTest {
         assertThat(covered.output().replaceAll("\\s+", " "))
                 .contains(
                         "the standing rule more-tasks of ChangePolicy shop covers this plan until 2999-02-28T00:00:00Z")
-                .contains("is unproven without the ledger");
+                .contains("can only be checked with the ledger");
         assertThat(covered.exit()).isEqualTo(Exit.HUMANS);
 
         assertThat(scaled(policy, 13, 10).output().replaceAll("\\s+", " "))
-                .contains("does not cover this plan: the rule own-rule asks or refuses, and goes before it");
+                .contains("does not cover this plan: the rule own-rule has a finding, which takes precedence");
         assertThat(scaled(policy, 4, 11).output().replaceAll("\\s+", " "))
                 .contains("changes `health_check_grace_period_seconds` as well");
         assertThat(scaled(policy.replace("2999-", "2026-"), 4, 10).output().replaceAll("\\s+", " "))
@@ -284,7 +284,7 @@ class CheckCommandTest {
 
         Cli state = check(Plans.file("state"));
         assertThat(state.exit()).isEqualTo(Exit.BAD_INPUT);
-        assertThat(state.output()).contains("is this the output of show -json?");
+        assertThat(state.output()).contains("it is a state, not a plan", "terraform show -json");
 
         Cli plan = check(Plans.file("one-update"), "--state", half.toString());
         assertThat(plan.exit()).isEqualTo(Exit.BAD_INPUT);

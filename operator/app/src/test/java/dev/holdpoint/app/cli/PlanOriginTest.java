@@ -80,7 +80,7 @@ class PlanOriginTest {
         assertThat(check(plan).output()).contains("needs `--base` and `--head`");
         assertThat(check(plan, "--base", base.toString(), "--head", head.toString())
                         .output())
-                .contains("ask  protection-lowered", "terraform_data.database", "`prevent_destroy` goes")
+                .contains("ask  protection-lowered", "terraform_data.database", "`prevent_destroy` is removed")
                 .doesNotContain("needs `--base` and `--head`");
     }
 
@@ -211,6 +211,6 @@ class PlanOriginTest {
                 spec: {policies: [house]}
                 """);
         assertThat(check(Plans.file("one-update"), "--stack", stack.toString()).output())
-                .contains("Not judged by policies that it lists and no --policy gives: house.");
+                .contains("Not checked against these policies of the stack (give them with --policy): house.");
     }
 }

@@ -15,7 +15,7 @@ import picocli.CommandLine;
 
 /** Rounds that an older version opened must end at an upgrade that would review them in other words. */
 class PreviewFormatTest {
-    private static final String KNOWN = "format 9 592764fcd6ba05b43e47a2f66c82a7150f659bdac4b7a0f9d2bbbef5afa409b4";
+    private static final String KNOWN = "format 9 c7bc178410c135da613627b39336273b7d3f4c202e7a9b1f5dcfea3c8b7337ab";
 
     private static Dossier judged(String plan) {
         ReviewCommand command = new ReviewCommand();

@@ -97,7 +97,7 @@ class SettingsTermsTest {
         assertThat(terms(null, massDestroy(1000, 100), new PolicySpec()).massDestroy())
                 .isEqualTo(Terms.MassDestroy.DEFAULT);
         assertThat(terms(null, massDestroy(7, null)).massDestroy())
-                .isEqualTo(new Terms.MassDestroy(7, Terms.MassDestroy.DEFAULT.percent()));
+                .isEqualTo(new Terms.MassDestroy(7, Terms.MassDestroy.DEFAULT.shares()));
     }
 
     @Test

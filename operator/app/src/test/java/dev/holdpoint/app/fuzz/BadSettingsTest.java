@@ -41,6 +41,7 @@ class BadSettingsTest {
         DeletionGuard | types: [x], stack: A_B | spec.stack: expected a text that matches
         DeletionGuard | types: [x], lifts: [{address: x.a, until: '2020-01-01T00:00:00Z'}] | a lift ends on a day
         DeletionGuard | types: [x], lifts: [{address: x.a, until: '2027-01-01T00:00:00Z', backup: {BACKUP}}] | a copy is made before
+        InfrastructureStack | engine: {name: Terraform} | any other engine needs version, image and sha256
         InfrastructureStack | stage: Production, disposable: {until: '2027-01-01'} | production is never disposable
         InfrastructureStack | stage: Development, disposable: {until: '2027-02-31'} | a stack is disposable until a day
         """.replace("STANDING", "{name: a, types: [x_y], effects: [Create], UNTIL}")
@@ -101,8 +102,9 @@ class BadSettingsTest {
     }
 
     @Test
-    void two_objects_in_one_file_are_told_so() throws IOException {
-        String one = document("ChangePolicy", "version: 1");
-        assertThat(check("ChangePolicy", one + "---\n" + one).output()).contains("another document follows");
+    void two_stacks_in_one_file_are_told_so() throws IOException {
+        String one = document("InfrastructureStack", "version: 1");
+        assertThat(check("InfrastructureStack", one + "---\n" + one).output())
+                .contains("contains 2 objects of kind InfrastructureStack");
     }
 }

@@ -25,7 +25,7 @@ class CorpusTest {
                         "\n### ");
         assertThat(review("13-sg-open-world"))
                 .containsSubsequence(
-                        "> [!WARNING]\n> **`aws_security_group.db`**: The whole Internet may come in at tcp port 5432.",
+                        "> [!WARNING]\n> **`aws_security_group.db`**: Opens tcp port 5432 to the whole Internet.",
                         "\n### ");
         assertThat(review("02-noop")).doesNotContain("[!");
     }

@@ -37,10 +37,10 @@ class DriftRulesTest {
     @ParameterizedTest(name = "{0} {2}")
     @CsvSource(delimiter = '|', quoteCharacter = '~', textBlock = """
         aws_db_instance | {"publicly_accessible": false} | {"publicly_accessible": true} | `publicly_accessible` becomes `true`, so it can be reached from outside.
-        aws_cloudwatch_log_group | {"retention_in_days": 0} | {"retention_in_days": 1} | `retention_in_days` becomes `1`, and it acts by itself from then on.
+        aws_cloudwatch_log_group | {"retention_in_days": 0} | {"retention_in_days": 1} | `retention_in_days` becomes `1`, and it then acts on its own.
         """)
     void it_is_asked_about(String type, String before, String after, String saw) {
-        assertThat(asked(type, before, after, "")).containsExactly("drift HIGH: Outside of any change, " + saw);
+        assertThat(asked(type, before, after, "")).containsExactly("drift HIGH: Changed outside Holdpoint: " + saw);
     }
 
     @ParameterizedTest(name = "{0} {2}")
@@ -55,21 +55,21 @@ class DriftRulesTest {
     /** Providers show the rules and policies that stand in resources of their own in the thing itself, one refresh later. */
     @ParameterizedTest(name = "{0} {2}")
     @CsvSource(delimiter = '|', quoteCharacter = '~', textBlock = """
-        aws_security_group | {"ingress": []} | {"ingress": [{"from_port": 22, "to_port": 22, "protocol": "tcp", "cidr_blocks": ["0.0.0.0/0"]}]} | the whole Internet may come in at tcp port 22.
+        aws_security_group | {"ingress": []} | {"ingress": [{"from_port": 22, "to_port": 22, "protocol": "tcp", "cidr_blocks": ["0.0.0.0/0"]}]} | opens tcp port 22 to the whole Internet.
         aws_s3_bucket | {"policy": ""} | {"policy": "{\\"Statement\\": {\\"Effect\\": \\"Allow\\", \\"Principal\\": \\"*\\", \\"Action\\": \\"s3:GetObject\\", \\"Resource\\": \\"x\\"}}"} | it is open to everybody.
         """)
     void what_a_resource_of_the_stack_may_have_done_is_said_and_not_asked(
             String type, String before, String after, String saw) {
         assertThat(asked(type, before, after, "")).isEmpty();
-        assertThat(said(type, before, after, "", "")).contains("drift NONE: Since the last apply, " + saw);
+        assertThat(said(type, before, after, "", "")).contains("drift NONE: Changed since the last apply: " + saw);
     }
 
     /** A wrong account, region or alias looks exactly like a loss. */
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', quoteCharacter = '~', textBlock = """
-        aws_dynamodb_table | {"name": "a"} | drift CRITICAL: It holds data, and the engine looked for it and did not find it; after an apply no state knows it any more.
-        acme_store | {"name": "a"} | drift HIGH: No catalog knows what it holds, and the engine looked for it and did not find it; after an apply no state knows it any more.
-        aws_s3_bucket_public_access_block | {"bucket": "a"} | drift CRITICAL: Outside of any change, the protection goes as a whole (delete).
+        aws_dynamodb_table | {"name": "a"} | drift CRITICAL: It stores data, and the refresh did not find it. The apply removes it from the state.
+        acme_store | {"name": "a"} | drift HIGH: Its type is not in the catalog, and the refresh did not find it. The apply removes it from the state.
+        aws_s3_bucket_public_access_block | {"bucket": "a"} | drift CRITICAL: Changed outside Holdpoint: this protection is removed (delete).
         """)
     void what_vanished_is_asked_about(String type, String before, String finding) {
         assertThat(asked(type, before, "null", "")).containsExactly(finding);
@@ -90,8 +90,8 @@ class DriftRulesTest {
     void what_held_data_and_vanished_is_not_made_anew() {
         assertThat(said("aws_dynamodb_table", "{\"name\": \"a\"}", "null", "", made("{\"name\": \"a\"}")))
                 .contains(
-                        "reality-lost CRITICAL: The refresh did not find aws_dynamodb_table.x, which holds data, and the plan"
-                                + " would make it anew, empty.");
+                        "reality-lost CRITICAL: The refresh did not find aws_dynamodb_table.x, which stores data, and the plan"
+                                + " would recreate it empty.");
     }
 
     /** Whoever switched it off, the plan that switches it on again is the one to apply. */

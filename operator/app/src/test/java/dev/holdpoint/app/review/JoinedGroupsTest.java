@@ -106,7 +106,7 @@ class JoinedGroupsTest {
                 .singleElement()
                 .extracting(Finding::saw)
                 .asString()
-                .contains("does not make");
+                .contains("does not create");
     }
 
     @Test

@@ -17,23 +17,23 @@ class LedElsewhereTest {
 
     @ParameterizedTest(name = "{0} {2}")
     @CsvSource(delimiter = '|', quoteCharacter = '~', textBlock = """
-        aws_route53domains_registered_domain | {"name_server": [{"name": "ns-0.awsdns.com", "glue_ips": []}]} | {"name_server": [{"name": "ns0.cheap.example", "glue_ips": []}]} | acts-later: `name_server.name` becomes `ns0.cheap.example`, and traffic goes as it says from then on.
-        aws_route53domains_registered_domain | {"name_server": [{"name": "ns-0.awsdns.com"}]} | {"name_server": [{"name": "ns-0.awsdns.com"}, {"name": "ns0.cheap.example"}]} | acts-later: `name_server.name` becomes `ns0.cheap.example`, and traffic goes as it says from then on.
-        acme_domain | {"nameservers": ["a.example"]} | {"nameservers": ["a.example", "b.example"]} | protection-lowered: `nameservers` goes from nothing to b.example: by its name this protects, or lets more in.
-        aws_api_gateway_rest_api | {"endpoint_configuration": [{"types": ["PRIVATE"]}]} | {"endpoint_configuration": [{"types": ["REGIONAL"]}]} | protection-lowered: `endpoint_configuration.types` goes from "PRIVATE" to "REGIONAL".
+        aws_route53domains_registered_domain | {"name_server": [{"name": "ns-0.awsdns.com", "glue_ips": []}]} | {"name_server": [{"name": "ns0.cheap.example", "glue_ips": []}]} | acts-later: `name_server.name` becomes `ns0.cheap.example`, which changes where traffic goes.
+        aws_route53domains_registered_domain | {"name_server": [{"name": "ns-0.awsdns.com"}]} | {"name_server": [{"name": "ns-0.awsdns.com"}, {"name": "ns0.cheap.example"}]} | acts-later: `name_server.name` becomes `ns0.cheap.example`, which changes where traffic goes.
+        acme_domain | {"nameservers": ["a.example"]} | {"nameservers": ["a.example", "b.example"]} | protection-lowered: `nameservers` changes from nothing to `b.example`. The name suggests a security setting.
+        aws_api_gateway_rest_api | {"endpoint_configuration": [{"types": ["PRIVATE"]}]} | {"endpoint_configuration": [{"types": ["REGIONAL"]}]} | protection-lowered: `endpoint_configuration.types` changes from `PRIVATE` to `REGIONAL`.
         google_container_cluster | {"control_plane_endpoints_config": [{"dns_endpoint_config": [{"allow_external_traffic": false}]}]} | {"control_plane_endpoints_config": [{"dns_endpoint_config": [{"allow_external_traffic": true}]}]} | network-exposure: `control_plane_endpoints_config.dns_endpoint_config.allow_external_traffic` becomes `true`, so it can be reached from outside.
-        google_compute_firewall | {SSH "target_tags": ["bastion"]} | {SSH "target_tags": ["bastion", "postgres"]} | network-exposure: The whole Internet may come in at tcp port 22.
-        google_compute_firewall | {SSH "target_tags": ["bastion"]} | {SSH "target_service_accounts": ["db@x"]} | network-exposure: The whole Internet may come in at tcp port 22.
-        azurerm_network_security_rule | {"direction": "Inbound", "access": "Allow", "protocol": "Tcp", "source_address_prefix": "*", "destination_port_range": "22", "destination_address_prefix": "10.0.1.4"} | {"direction": "Inbound", "access": "Allow", "protocol": "Tcp", "source_address_prefix": "*", "destination_port_range": "22", "destination_address_prefix": "*"} | network-exposure: The whole Internet may come in at tcp port 22.
+        google_compute_firewall | {SSH "target_tags": ["bastion"]} | {SSH "target_tags": ["bastion", "postgres"]} | network-exposure: Opens tcp port 22 to the whole Internet.
+        google_compute_firewall | {SSH "target_tags": ["bastion"]} | {SSH "target_service_accounts": ["db@x"]} | network-exposure: Opens tcp port 22 to the whole Internet.
+        azurerm_network_security_rule | {"direction": "Inbound", "access": "Allow", "protocol": "Tcp", "source_address_prefix": "*", "destination_port_range": "22", "destination_address_prefix": "10.0.1.4"} | {"direction": "Inbound", "access": "Allow", "protocol": "Tcp", "source_address_prefix": "*", "destination_port_range": "22", "destination_address_prefix": "*"} | network-exposure: Opens tcp port 22 to the whole Internet.
         cloudflare_zero_trust_access_policy | null | {"decision": "allow", "include": [{"everyone": {}, "email": null}]} | network-exposure: `include.everyone` is set, so it can be reached from outside.
-        cloudflare_access_policy | null | {"decision": "allow", "include": [{"everyone": true}]} | network-exposure: Everybody may come in by `include.everyone`.
-        cloudflare_zero_trust_access_application | null | {"policies": [{"decision": "allow", "include": [{"everyone": {}}]}]} | network-exposure: Everybody may come in by `policies.include.everyone`.
-        azurerm_storage_account | {"min_tls_version": "TLS1_2"} | {"min_tls_version": "TLS1_0"} | protection-lowered: `min_tls_version` goes from TLS1_2 to TLS1_0: by its name this protects, or lets more in.
-        azurerm_mssql_server | {"minimum_tls_version": "1.2"} | {"minimum_tls_version": "Disabled"} | protection-lowered: `minimum_tls_version` goes from 1.2 to Disabled: by its name this protects, or lets more in.
-        aws_cloudfront_distribution | {"viewer_certificate": [{"minimum_protocol_version": "TLSv1.2_2021"}]} | {"viewer_certificate": [{"minimum_protocol_version": "TLSv1"}]} | protection-lowered: `viewer_certificate.minimum_protocol_version` goes from TLSv1.2_2021 to TLSv1: by its name this protects, or lets more in.
-        aws_lb_listener | {"ssl_policy": "ELBSecurityPolicy-TLS13-1-2-2021-06"} | {"ssl_policy": "ELBSecurityPolicy-TLS-1-0-2015-04"} | protection-lowered: `ssl_policy` goes from ELBSecurityPolicy-TLS13-1-2-2021-06 to ELBSecurityPolicy-TLS-1-0-2015-04: by its name this protects, or lets more in.
-        cloudflare_zone_settings_override | {"settings": [{"ssl": "strict"}]} | {"settings": [{"ssl": "flexible"}]} | protection-lowered: `settings.ssl` goes from strict to flexible: by its name this protects, or lets more in.
-        cloudflare_zone_setting | {"setting_id": "min_tls_version", "value": "1.2"} | {"setting_id": "min_tls_version", "value": "1.0"} | protection-lowered: `min_tls_version` goes from 1.2 to 1.0: by its name this protects, or lets more in.
+        cloudflare_access_policy | null | {"decision": "allow", "include": [{"everyone": true}]} | network-exposure: Access is opened to everyone by `include.everyone`.
+        cloudflare_zero_trust_access_application | null | {"policies": [{"decision": "allow", "include": [{"everyone": {}}]}]} | network-exposure: Access is opened to everyone by `policies.include.everyone`.
+        azurerm_storage_account | {"min_tls_version": "TLS1_2"} | {"min_tls_version": "TLS1_0"} | protection-lowered: `min_tls_version` changes from `TLS1_2` to `TLS1_0`. The name suggests a security setting.
+        azurerm_mssql_server | {"minimum_tls_version": "1.2"} | {"minimum_tls_version": "Disabled"} | protection-lowered: `minimum_tls_version` changes from 1.2 to `Disabled`. The name suggests a security setting.
+        aws_cloudfront_distribution | {"viewer_certificate": [{"minimum_protocol_version": "TLSv1.2_2021"}]} | {"viewer_certificate": [{"minimum_protocol_version": "TLSv1"}]} | protection-lowered: `viewer_certificate.minimum_protocol_version` changes from `TLSv1.2_2021` to `TLSv1`. The name suggests a security setting.
+        aws_lb_listener | {"ssl_policy": "ELBSecurityPolicy-TLS13-1-2-2021-06"} | {"ssl_policy": "ELBSecurityPolicy-TLS-1-0-2015-04"} | protection-lowered: `ssl_policy` changes from `ELBSecurityPolicy-TLS13-1-2-2021-06` to `ELBSecurityPolicy-TLS-1-0-2015-04`. The name suggests a security setting.
+        cloudflare_zone_settings_override | {"settings": [{"ssl": "strict"}]} | {"settings": [{"ssl": "flexible"}]} | protection-lowered: `settings.ssl` changes from `strict` to `flexible`. The name suggests a security setting.
+        cloudflare_zone_setting | {"setting_id": "min_tls_version", "value": "1.2"} | {"setting_id": "min_tls_version", "value": "1.0"} | protection-lowered: `min_tls_version` changes from 1.2 to 1.0. The name suggests a security setting.
         """)
     void it_is_asked_about(String type, String before, String after, String finding) {
         assertThat(ReachRulesTest.found(type, text(before), text(after), "{}", "{}"))
@@ -49,7 +49,7 @@ class LedElsewhereTest {
                         text("{SSH \"target_tags\": []}"),
                         "{}",
                         "{}"))
-                .contains("network-exposure: The whole Internet may come in at tcp port 22.");
+                .contains("network-exposure: Opens tcp port 22 to the whole Internet.");
     }
 
     @ParameterizedTest(name = "{0} {2}")

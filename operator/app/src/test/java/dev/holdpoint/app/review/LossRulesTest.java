@@ -114,7 +114,7 @@ class LossRulesTest {
                 .satisfies(
                         one -> assertThat(one.address() + ": " + one.saw())
                                 .isEqualTo(
-                                        "check.health: A condition of the configuration does not hold. It says: `The site is down.`."));
+                                        "check.health: A condition in the configuration fails. Its message: `The site is down.`."));
     }
 
     /** An address set of a firewall has thousands; each compared with each would take an hour. */
@@ -163,7 +163,7 @@ class LossRulesTest {
                         .findings())
                 .filteredOn(finding -> finding.rule().equals("adopts"))
                 .extracting(finding -> finding.severity() + " " + finding.saw())
-                .containsExactly("NOTE Whatever has their names already is written over: aws_s3_object.b.");
+                .containsExactly("NOTE Existing objects with the same names will be overwritten: aws_s3_object.b.");
     }
 
     /** Their length tells nobody anything, and a template or the values of a chart are all that a plan shows of what happens. */

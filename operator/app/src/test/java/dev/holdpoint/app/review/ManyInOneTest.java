@@ -80,9 +80,7 @@ class ManyInOneTest {
                                 "b",
                                 policy(many(1, i -> statement(i, ""))),
                                 policy(many(1, i -> statement(i, ", \"Sid\": \"the same\""))))))
-                .containsExactly(
-                        "The plan has more in its policies than can be compared, so people have to read what is new"
-                                + " in this one.");
+                .containsExactly("The plan's policies are too large to compare; read this one to see what is new.");
     }
 
     /** Ten words make a million rights, and twice as many make a billion. */
@@ -100,7 +98,7 @@ class ManyInOneTest {
                                                 .replace("WORDS", words)))))
                 .singleElement()
                 .asString()
-                .startsWith("The plan has more in its policies than can be compared");
+                .startsWith("The plan's policies are too large to compare");
     }
 
     @Test
@@ -150,7 +148,7 @@ class ManyInOneTest {
                                 "a",
                                 "{\"ingress\": " + before + "}",
                                 "{\"ingress\": " + after + "}")))
-                .containsExactly("The whole Internet may come in at tcp port 22.");
+                .containsExactly("Opens tcp port 22 to the whole Internet.");
     }
 
     @Test
@@ -158,7 +156,7 @@ class ManyInOneTest {
         String rules = many(STATEMENTS, i -> rule(i, 60_000 - i, "34." + (i >> 8) + "." + (i & 255) + ".0/24"));
         assertThat(said("network-exposure", change("aws_security_group", "a", "null", "{\"ingress\": " + rules + "}")))
                 .containsExactly(
-                        "The plan has more rules of firewalls than can be compared, so people have to read whom this one lets in.");
+                        "The plan has too many firewall rules to compare; read this one to see whom it admits.");
     }
 
     private static String lifecycle(int days) {
@@ -176,18 +174,17 @@ class ManyInOneTest {
                 .isEmpty();
         assertThat(said("acts-later", change("google_storage_bucket", "a", lifecycle(30), lifecycle(29))))
                 .containsExactly(
-                        "`lifecycle_rule.action.type` stays `Delete` in a rule that changes, and it acts by itself"
-                                + " from then on.");
+                        "`lifecycle_rule.action.type` stays `Delete` in a rule that changes, and it then acts on its own.");
     }
 
     /** In each item {@code #} is its number. */
     @ParameterizedTest(name = "{0} {1}")
     @CsvSource(delimiter = '|', quoteCharacter = '~', textBlock = """
-        google_project_iam_binding | {"role": "roles/owner", "members": [*]} | "group:a#" | "group:b#" | identity-widened | `group:b0` gets it as well
-        kubernetes_config_map      | {"x": {"groups": [*]}}                  | "a#"      | "system:masters" | identity-widened | Somebody comes into a group
-        aws_ssm_x                  | {"settings": [{*}]}                     | "k#": 1   | "j#": 1   | content-removed | `settings.0` loses k0, k1, k10,
-        aws_x_y                    | {"rules": [*]}                          | {"encryption_enabled": true} | {"encryption_enabled": false} | protection-lowered | `rules.encryption_enabled` goes from several values to several values
-        aws_db_parameter_group     | {"parameter": [*]}                      | {"name": "rds.force_ssl", "value": "#"} | {"name": "rds.force_ssl", "value": "b#"} | protection-lowered | `parameter` goes from
+        google_project_iam_binding | {"role": "roles/owner", "members": [*]} | "group:a#" | "group:b#" | identity-widened | `group:b0` also gets this role
+        kubernetes_config_map      | {"x": {"groups": [*]}}                  | "a#"      | "system:masters" | identity-widened | Someone joins a group
+        aws_ssm_x                  | {"settings": [{*}]}                     | "k#": 1   | "j#": 1   | content-removed | `settings.0` loses `k0`, `k1`, `k10`,
+        aws_x_y                    | {"rules": [*]}                          | {"encryption_enabled": true} | {"encryption_enabled": false} | protection-lowered | `rules.encryption_enabled` changes
+        aws_db_parameter_group     | {"parameter": [*]}                      | {"name": "rds.force_ssl", "value": "#"} | {"name": "rds.force_ssl", "value": "b#"} | protection-lowered | `parameter` changes from
         """)
     void a_long_list_takes_time_by_its_length(
             String type, String thing, String old, String now, String rule, String saw) {
@@ -227,7 +224,7 @@ class ManyInOneTest {
                         change("aws_x_y", "a", before, before.replace("\"k7\": true", "\"j7\": true"))))
                 .singleElement()
                 .asString()
-                .endsWith("…` loses k7.");
+                .endsWith("…` loses `k7`.");
     }
 
     /** Texts of {@code Aa} and {@code BB} all have one; in a table without an order each is compared with each. */

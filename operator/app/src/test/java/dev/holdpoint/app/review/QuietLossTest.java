@@ -45,7 +45,7 @@ class QuietLossTest {
                         .toList())
                 .isEqualTo(
                         refused
-                                ? List.of("It would delete some of what it holds; the guard 'dear' covers it.")
+                                ? List.of("The plan would delete some of its data; the guard 'dear' covers it.")
                                 : List.of());
     }
 
@@ -58,33 +58,33 @@ class QuietLossTest {
 
     @ParameterizedTest(name = "{0} {2}")
     @CsvSource(delimiter = '|', quoteCharacter = '~', textBlock = """
-        kubernetes_manifest | {"manifest": {"kind": "StatefulSet", "spec": {"replicas": 3, "persistentVolumeClaimRetentionPolicy": {"whenScaled": "Delete"}}}} | {"manifest": {"kind": "StatefulSet", "spec": {"replicas": 2, "persistentVolumeClaimRetentionPolicy": {"whenScaled": "Delete"}}}} | data-overwritten: `manifest.spec.replicas` goes from 3 to 2, and the data that goes with it is deleted.
-        kubernetes_manifest | {"manifest": {"kind": "StatefulSet", "spec": {"persistentVolumeClaimRetentionPolicy": {"whenScaled": "Delete"}}}} | {"manifest": {"kind": "StatefulSet", "spec": {"ordinals": {"start": 3}, "persistentVolumeClaimRetentionPolicy": {"whenScaled": "Delete"}}}} | data-overwritten: `manifest.spec.ordinals.start` goes from nothing to 3, and the data that goes with it is deleted.
-        kubernetes_manifest | null | {"manifest": {"apiVersion": "networking.k8s.io/v1", "kind": "NetworkPolicy", "spec": {"ingress": [{}]}}} | network-exposure: The whole Internet may come in at every port.
-        kubernetes_manifest | null | {"manifest": {"kind": "Gateway", "spec": {"sourceRanges": ["0.0.0.0/0"]}}} | network-exposure: Everybody may come in by `manifest.spec.sourceRanges`.
+        kubernetes_manifest | {"manifest": {"kind": "StatefulSet", "spec": {"replicas": 3, "persistentVolumeClaimRetentionPolicy": {"whenScaled": "Delete"}}}} | {"manifest": {"kind": "StatefulSet", "spec": {"replicas": 2, "persistentVolumeClaimRetentionPolicy": {"whenScaled": "Delete"}}}} | data-overwritten: `manifest.spec.replicas` changes from 3 to 2, which deletes the data in it.
+        kubernetes_manifest | {"manifest": {"kind": "StatefulSet", "spec": {"persistentVolumeClaimRetentionPolicy": {"whenScaled": "Delete"}}}} | {"manifest": {"kind": "StatefulSet", "spec": {"ordinals": {"start": 3}, "persistentVolumeClaimRetentionPolicy": {"whenScaled": "Delete"}}}} | data-overwritten: `manifest.spec.ordinals.start` changes from nothing to 3, which deletes the data in it.
+        kubernetes_manifest | null | {"manifest": {"apiVersion": "networking.k8s.io/v1", "kind": "NetworkPolicy", "spec": {"ingress": [{}]}}} | network-exposure: Opens every port to the whole Internet.
+        kubernetes_manifest | null | {"manifest": {"kind": "Gateway", "spec": {"sourceRanges": ["0.0.0.0/0"]}}} | network-exposure: Access is opened to everyone by `manifest.spec.sourceRanges`.
         kubernetes_manifest | null | {"manifest": {"kind": "ClusterRole", "rules": [{"resources": ["pods", "persistentvolumeclaims"], "verbs": ["get", "deletecollection"]}]}} | identity-widened: It may deletecollection persistentvolumeclaims.
-        azurerm_cosmosdb_account | {"backup": [{"interval_in_minutes": 60}]} | {"backup": [{"interval_in_minutes": 1440}]} | backup-lowered: `backup.interval_in_minutes` goes from 60 to 1440.
-        azurerm_network_security_rule | {"access": "Deny", "priority": 100} | {"access": "Deny", "priority": 4096} | protection-lowered: `priority` goes from 100 to 4096.
-        azurerm_network_security_rule | {"access": "Deny", "destination_port_range": "*"} | {"access": "Deny", "destination_port_range": "1"} | protection-lowered: `destination_port_range` goes from "*" to "1".
+        azurerm_cosmosdb_account | {"backup": [{"interval_in_minutes": 60}]} | {"backup": [{"interval_in_minutes": 1440}]} | backup-lowered: `backup.interval_in_minutes` changes from 60 to 1440.
+        azurerm_network_security_rule | {"access": "Deny", "priority": 100} | {"access": "Deny", "priority": 4096} | protection-lowered: `priority` changes from 100 to 4096.
+        azurerm_network_security_rule | {"access": "Deny", "destination_port_range": "*"} | {"access": "Deny", "destination_port_range": "1"} | protection-lowered: `destination_port_range` changes from `*` to `1`.
         azurerm_network_security_group | {"security_rule": [{"name": "a", "access": "Deny", "priority": 100}, {"name": "b", "access": "Allow", "priority": 200}]} | {"security_rule": [{"name": "a", "access": "Deny", "priority": 200}, {"name": "b", "access": "Allow", "priority": 100}]} | protection-lowered: `security_rule` protects less than before; it had a list.
-        helm_release | {"values": ["crds:\\n  keep: true\\nimage: a\\n"]} | {"values": ["crds:\\n  keep: false\\nimage: a\\n"]} | backup-lowered: `values.crds.keep` goes from true to false.
-        google_storage_bucket | {"lifecycle_rule": [{"action": [{"type": "Delete"}], "condition": [{"age": 30, "with_state": "ARCHIVED"}]}]} | {"lifecycle_rule": [{"action": [{"type": "Delete"}], "condition": [{"age": 90, "with_state": "ANY"}]}]} | acts-later: `lifecycle_rule.action.type` stays `Delete` in a rule that changes, and it acts by itself from then on.
-        kubernetes_manifest | {"manifest": {"kind": "StatefulSet", "spec": {"persistentVolumeClaimRetentionPolicy": {"whenScaled": "Delete"}}}} | {"manifest": {"kind": "StatefulSet", "spec": {"replicas": 0, "persistentVolumeClaimRetentionPolicy": {"whenScaled": "Delete"}}}} | data-overwritten: `manifest.spec.replicas` goes from nothing to 0, and the data that goes with it is deleted.
-        kubernetes_manifest | {"manifest": {"apiVersion": "networking.k8s.io/v1", "kind": "NetworkPolicy", "spec": {"podSelector": {}}}} | {"manifest": {"apiVersion": "networking.k8s.io/v1", "kind": "NetworkPolicy", "spec": {"podSelector": {"matchLabels": {"x": "y"}}}}} | protection-lowered: `manifest.spec.podSelector` goes from nothing to a block.
+        helm_release | {"values": ["crds:\\n  keep: true\\nimage: a\\n"]} | {"values": ["crds:\\n  keep: false\\nimage: a\\n"]} | backup-lowered: `values.crds.keep` changes from true to false.
+        google_storage_bucket | {"lifecycle_rule": [{"action": [{"type": "Delete"}], "condition": [{"age": 30, "with_state": "ARCHIVED"}]}]} | {"lifecycle_rule": [{"action": [{"type": "Delete"}], "condition": [{"age": 90, "with_state": "ANY"}]}]} | acts-later: `lifecycle_rule.action.type` stays `Delete` in a rule that changes, and it then acts on its own.
+        kubernetes_manifest | {"manifest": {"kind": "StatefulSet", "spec": {"persistentVolumeClaimRetentionPolicy": {"whenScaled": "Delete"}}}} | {"manifest": {"kind": "StatefulSet", "spec": {"replicas": 0, "persistentVolumeClaimRetentionPolicy": {"whenScaled": "Delete"}}}} | data-overwritten: `manifest.spec.replicas` changes from nothing to 0, which deletes the data in it.
+        kubernetes_manifest | {"manifest": {"apiVersion": "networking.k8s.io/v1", "kind": "NetworkPolicy", "spec": {"podSelector": {}}}} | {"manifest": {"apiVersion": "networking.k8s.io/v1", "kind": "NetworkPolicy", "spec": {"podSelector": {"matchLabels": {"x": "y"}}}}} | protection-lowered: `manifest.spec.podSelector` changes from nothing to a block.
         kubernetes_cluster_role_v1 | {"rule": [{"verbs": ["*"], "resources": ["pods"]}]} | {"rule": [{"verbs": ["*"], "resources": ["pods", "nodes"]}]} | identity-widened: It may delete nodes, deletecollection nodes.
-        helm_release | {"values": []} | {"values": ["persistence: {enabled: false}"]} | backup-lowered: `values.persistence.enabled` goes from whatever it was to false.
-        helm_release | {"values": []} | {"values": ["persistence: null"]} | backup-lowered: `values.persistence` goes from whatever it was to false.
-        helm_release | {"values": []} | {"values": ["x: &f false\\nauth: {enabled: *f}"]} | protection-lowered: `values.auth.enabled` goes from whatever it was to false: by its name this protects, or lets more in.
-        helm_release | {"values": ["auth: {enabled: false}", "auth: {enabled: true}"]} | {"values": ["auth: {enabled: true}", "auth: {enabled: false}"]} | protection-lowered: `values.auth.enabled` goes from true to false: by its name this protects, or lets more in.
-        helm_release | {"values": ["backup:\\n  keep: 7\\n"]} | {"values": ["backup:\\n  keep: -1\\n"]} | backup-lowered: `values.backup.keep` goes from 7 to -1.
-        kafka_topic | {"config": {}} | {"config": {"retention.ms": "1"}} | backup-lowered: `config.retention.ms` goes from whatever it was to 1.
-        google_compute_firewall | {"deny": [{"protocol": "tcp"}], "target_tags": []} | {"deny": [{"protocol": "tcp"}], "target_tags": ["none"]} | protection-lowered: `target_tags` goes from nothing to "none".
-        google_project_iam_member | null | {"project": "shop", "role": "roles/logging.logWriter", "member": "serviceAccount:evil@appspot.gserviceaccount.com"} | identity-widened: `serviceAccount:evil@appspot.gserviceaccount.com` gets a right, and nothing shows that it is an account of this project.
-        acme_thing | null | {"params": {"db.sql": "DROP TABLE users"}} | data-overwritten: `params.db.sql` runs with the apply, and drops or empties what holds data.
-        helm_release | {"values": ["a: 1\\nb: 2\\n"]} | {"values": ["a: 1\\na: 1\\nb: 2\\npersistence: {enabled: false}\\n"]} | protection-lowered: `values` goes from whatever it was to what cannot be read as a document: by its name this protects, or lets more in.
+        helm_release | {"values": []} | {"values": ["persistence: {enabled: false}"]} | backup-lowered: `values.persistence.enabled` changes from its earlier value to false.
+        helm_release | {"values": []} | {"values": ["persistence: null"]} | backup-lowered: `values.persistence` changes from its earlier value to false.
+        helm_release | {"values": []} | {"values": ["x: &f false\\nauth: {enabled: *f}"]} | protection-lowered: `values.auth.enabled` changes from its earlier value to false. The name suggests a security setting.
+        helm_release | {"values": ["auth: {enabled: false}", "auth: {enabled: true}"]} | {"values": ["auth: {enabled: true}", "auth: {enabled: false}"]} | protection-lowered: `values.auth.enabled` changes from true to false. The name suggests a security setting.
+        helm_release | {"values": ["backup:\\n  keep: 7\\n"]} | {"values": ["backup:\\n  keep: -1\\n"]} | backup-lowered: `values.backup.keep` changes from 7 to -1.
+        kafka_topic | {"config": {}} | {"config": {"retention.ms": "1"}} | backup-lowered: `config.retention.ms` changes from its earlier value to 1.
+        google_compute_firewall | {"deny": [{"protocol": "tcp"}], "target_tags": []} | {"deny": [{"protocol": "tcp"}], "target_tags": ["none"]} | protection-lowered: `target_tags` changes from nothing to `none`.
+        google_project_iam_member | null | {"project": "shop", "role": "roles/logging.logWriter", "member": "serviceAccount:evil@appspot.gserviceaccount.com"} | identity-widened: `serviceAccount:evil@appspot.gserviceaccount.com` gets a permission, and may not be an account of this project.
+        acme_thing | null | {"params": {"db.sql": "DROP TABLE users"}} | data-overwritten: `params.db.sql` runs during the apply, and drops or empties a data store.
+        helm_release | {"values": ["a: 1\\nb: 2\\n"]} | {"values": ["a: 1\\na: 1\\nb: 2\\npersistence: {enabled: false}\\n"]} | protection-lowered: `values` changes from its earlier value to an unreadable document. The name suggests a security setting.
         kubernetes_cluster_role_v1 | null | {"rule": [{"verbs": ["patch"], "resources": ["statefulsets"]}]} | identity-widened: It may patch statefulsets.
-        helm_release | {"values": ["c: 1\\nc: 1\\n"]} | {"values": ["a: 1\\na: 1\\n", "", "c: 1\\nc: 1\\n"]} | protection-lowered: `values` goes from whatever it was to what cannot be read as a document: by its name this protects, or lets more in.
-        kubernetes_manifest | null | {"manifest": {"kind": "Job", "spec": {"template": {"spec": {"volumes": [{"persistentVolumeClaim": {"claimName": "orders"}}]}}}}} | acts-later: `manifest.spec.template.spec.volumes.persistentVolumeClaim.claimName` becomes `orders`, and it acts by itself from then on.
+        helm_release | {"values": ["c: 1\\nc: 1\\n"]} | {"values": ["a: 1\\na: 1\\n", "", "c: 1\\nc: 1\\n"]} | protection-lowered: `values` changes from its earlier value to an unreadable document. The name suggests a security setting.
+        kubernetes_manifest | null | {"manifest": {"kind": "Job", "spec": {"template": {"spec": {"volumes": [{"persistentVolumeClaim": {"claimName": "orders"}}]}}}}} | acts-later: `manifest.spec.template.spec.volumes.persistentVolumeClaim.claimName` becomes `orders`, and it then acts on its own.
         """)
     void it_is_seen(String type, String before, String after, String finding) {
         assertThat(ReachRulesTest.found(type, before, after, "{}", "{}")).containsExactly(finding);
@@ -170,6 +170,7 @@ class QuietLossTest {
                         "helm_release", "{\"values\": []}", "{\"values\": [null]}", "{\"values\": [true]}", "{}"))
                 .singleElement()
                 .asString()
-                .startsWith("protection-lowered: `values` goes from whatever it was to what is known only after apply");
+                .startsWith(
+                        "protection-lowered: `values` changes from its earlier value to a value known only after apply");
     }
 }

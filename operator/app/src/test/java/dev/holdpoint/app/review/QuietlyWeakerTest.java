@@ -14,18 +14,18 @@ import org.junit.jupiter.params.provider.CsvSource;
 class QuietlyWeakerTest {
     @ParameterizedTest(name = "{0} {2}")
     @CsvSource(delimiter = '|', quoteCharacter = '~', textBlock = """
-        github_branch_protection | {"pattern": "main"} | {"pattern": "main-old"} | protection-lowered: `pattern` goes from "main" to "main-old".
-        github_repository_ruleset | {"conditions": [{"ref_name": [{"include": ["~DEFAULT_BRANCH"], "exclude": []}]}]} | {"conditions": [{"ref_name": [{"include": ["refs/heads/unused"], "exclude": []}]}]} | protection-lowered: `conditions.ref_name.include` goes from "~DEFAULT_BRANCH" to "refs/heads/unused".
+        github_branch_protection | {"pattern": "main"} | {"pattern": "main-old"} | protection-lowered: `pattern` changes from `main` to `main-old`.
+        github_repository_ruleset | {"conditions": [{"ref_name": [{"include": ["~DEFAULT_BRANCH"], "exclude": []}]}]} | {"conditions": [{"ref_name": [{"include": ["refs/heads/unused"], "exclude": []}]}]} | protection-lowered: `conditions.ref_name.include` changes from `~DEFAULT_BRANCH` to `refs/heads/unused`.
         github_repository_ruleset | {"conditions": [{"ref_name": [{"include": ["~ALL"], "exclude": ["refs/heads/a"]}]}]} | {"conditions": [{"ref_name": [{"include": ["~ALL"], "exclude": ["refs/heads/a", "refs/heads/main"]}]}]} | identity-widened: `conditions.ref_name.exclude` becomes `refs/heads/main`.
         github_repository | {"private": true} | {"private": false} | network-exposure: `private` becomes `false`, so it can be reached from outside.
-        aws_memorydb_cluster | {"acl_name": "app"} | {"acl_name": "open-access"} | protection-lowered: `acl_name` goes from "app" to "open-access".
-        aws_elasticache_replication_group | {"transit_encryption_mode": "required"} | {"transit_encryption_mode": "preferred"} | protection-lowered: `transit_encryption_mode` goes from "required" to "preferred".
-        aws_msk_cluster | {"encryption_info": [{"encryption_in_transit": [{"client_broker": "TLS"}]}]} | {"encryption_info": [{"encryption_in_transit": [{"client_broker": "PLAINTEXT"}]}]} | protection-lowered: `encryption_info.encryption_in_transit.client_broker` goes from "TLS" to "PLAINTEXT".
-        aws_cognito_user_pool | {"admin_create_user_config": [{"allow_admin_create_user_only": true}]} | {"admin_create_user_config": [{"allow_admin_create_user_only": false}]} | protection-lowered: `admin_create_user_config.allow_admin_create_user_only` goes from true to false.
-        azurerm_postgresql_flexible_server_configuration | null | {"name": "require_secure_transport", "server_id": "/s", "value": "off"} | protection-lowered: `require_secure_transport` goes from whatever it was to off: by its name this protects, or lets more in.
-        aws_dynamodb_table | {"tags": {"Backup": "daily", "Team": "a"}, "tags_all": {"Backup": "daily", "Team": "a"}} | {"tags": {"Team": "a"}, "tags_all": {"Team": "a"}} | backup-lowered: `tags_all.Backup` goes or changes. From then on backups that look for this tag may miss it.
-        aws_instance | {"tags": {"aws-backup": "daily"}} | {"tags": {"aws-backup": "never"}} | backup-lowered: `tags.aws-backup` goes or changes. From then on backups that look for this tag may miss it.
-        google_compute_disk | {"labels": {"snapshots": "hourly"}} | {"labels": null} | backup-lowered: `labels.snapshots` goes or changes. From then on backups that look for this tag may miss it.
+        aws_memorydb_cluster | {"acl_name": "app"} | {"acl_name": "open-access"} | protection-lowered: `acl_name` changes from `app` to `open-access`.
+        aws_elasticache_replication_group | {"transit_encryption_mode": "required"} | {"transit_encryption_mode": "preferred"} | protection-lowered: `transit_encryption_mode` changes from `required` to `preferred`.
+        aws_msk_cluster | {"encryption_info": [{"encryption_in_transit": [{"client_broker": "TLS"}]}]} | {"encryption_info": [{"encryption_in_transit": [{"client_broker": "PLAINTEXT"}]}]} | protection-lowered: `encryption_info.encryption_in_transit.client_broker` changes from `TLS` to `PLAINTEXT`.
+        aws_cognito_user_pool | {"admin_create_user_config": [{"allow_admin_create_user_only": true}]} | {"admin_create_user_config": [{"allow_admin_create_user_only": false}]} | protection-lowered: `admin_create_user_config.allow_admin_create_user_only` changes from true to false.
+        azurerm_postgresql_flexible_server_configuration | null | {"name": "require_secure_transport", "server_id": "/s", "value": "off"} | protection-lowered: `require_secure_transport` changes from its earlier value to `off`. The name suggests a security setting.
+        aws_dynamodb_table | {"tags": {"Backup": "daily", "Team": "a"}, "tags_all": {"Backup": "daily", "Team": "a"}} | {"tags": {"Team": "a"}, "tags_all": {"Team": "a"}} | backup-lowered: `tags_all.Backup` is removed or changed. Backups that select by this tag may then miss it.
+        aws_instance | {"tags": {"aws-backup": "daily"}} | {"tags": {"aws-backup": "never"}} | backup-lowered: `tags.aws-backup` is removed or changed. Backups that select by this tag may then miss it.
+        google_compute_disk | {"labels": {"snapshots": "hourly"}} | {"labels": null} | backup-lowered: `labels.snapshots` is removed or changed. Backups that select by this tag may then miss it.
         """)
     void what_protects_less_is_asked_about(String type, String before, String after, String finding) {
         assertThat(ReachRulesTest.found(type, before, after, "{}", "{}")).containsExactly(finding);
@@ -61,7 +61,7 @@ class QuietlyWeakerTest {
                 .filteredOn(finding -> finding.rule().equals("backup-lowered"))
                 .singleElement()
                 .satisfies(finding -> assertThat(finding.saw())
-                        .startsWith("`tags_all.Backup` goes or changes.")
+                        .startsWith("`tags_all.Backup` is removed or changed.")
                         .endsWith("(12 of 20 shown)."));
     }
 

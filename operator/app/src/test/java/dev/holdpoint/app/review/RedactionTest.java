@@ -191,7 +191,7 @@ class RedactionTest {
                    "before_sensitive": {"x": true}, "after_sensitive": {}, "replace_paths": [["x", "customer-acme"]]}}]}
                 """;
         assertThat(everythingThatLeaves(plan.getBytes(StandardCharsets.UTF_8)))
-                .contains("variables` loses 1 of 2", "The cause is x,")
+                .contains("variables` loses 1 of 2", "because `x` changes")
                 .doesNotContain("acme");
     }
 

@@ -13,11 +13,11 @@ import org.junit.jupiter.params.provider.CsvSource;
 class TakenOverTest {
     @ParameterizedTest(name = "{0} {1}")
     @CsvSource(delimiter = '|', quoteCharacter = '~', textBlock = """
-        aws_route53_record | {"zone_id": "Z1", "name": "www.shop.example", "type": "A", "allow_overwrite": true} | It writes over the record that has its name, if there is one, and no plan shows that one.
-        aws_route53_record | {"zone_id": "Z1", "name": "_dmarc.shop.example", "type": "TXT", "allow_overwrite": true} | It writes over the record that has its name, if there is one, and no plan shows that one.
-        aws_iam_policy_attachment | {"name": "a", "policy_arn": "arn:aws:iam::aws:policy/service-role/AmazonECSTaskExecutionRolePolicy", "roles": ["new"]} | It says who has a role, and takes the role from everybody else who has it.
-        google_storage_bucket_iam_binding | {"bucket": "invoices", "role": "roles/storage.objectViewer", "members": ["group:a"]} | It says who has a role, and takes the role from everybody else who has it.
-        google_tasks_queue_iam_binding | {"name": "a", "role": "roles/x.viewer", "members": ["group:a"]} | It says who has a role, and takes the role from everybody else who has it.
+        aws_route53_record | {"zone_id": "Z1", "name": "www.shop.example", "type": "A", "allow_overwrite": true} | Overwrites any existing record of the same name, and the plan does not show that record.
+        aws_route53_record | {"zone_id": "Z1", "name": "_dmarc.shop.example", "type": "TXT", "allow_overwrite": true} | Overwrites any existing record of the same name, and the plan does not show that record.
+        aws_iam_policy_attachment | {"name": "a", "policy_arn": "arn:aws:iam::aws:policy/service-role/AmazonECSTaskExecutionRolePolicy", "roles": ["new"]} | Sets all members of a role, and removes the role from everyone else.
+        google_storage_bucket_iam_binding | {"bucket": "invoices", "role": "roles/storage.objectViewer", "members": ["group:a"]} | Sets all members of a role, and removes the role from everyone else.
+        google_tasks_queue_iam_binding | {"name": "a", "role": "roles/x.viewer", "members": ["group:a"]} | Sets all members of a role, and removes the role from everyone else.
         """)
     void what_takes_a_name_or_a_role_from_others_is_asked_about(String type, String after, String saw) {
         assertThat(ReachRulesTest.found(type, "null", after, "{}", "{}")).containsExactly("adopts: " + saw);

@@ -10,22 +10,22 @@ import org.junit.jupiter.params.provider.CsvSource;
 class TellingNamesTest {
     @ParameterizedTest(name = "{0} {2}")
     @CsvSource(delimiter = '|', quoteCharacter = '~', textBlock = """
-        google_compute_disk | {"deletion_policy": "PREVENT"} | {"deletion_policy": "DELETE"} | protection-lowered: `deletion_policy` goes from "PREVENT" to "DELETE".
-        google_compute_disk | {"deletion_policy": "PREVENT"} | {"deletion_policy": "ABANDON"} | protection-lowered: `deletion_policy` goes from "PREVENT" to "ABANDON".
-        azurerm_mssql_database | {"long_term_retention_policy": [{"weekly_retention": "P1Y"}]} | {"long_term_retention_policy": [{"weekly_retention": "P51W"}]} | backup-lowered: `long_term_retention_policy.weekly_retention` goes from "P1Y" to "P51W".
-        azurerm_storage_account | {"account_replication_type": "GZRS"} | {"account_replication_type": "ZRS"} | backup-lowered: `account_replication_type` goes from "GZRS" to "ZRS".
-        google_filestore_instance | {"deletion_protection": true} | {"deletion_protection": false} | protection-lowered: `deletion_protection` goes from true to false.
-        acme_gate | {"rules": [{"name": "a", "enabled": true}, {"name": "b", "enabled": true}]} | {"rules": [{"name": "b", "enabled": false}, {"name": "a", "enabled": true}]} | protection-lowered: `rules.enabled` goes from true to false: by its name this protects, or lets more in.
-        acme_policy | {"spec": {"validationFailureAction": "Enforce"}} | {"spec": {"validationFailureAction": "Audit"}} | protection-lowered: `spec.validationFailureAction` goes from Enforce to Audit: by its name this protects, or lets more in.
-        acme_backup_plan | {"daily": [{"retention_value": 30}]} | {"daily": [{"retention_value": 1}]} | backup-lowered: `daily.retention_value` goes from 30 to 1.
-        azurerm_cosmosdb_account | {"extra": "{\\"backup\\": {\\"retentionHours\\": 720}}"} | {"extra": "{\\"backup\\": {\\"retentionHours\\": 8}}"} | backup-lowered: `extra.backup.retentionHours` goes from 720 to 8.
-        acme_server | {"network": [{"publicNetworkAccess": "Disabled"}]} | {"network": [{"publicNetworkAccess": "Enabled"}]} | protection-lowered: `network.publicNetworkAccess` goes from Disabled to Enabled: by its name this protects, or lets more in.
-        helm_release | {"values": ["persistence:\\n  enabled: true\\n  size: 8Gi\\n"]} | {"values": ["persistence:\\n  enabled: false\\n  size: 8Gi\\n"]} | backup-lowered: `values.persistence.enabled` goes from true to false.
-        helm_release | {"set": [{"name": "auth.enabled", "value": "true"}]} | {"set": [{"name": "auth.enabled", "value": "false"}]} | protection-lowered: `set.auth.enabled` goes from true to false: by its name this protects, or lets more in.
-        azurerm_postgresql_flexible_server_configuration | {"name": "require_secure_transport", "value": "on"} | {"name": "require_secure_transport", "value": "off"} | protection-lowered: `require_secure_transport` goes from on to off: by its name this protects, or lets more in.
-        acme_firewall | null | {"inbound_rule": [{"port_range": "22", "source_addresses": ["0.0.0.0/0", "::/0"]}]} | network-exposure: Everybody may come in by `inbound_rule.source_addresses`.
+        google_compute_disk | {"deletion_policy": "PREVENT"} | {"deletion_policy": "DELETE"} | protection-lowered: `deletion_policy` changes from `PREVENT` to `DELETE`.
+        google_compute_disk | {"deletion_policy": "PREVENT"} | {"deletion_policy": "ABANDON"} | protection-lowered: `deletion_policy` changes from `PREVENT` to `ABANDON`.
+        azurerm_mssql_database | {"long_term_retention_policy": [{"weekly_retention": "P1Y"}]} | {"long_term_retention_policy": [{"weekly_retention": "P51W"}]} | backup-lowered: `long_term_retention_policy.weekly_retention` changes from `P1Y` to `P51W`.
+        azurerm_storage_account | {"account_replication_type": "GZRS"} | {"account_replication_type": "ZRS"} | backup-lowered: `account_replication_type` changes from `GZRS` to `ZRS`.
+        google_filestore_instance | {"deletion_protection": true} | {"deletion_protection": false} | protection-lowered: `deletion_protection` changes from true to false.
+        acme_gate | {"rules": [{"name": "a", "enabled": true}, {"name": "b", "enabled": true}]} | {"rules": [{"name": "b", "enabled": false}, {"name": "a", "enabled": true}]} | protection-lowered: `rules.enabled` changes from true to false. The name suggests a security setting.
+        acme_policy | {"spec": {"validationFailureAction": "Enforce"}} | {"spec": {"validationFailureAction": "Audit"}} | protection-lowered: `spec.validationFailureAction` changes from `Enforce` to `Audit`. The name suggests a security setting.
+        acme_backup_plan | {"daily": [{"retention_value": 30}]} | {"daily": [{"retention_value": 1}]} | backup-lowered: `daily.retention_value` changes from 30 to 1.
+        azurerm_cosmosdb_account | {"extra": "{\\"backup\\": {\\"retentionHours\\": 720}}"} | {"extra": "{\\"backup\\": {\\"retentionHours\\": 8}}"} | backup-lowered: `extra.backup.retentionHours` changes from 720 to 8.
+        acme_server | {"network": [{"publicNetworkAccess": "Disabled"}]} | {"network": [{"publicNetworkAccess": "Enabled"}]} | protection-lowered: `network.publicNetworkAccess` changes from `Disabled` to `Enabled`. The name suggests a security setting.
+        helm_release | {"values": ["persistence:\\n  enabled: true\\n  size: 8Gi\\n"]} | {"values": ["persistence:\\n  enabled: false\\n  size: 8Gi\\n"]} | backup-lowered: `values.persistence.enabled` changes from true to false.
+        helm_release | {"set": [{"name": "auth.enabled", "value": "true"}]} | {"set": [{"name": "auth.enabled", "value": "false"}]} | protection-lowered: `set.auth.enabled` changes from true to false. The name suggests a security setting.
+        azurerm_postgresql_flexible_server_configuration | {"name": "require_secure_transport", "value": "on"} | {"name": "require_secure_transport", "value": "off"} | protection-lowered: `require_secure_transport` changes from `on` to `off`. The name suggests a security setting.
+        acme_firewall | null | {"inbound_rule": [{"port_range": "22", "source_addresses": ["0.0.0.0/0", "::/0"]}]} | network-exposure: Access is opened to everyone by `inbound_rule.source_addresses`.
         google_storage_bucket_iam_member | null | {"role": "roles/storage.objectAdmin", "member": "user:eve@mail.example"} | identity-widened: `member` becomes `user:eve@mail.example`.
-        acme_bucket_iam_member | null | {"role": "reader", "member": "allUsers"} | network-exposure: Everybody may come in by `member`.
+        acme_bucket_iam_member | null | {"role": "reader", "member": "allUsers"} | network-exposure: Access is opened to everyone by `member`.
         """)
     void a_name_tells(String type, String before, String after, String finding) {
         assertThat(ReachRulesTest.found(type, before, after, "{}", "{}")).containsExactly(finding);

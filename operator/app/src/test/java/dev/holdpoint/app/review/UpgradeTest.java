@@ -13,19 +13,19 @@ class UpgradeTest {
 
     @ParameterizedTest(name = "{0} {1} {2}")
     @CsvSource(delimiter = '|', textBlock = """
-        aws_db_instance | "engine": "postgres", "engine_version": "13.14" | "engine": "postgres", "engine_version": "16.3" | `engine_version` goes from `13.14` to `16.3`
-        aws_db_instance | "engine": "mysql", "engine_version": "8.0.35" | "engine": "mysql", "engine_version": "8.4.3" | `engine_version` goes from `8.0.35` to `8.4.3`
-        aws_db_instance | "engine": "mariadb", "engine_version": "10.6" | "engine": "mariadb", "engine_version": "10.11" | `engine_version` goes from `10.6` to `10.11`
-        aws_rds_cluster | "engine": "aurora-mysql", "engine_version": "5.7.mysql_aurora.2.11.1" | "engine": "aurora-mysql", "engine_version": "8.0.mysql_aurora.3.04.0" | `engine_version` goes from `5.7.mysql_aurora.2.11.1` to `8.0.mysql_aurora.3.04.0`
-        google_sql_database_instance | "database_version": "POSTGRES_13" | "database_version": "POSTGRES_16" | `database_version` goes from `POSTGRES_13` to `POSTGRES_16`
-        google_sql_database_instance | "database_version": "MYSQL_8_0_31" | "database_version": "MYSQL_8_4" | `database_version` goes from `MYSQL_8_0_31` to `MYSQL_8_4`
-        azurerm_postgresql_flexible_server | "version": "13" | "version": "16" | `version` goes from `13` to `16`
-        aws_elasticache_replication_group | "engine_version": "6.2" | "engine_version": "7.1" | `engine_version` goes from `6.2` to `7.1`
-        aws_opensearch_domain | "engine_version": "Elasticsearch_7.10" | "engine_version": "OpenSearch_2.11" | `engine_version` goes from `Elasticsearch_7.10` to `OpenSearch_2.11`
+        aws_db_instance | "engine": "postgres", "engine_version": "13.14" | "engine": "postgres", "engine_version": "16.3" | `engine_version` changes from `13.14` to `16.3`
+        aws_db_instance | "engine": "mysql", "engine_version": "8.0.35" | "engine": "mysql", "engine_version": "8.4.3" | `engine_version` changes from `8.0.35` to `8.4.3`
+        aws_db_instance | "engine": "mariadb", "engine_version": "10.6" | "engine": "mariadb", "engine_version": "10.11" | `engine_version` changes from `10.6` to `10.11`
+        aws_rds_cluster | "engine": "aurora-mysql", "engine_version": "5.7.mysql_aurora.2.11.1" | "engine": "aurora-mysql", "engine_version": "8.0.mysql_aurora.3.04.0" | `engine_version` changes from `5.7.mysql_aurora.2.11.1` to `8.0.mysql_aurora.3.04.0`
+        google_sql_database_instance | "database_version": "POSTGRES_13" | "database_version": "POSTGRES_16" | `database_version` changes from `POSTGRES_13` to `POSTGRES_16`
+        google_sql_database_instance | "database_version": "MYSQL_8_0_31" | "database_version": "MYSQL_8_4" | `database_version` changes from `MYSQL_8_0_31` to `MYSQL_8_4`
+        azurerm_postgresql_flexible_server | "version": "13" | "version": "16" | `version` changes from `13` to `16`
+        aws_elasticache_replication_group | "engine_version": "6.2" | "engine_version": "7.1" | `engine_version` changes from `6.2` to `7.1`
+        aws_opensearch_domain | "engine_version": "Elasticsearch_7.10" | "engine_version": "OpenSearch_2.11" | `engine_version` changes from `Elasticsearch_7.10` to `OpenSearch_2.11`
         """)
     void another_major_version_is_asked_about(String type, String before, String after, String change) {
         assertThat(ReachRulesTest.found(type, thing(before), thing(after), "{}", "{}"))
-                .containsExactly("backup-lowered: " + change + ", another major version.");
+                .containsExactly("backup-lowered: " + change + ", a different major version.");
     }
 
     @ParameterizedTest(name = "{0} {1} {2}")

@@ -9,18 +9,18 @@ import org.junit.jupiter.params.provider.CsvSource;
 class WrittenOverTest {
     @ParameterizedTest(name = "{0} {2}")
     @CsvSource(delimiter = '|', quoteCharacter = '~', textBlock = """
-        google_sql_database_instance | {"restore_backup_context": []} | {"restore_backup_context": [{"backup_run_id": 17, "instance_id": "shop"}]} | {} | `restore_backup_context` is set: a copy is written over what is there.
-        google_sql_database_instance | {"name": "shop"} | {"name": "shop"} | {"restore_backup_context": true} | `restore_backup_context` is set: a copy is written over what is there.
-        google_sql_database_instance | {"backupdr_backup": null} | {"backupdr_backup": "projects/x/backups/1"} | {} | `backupdr_backup` is set: a copy is written over what is there.
-        acme_database | {"point_in_time_restore_context": []} | {"point_in_time_restore_context": [{"point_in_time": "2026"}]} | {} | `point_in_time_restore_context` is set: a copy is written over what is there.
-        mongodbatlas_cloud_backup_snapshot_restore_job | null | {"cluster_name": "shop"} | {} | It is made to restore a copy, over whatever stands where it is restored to.
-        kubernetes_manifest | null | {"manifest": {"kind": "PerconaXtraDBClusterRestore"}} | {} | It is made to restore a copy, over whatever stands where it is restored to.
-        snowflake_unsafe_execute | null | {"execute": "DROP DATABASE ANALYTICS", "revert": "SELECT 1"} | {} | `execute` runs with the apply, and drops or empties what holds data.
-        google_spanner_database | {"ddl": ["CREATE TABLE t"]} | {"ddl": ["CREATE TABLE t", "DROP TABLE t"]} | {} | `ddl.1` runs with the apply, and drops or empties what holds data.
-        google_sql_provision_script | null | {"script": "DELETE FROM orders"} | {} | `script` runs with the apply, and drops or empties what holds data.
-        azurerm_kusto_script | null | {"script_content": ".drop table Orders"} | {} | `script_content` runs with the apply, and drops or empties what holds data.
-        acme_statement | null | {"sql": ["begin", "drop/* a */table orders"]} | {} | `sql.1` runs with the apply, and drops or empties what holds data.
-        kubernetes_job_v1 | null | {"spec": [{"template": [{"spec": [{"container": [{"command": ["psql", "-c", "truncate table orders"]}]}]}]}]} | {} | `spec.0.template.0.spec.0.container.0.command` runs with the apply, and drops or empties what holds data.
+        google_sql_database_instance | {"restore_backup_context": []} | {"restore_backup_context": [{"backup_run_id": 17, "instance_id": "shop"}]} | {} | `restore_backup_context` is set: a backup overwrites the current data.
+        google_sql_database_instance | {"name": "shop"} | {"name": "shop"} | {"restore_backup_context": true} | `restore_backup_context` is set: a backup overwrites the current data.
+        google_sql_database_instance | {"backupdr_backup": null} | {"backupdr_backup": "projects/x/backups/1"} | {} | `backupdr_backup` is set: a backup overwrites the current data.
+        acme_database | {"point_in_time_restore_context": []} | {"point_in_time_restore_context": [{"point_in_time": "2026"}]} | {} | `point_in_time_restore_context` is set: a backup overwrites the current data.
+        mongodbatlas_cloud_backup_snapshot_restore_job | null | {"cluster_name": "shop"} | {} | Restores a backup, overwriting the data at its target.
+        kubernetes_manifest | null | {"manifest": {"kind": "PerconaXtraDBClusterRestore"}} | {} | Restores a backup, overwriting the data at its target.
+        snowflake_unsafe_execute | null | {"execute": "DROP DATABASE ANALYTICS", "revert": "SELECT 1"} | {} | `execute` runs during the apply, and drops or empties a data store.
+        google_spanner_database | {"ddl": ["CREATE TABLE t"]} | {"ddl": ["CREATE TABLE t", "DROP TABLE t"]} | {} | `ddl.1` runs during the apply, and drops or empties a data store.
+        google_sql_provision_script | null | {"script": "DELETE FROM orders"} | {} | `script` runs during the apply, and drops or empties a data store.
+        azurerm_kusto_script | null | {"script_content": ".drop table Orders"} | {} | `script_content` runs during the apply, and drops or empties a data store.
+        acme_statement | null | {"sql": ["begin", "drop/* a */table orders"]} | {} | `sql.1` runs during the apply, and drops or empties a data store.
+        kubernetes_job_v1 | null | {"spec": [{"template": [{"spec": [{"container": [{"command": ["psql", "-c", "truncate table orders"]}]}]}]}]} | {} | `spec.0.template.0.spec.0.container.0.command` runs during the apply, and drops or empties a data store.
         """)
     void it_is_asked_about(String type, String before, String after, String unknown, String saw) {
         assertThat(ReachRulesTest.found(type, before, after, unknown, "{\"restore_backup_context\": {}}"))

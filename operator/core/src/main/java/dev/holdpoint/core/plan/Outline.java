@@ -51,7 +51,7 @@ public record Outline(String made, Map<String, List<Effect>> effects) {
         return others.keySet().stream()
                 .min((a, b) -> Boolean.compare(loses(b), loses(a)))
                 .map(address -> "for " + others.get(address)
-                        + (others.size() == 1 ? "" : "; " + (others.size() - 1) + " more things differ"))
+                        + (others.size() == 1 ? "" : "; " + (others.size() - 1) + " more resources differ"))
                 .or(() -> made.equals(rendering.made)
                         ? Optional.empty()
                         : Optional.of("it was made at " + made + " and the rendered one at " + rendering.made));

@@ -33,7 +33,7 @@ final class ChangeJson {
         this.secrets = secrets;
     }
 
-    PlannedAction read(JsonParser json) throws IOException {
+    List<PlannedAction> read(JsonParser json) throws IOException {
         JsonSource.fields(json, name -> {
             switch (name) {
                 case "address" -> address = JsonSource.text(json);
@@ -59,7 +59,11 @@ final class ChangeJson {
                 secrets.size() <= MOST_SECRETS,
                 "with this change the plan holds more than " + MOST_SECRETS + " sensitive texts, and each is looked for"
                         + " everywhere; split the stack");
-        return action();
+        List<PlannedAction> actions = new ArrayList<>();
+        for (Verbs verbs : body.verbs().split()) {
+            actions.add(action(verbs));
+        }
+        return actions;
     }
 
     /** An output may be anything; a thing has attributes, and marks are for some of them or for all. */
@@ -75,7 +79,7 @@ final class ChangeJson {
         body.read(json, name);
     }
 
-    private PlannedAction action() throws IOException {
+    private PlannedAction action(Verbs verbs) throws IOException {
         Mode kind = switch (mode) {
             case "managed" -> Mode.MANAGED;
             case "data" -> Mode.DATA;
@@ -83,19 +87,21 @@ final class ChangeJson {
             default -> Mode.OTHER;
         };
         boolean moved = !previous.isEmpty() && !previous.equals(address);
-        Effect effect = body.verbs().effect(kind, moved, deposed);
+        Effect effect = verbs.effect(kind, moved, deposed);
+        boolean split = !verbs.equals(body.verbs());
+        boolean successor = split && effect == Effect.CREATE;
         boolean idle = effect == Effect.NOOP;
         return new PlannedAction(
                 address,
-                moved ? Optional.of(previous) : Optional.empty(),
+                moved && !successor ? Optional.of(previous) : Optional.empty(),
                 kind,
                 type,
                 provider,
                 effect,
-                body.importing,
+                body.importing && !successor,
                 reason,
-                idle ? Value.nothing() : body.old(),
-                idle ? Value.nothing() : body.now(),
+                idle || successor ? Value.nothing() : body.old(),
+                idle || (split && !successor) ? Value.nothing() : body.now(),
                 body.causes());
     }
 

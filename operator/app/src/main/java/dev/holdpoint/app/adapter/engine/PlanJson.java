@@ -27,6 +27,9 @@ import java.util.Set;
  * <p>Source of the format: the engines' documents "JSON Output Format" and measured plans of both.
  */
 public final class PlanJson {
+    /** {@code show -json} without a plan file prints the state, in a format that would pass for a plan without changes. */
+    public static final String STATE = "it is a state, not a plan";
+
     private String format = "";
     private String version = "";
     private String made = "";
@@ -103,6 +106,7 @@ public final class PlanJson {
                     });
                 case "output_changes" -> JsonSource.fields(json, output -> output(json, output));
                 case "planned_values" -> JsonSource.fields(json, any -> json.skipChildren());
+                case "values" -> throw new JsonSource.Unexpected(STATE);
                 case "prior_state" -> prior.read(json);
                 case "checks" -> failed.addAll(ChecksJson.read(json));
                 case "configuration" -> configuration.read(json);
@@ -117,7 +121,7 @@ public final class PlanJson {
 
     /** Engines leave an empty list out; a list that is null was something else once. */
     private void changes(JsonParser json, List<PlannedAction> into) throws IOException {
-        JsonSource.items(json, item -> into.add(new ChangeJson(secrets).read(item)));
+        JsonSource.items(json, item -> into.addAll(new ChangeJson(secrets).read(item)));
     }
 
     /** Actions that the plan would invoke (Terraform 1.14): programs of a provider, with no before and after. */

@@ -27,7 +27,17 @@ final class PlanMessage {
 
     /** By number, in the words of {@code show -json}; 4 was never used. What comes later is unknown. */
     private static final List<String> VERBS = List.of(
-            "no-op", "create", "read", "update", "", "delete", "delete+create", "create+delete", "forget", "open");
+            "no-op",
+            "create",
+            "read",
+            "update",
+            "",
+            "delete",
+            "delete+create",
+            "create+delete",
+            "forget",
+            "open",
+            "forget+create");
 
     private PlanMessage() {}
 
@@ -37,18 +47,19 @@ final class PlanMessage {
         for (byte[] bytes : plan.all(CHANGES)) {
             WireMessage thing = WireMessage.read(bytes);
             String address = thing.text(ADDRESS);
-            WireMessage change = WireMessage.read(thing.only(CHANGE, "change of a thing"));
+            WireMessage change = WireMessage.read(thing.only(CHANGE, "change of a resource"));
             String verb = verb(change.number(ACTION));
             Mode mode = mode(address);
             // The state forgets a data source; no engine lists that.
             if (mode != Mode.DATA || !verb.equals("delete")) {
                 String previous = thing.text(PREVIOUS_ADDRESS);
-                effects.computeIfAbsent(address, one -> new ArrayList<>())
-                        .add(new Verbs(verb, change.has(IMPORTING))
-                                .effect(
-                                        mode,
-                                        !previous.isEmpty() && !previous.equals(address),
-                                        thing.has(DEPOSED_KEY)));
+                boolean moved = !previous.isEmpty() && !previous.equals(address);
+                // Terraform gives CREATE_THEN_FORGET the number that OpenTofu gave OPEN.
+                String words = mode == Mode.MANAGED && verb.equals("open") ? "create+forget" : verb;
+                for (Verbs verbs : new Verbs(words, change.has(IMPORTING)).split()) {
+                    effects.computeIfAbsent(address, one -> new ArrayList<>())
+                            .add(verbs.effect(mode, moved, thing.has(DEPOSED_KEY)));
+                }
             }
         }
         return new Outline(plan.text(MADE), effects);

@@ -2,6 +2,7 @@ package dev.holdpoint.app.adapter.engine;
 
 import dev.holdpoint.core.plan.Effect;
 import dev.holdpoint.core.plan.PlannedAction.Mode;
+import java.util.List;
 
 /**
  * What an engine says that it does to one thing.
@@ -10,6 +11,13 @@ import dev.holdpoint.core.plan.PlannedAction.Mode;
  * @param importing whether the state learns of an existing thing
  */
 record Verbs(String words, boolean importing) {
+    /** A replacement that keeps the old object ({@code lifecycle { destroy = false }}) counts as a forget and a create. */
+    List<Verbs> split() {
+        return words.equals("forget+create") || words.equals("create+forget")
+                ? List.of(new Verbs("forget", importing), new Verbs("create", false))
+                : List.of(this);
+    }
+
     /** The verbs as one effect; what is not listed here is unknown, and unknown is refused. */
     Effect effect(Mode kind, boolean moved) {
         return switch (words) {

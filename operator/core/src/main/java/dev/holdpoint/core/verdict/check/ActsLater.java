@@ -24,15 +24,15 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/** What does something after the apply is over, when nobody looks any more. */
+/** Flags automation that acts after the apply, such as schedules and expiry rules. */
 final class ActsLater implements Check {
     static final Rule RULE = new Rule(
             "acts-later",
-            "a schedule, an expiry, an automatic deletion or another automation is made, armed, aimed at something else, or acts"
-                    + " sooner or on more than before; or a template or program runs that no plan shows; not where it is for a new"
-                    + " thing, which holds nothing yet",
+            "a schedule, expiry, automatic deletion or other automation is created, enabled, retargeted, or acts"
+                    + " sooner or more widely; or a template or program runs whose effects no plan shows. Automation for a"
+                    + " resource that the same plan creates is exempt",
             "ask, high",
-            "It deletes or changes things by itself later, and no plan shows that.");
+            "It changes or deletes resources later on its own, and no plan shows that.");
 
     private static final String AIM = "arn";
 
@@ -66,21 +66,19 @@ final class ActsLater implements Check {
                             .map(acts -> "`" + acts.getKey() + "` " + becomes(one, acts.getKey(), acts.getValue()))
                             .toList();
             if (!armed.isEmpty()) {
-                found.add(
-                        RULE.ask(Tier.HIGH)
-                                .at(one.action())
-                                .saw(Sentences.first(armed) + so(one.facts()))
-                                .approvers(
-                                        "Ask what it will do first, to which things, and when.",
-                                        "If it deletes: ask what it would delete today, and have that listed before it is armed."));
+                found.add(RULE.ask(Tier.HIGH)
+                        .at(one.action())
+                        .saw(Sentences.first(armed) + so(one.facts()))
+                        .approvers(
+                                "Check what it will do, to which resources, and when.",
+                                "If it deletes, list what it would delete today before it is enabled."));
             }
             if (runs(one)) {
-                found.add(
-                        RULE.ask(Tier.HIGH)
-                                .at(one.action())
-                                .saw("by its name it runs something when it is applied, and no catalog knows what.")
-                                .approvers(
-                                        "Look up in the provider's documentation what it does, and read what it is given to run."));
+                found.add(RULE.ask(Tier.HIGH)
+                        .at(one.action())
+                        .saw(
+                                "its type name suggests that it runs a command during the apply, and the type is not in the catalog.")
+                        .approvers("Read the provider's documentation, and the command that it runs."));
             }
         }
         return found;
@@ -105,11 +103,11 @@ final class ActsLater implements Check {
 
     private static String so(TypeFacts facts) {
         if (facts.traits().beyond()) {
-            return ", and what it makes, changes or deletes stands in no plan.";
+            return ", and no plan shows what it creates, changes or deletes.";
         }
         return facts.holds() == Holds.NETWORK || facts.holds() == Holds.ROUTING
-                ? ", and traffic goes as it says from then on."
-                : ", and it acts by itself from then on.";
+                ? ", which changes where traffic goes."
+                : ", and it then acts on its own.";
     }
 
     /** What runs by being made runs again when it is replaced, whatever changed. */

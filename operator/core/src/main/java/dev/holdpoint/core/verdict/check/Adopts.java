@@ -1,16 +1,21 @@
 package dev.holdpoint.core.verdict.check;
 
 import dev.holdpoint.core.plan.Address;
+import dev.holdpoint.core.plan.Difference;
 import dev.holdpoint.core.plan.Effect;
 import dev.holdpoint.core.plan.Value;
 import dev.holdpoint.core.scan.WrittenThing.Named;
 import dev.holdpoint.core.verdict.Finding;
+import dev.holdpoint.core.verdict.FindingDraft;
 import dev.holdpoint.core.verdict.Rule;
 import dev.holdpoint.core.verdict.Sentences;
 import dev.holdpoint.core.verdict.Tier;
 import dev.holdpoint.core.verdict.catalog.Holds;
 import dev.holdpoint.core.verdict.difference.KeptByProvider;
+import dev.holdpoint.core.verdict.difference.Telling;
+import dev.holdpoint.core.verdict.evidence.ByName;
 import dev.holdpoint.core.verdict.evidence.Case;
+import dev.holdpoint.core.verdict.evidence.Lowered;
 import dev.holdpoint.core.verdict.evidence.Names;
 import dev.holdpoint.core.verdict.evidence.Target;
 import dev.holdpoint.core.verdict.evidence.Weighed;
@@ -22,21 +27,24 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/** From then on the configuration rules a thing that lived without it. */
+/** Flags imports, and new resources that overwrite an existing object of the same name. */
 final class Adopts implements Check {
     static final Rule RULE = new Rule(
             "adopts",
-            "an existing thing is imported; or one is made that writes over whatever has its name, over who has a role, or over where"
-                    + " a name leads",
-            "ask, high; refuse when the import changes more of the thing in the same plan than what its provider alone keeps, when another stack's state has it (seen where"
-                    + " Holdpoint keeps the states), and in a disposable stack when it holds data, keys or secrets or no catalog"
-                    + " knows it; note when it only may write over something, but ask where a disposable stack does so in the"
-                    + " place of others",
-            "An import that also changes the thing overwrites what its makers set, before anybody compared; and what belongs to a"
-                    + " disposable stack goes with it.");
+            "an existing resource is imported; or a new one overwrites an object of the same name, the members of"
+                    + " a role, or a DNS record",
+            "ask, normal, for an import that changes nothing; ask, high, for an import with an update or into a"
+                    + " disposable stack, and for overwritten role members or DNS records; refuse if the same plan replaces"
+                    + " the imported resource, weakens a protection or clears an attribute other than tags, if another"
+                    + " stack's state has it, or if a disposable stack imports data, keys, secrets or an unknown type; note"
+                    + " if an object only may be overwritten, but ask if a disposable stack writes into another stack's"
+                    + " resource",
+            "This stack then manages an object that already exists, and later plans can change or destroy it.");
 
     /** Attributes that let a new thing write over the one that has its name. */
     private static final Pattern OVER = Pattern.compile("(allow_)?overwrite(_on_create|_existing)?");
+
+    private static final Pattern LABELS = Pattern.compile("(tags|tags_all|(effective_|terraform_)?labels)([.].*)?");
 
     private static final String CERTIFICATE = "_certificate";
 
@@ -44,6 +52,7 @@ final class Adopts implements Check {
     private static final Pattern OF_CERTIFICATE =
             Pattern.compile("(each|count|local|var|module)\\..+|[a-z0-9_]+" + CERTIFICATE + "\\..+");
 
+    private static final Value NO = new Value.Flag(false);
     private static final Value YES = new Value.Flag(true);
 
     @Override
@@ -54,30 +63,7 @@ final class Adopts implements Check {
     @Override
     public List<Finding> judge(Case seen) {
         List<Finding> found = new ArrayList<>();
-        for (Weighed one : seen.weighed()) {
-            List<String> kept = one.action().effect() == Effect.UPDATE
-                    ? KeptByProvider.alone(
-                            one.action().before().bare(), one.action().after().bare())
-                    : List.of();
-            if (one.action().importing() && (one.action().effect() == Effect.IMPORT || !kept.isEmpty())) {
-                String besides = kept.isEmpty()
-                        ? ""
-                        : " What the plan shows besides, the provider keeps for itself: " + Sentences.list(kept) + ".";
-                found.add(seen.terms()
-                        .disposable()
-                        .map(until -> intoDisposable(one, until))
-                        .orElseGet(() -> ask(one, besides)));
-            } else if (one.action().importing()) {
-                found.add(RULE.refuse(Tier.HIGH)
-                        .at(one.action())
-                        .saw("it is imported, and changed in the same plan.")
-                        .requester(
-                                "Write the configuration so that the import alone changes nothing: the plan must show no"
-                                        + " attribute for it. `ignore_changes` leaves alone what the provider cannot read"
-                                        + " back, as a password.",
-                                "Change the thing in a later change."));
-            }
-        }
+        seen.weighed().stream().filter(one -> one.action().importing()).forEach(one -> found.add(imported(seen, one)));
         List<Weighed> writing = seen.weighed().stream()
                 .filter(one -> one.action().effect() == Effect.CREATE
                         && (one.facts().traits().overwrites() || isToldTo(seen, one))
@@ -96,8 +82,8 @@ final class Adopts implements Check {
         foreign.forEach(one -> found.add(takenIn(one, disposable.orElseThrow())));
         if (!over.isEmpty()) {
             found.add(RULE.note(Tier.NONE)
-                    .saw("whatever has their names already is written over: " + Sentences.list(over) + ".")
-                    .approvers("Look whether something stands there, and whether its versions are kept."));
+                    .saw("existing objects with the same names will be overwritten: " + Sentences.list(over) + ".")
+                    .approvers("Check whether such objects exist, and whether old versions are kept."));
         }
         return found;
     }
@@ -115,10 +101,9 @@ final class Adopts implements Check {
         return RULE.ask(Tier.HIGH)
                 .at(one.action())
                 .saw(
-                        "it is written into something that another stack may have, over whatever has its name there. This stack is"
-                                + " disposable until " + until
-                                + ": one approval is then enough to delete it, with what was there before.")
-                .approvers("Look whether something has this name there already.");
+                        "writes into a resource that another stack may manage, overwriting any object of the same name. This stack is disposable until "
+                                + until + ", so one approval could then delete that object.")
+                .approvers("Check whether an object with this name exists there.");
     }
 
     private static boolean isOfRights(Weighed one) {
@@ -166,42 +151,85 @@ final class Adopts implements Check {
     private static Finding led(Weighed one) {
         return RULE.ask(Tier.HIGH)
                 .at(one.action())
-                .saw("it writes over the record that has its name, if there is one, and no plan shows that one.")
+                .saw("overwrites any existing record of the same name, and the plan does not show that record.")
                 .approvers(
-                        "Look up where the name leads today.",
-                        "If it is there on purpose, have it imported, so that the plan shows both.");
+                        "Look up what the name resolves to today.",
+                        "If the record exists, ask for an import, so that the plan shows the old and the new value.");
     }
 
     /** No plan shows who had it: the provider only knows who is to have it. */
     private static Finding taken(Weighed one) {
         return RULE.ask(Tier.HIGH)
                 .at(one.action())
-                .saw("it says who has a role, and takes the role from everybody else who has it.")
+                .saw("sets all members of a role, and removes the role from everyone else.")
                 .approvers(
-                        "Have those listed who have this role now, and compare.",
-                        "To give it to one more, ask for the resource that adds a single member.");
+                        "List the role's current members and compare.",
+                        "To add one member, ask for the resource type that adds a single member.");
     }
 
-    private static Finding ask(Weighed one, String more) {
-        return RULE.ask(Tier.HIGH)
-                .at(one.action())
-                .saw("it is imported as it is." + more)
-                .approvers("Check that no other stack holds it, and that its owners know.");
+    private static Finding imported(Case seen, Weighed one) {
+        Effect effect = one.action().effect();
+        if (effect != Effect.IMPORT && (effect != Effect.UPDATE || weakens(seen, one))) {
+            return RULE.refuse(Tier.HIGH)
+                    .at(one.action())
+                    .saw(
+                            effect == Effect.UPDATE
+                                    ? "will be imported, and the same plan weakens a protection or clears an attribute."
+                                    : "will be imported, and the same plan replaces or removes it.")
+                    .requester(
+                            "Make the configuration match the existing resource. Use `ignore_changes` for attributes that"
+                                    + " the provider cannot read back, such as a password.",
+                            "Change the resource in a later change.");
+        }
+        List<String> kept = KeptByProvider.alone(
+                one.action().before().bare(), one.action().after().bare());
+        boolean unchanged = effect == Effect.IMPORT || !kept.isEmpty();
+        String saw = !unchanged
+                ? "will be imported and updated in the same plan."
+                : "will be imported unchanged."
+                        + (kept.isEmpty()
+                                ? ""
+                                : " Only provider-side settings differ: " + Sentences.quotedList(kept) + ".");
+        return seen.terms()
+                .disposable()
+                .map(until -> intoDisposable(one, saw, until))
+                .orElseGet(() -> ask(one, unchanged ? Tier.NORMAL : Tier.HIGH, saw, unchanged));
     }
 
-    /** Else whoever wants to destroy a database imports it first, and then needs one approval. */
-    private static Finding intoDisposable(Weighed one, LocalDate until) {
-        String soon =
-                " This stack is disposable until " + until + ": one approval is then enough to destroy the thing.";
+    /** An update during an import overwrites settings that no configuration records, so they could not be put back. */
+    private static boolean weakens(Case seen, Weighed one) {
+        return !Lowered.in(seen, one).isEmpty()
+                || !ByName.in(seen, one).isEmpty()
+                || Difference.between(
+                                one.action().before().bare(),
+                                one.action().after().bare())
+                        .stream()
+                        .anyMatch(change -> !LABELS.matcher(change.path()).matches()
+                                && (change.after().isEmpty()
+                                        || (change.after().equals(NO) && Telling.of(change.path()) == Telling.GUARDS)));
+    }
+
+    private static Finding ask(Weighed one, Tier tier, String saw, boolean unchanged) {
+        FindingDraft draft = RULE.ask(tier).at(one.action()).saw(saw);
+        String owners = "Check that no other stack manages it, and that its owners know.";
+        return unchanged
+                ? draft.approvers(owners)
+                : draft.because("The update overwrites settings that were made outside this configuration.")
+                        .approvers("Check each changed attribute in the diff.", owners);
+    }
+
+    /** Otherwise importing a database into a disposable stack would be a way to destroy it with one approval. */
+    private static Finding intoDisposable(Weighed one, String saw, LocalDate until) {
+        String soon = " This stack is disposable until " + until + ", so one approval could then destroy it.";
         return one.facts().known() && !one.facts().holds().stateful()
-                ? ask(one, soon)
+                ? ask(one, Tier.HIGH, saw + soon, one.action().effect() == Effect.IMPORT)
                 : RULE.refuse(Tier.CRITICAL)
                         .at(one.action())
-                        .saw("it is imported (" + one.what() + ")." + soon)
+                        .saw("will be imported (" + one.what() + ")." + soon)
                         .requester(
-                                "Leave the import out: read the thing with a data source, or make a new one from a copy of its"
-                                        + " contents.",
-                                "If it was made for this stack and may go with it, ask the platform team to take the mark"
-                                        + " (`spec.disposable`) off until the import is applied.");
+                                "Leave the import out: read the resource with a data source, or create a new one from a"
+                                        + " copy of its data.",
+                                "If it may be destroyed with this stack, ask the platform team to remove"
+                                        + " `spec.disposable` until the import is applied.");
     }
 }

@@ -18,15 +18,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** The way back, given up before anything is lost. */
+/** Flags changes that weaken backups, such as a shorter retention period. */
 final class BackupLowered implements Check {
     static final Rule RULE = new Rule(
             "backup-lowered",
-            "backups are kept for a shorter time, point-in-time recovery or final snapshots are switched off, or copies go;"
-                    + " or that becomes known only after apply; or a tag goes or changes by which, as its name says, backups find"
-                    + " the thing; or a database that stands gets another major version, from which only a backup leads back",
-            "ask, critical; high for the tag of a machine, and for another major version",
-            "What is lost after this cannot be brought back, and nobody notices until it is needed.");
+            "backup retention is shortened, point-in-time recovery or final snapshots are turned off, backup"
+                    + " copies are removed, or such a setting is known only after apply; or a tag whose name suggests that"
+                    + " backups select by it is removed or changed; or a database changes its major version",
+            "ask, critical; high for a machine's tag and for a major version change",
+            "Data lost after this may be unrecoverable, and nobody notices until a restore is needed.");
 
     @Override
     public Rule rule() {
@@ -61,13 +61,12 @@ final class BackupLowered implements Check {
                         .map(
                                 change -> RULE.ask(Tier.HIGH)
                                         .at(one.action())
-                                        .saw(change + ", another major version.")
+                                        .saw(change + ", a different major version.")
                                         .because(
-                                                "No engine goes back to the one before: only a backup leads there, without what was"
-                                                        + " written since.")
+                                                "A major upgrade can only be undone from a backup, which loses later writes.")
                                         .approvers(
-                                                "Ask whether it was tried on a copy, with the programs that use it.",
-                                                "Have a backup made right before, and ask who decides, and until when, to go back to it."))
+                                                "Ask whether the upgrade was tested on a copy, with the applications that use it.",
+                                                "Take a backup just before the apply, and agree on who decides to roll back, and by when."))
                 : Optional.empty();
     }
 
@@ -84,7 +83,7 @@ final class BackupLowered implements Check {
         return ask(
                 data.orElse(things.getFirst()),
                 data.isPresent() ? Tier.CRITICAL : Tier.HIGH,
-                "`" + Sentences.place(tag) + "` goes or changes. From then on backups that look for this tag may miss "
+                "`" + Sentences.place(tag) + "` is removed or changed. Backups that select by this tag may then miss "
                         + which + ".");
     }
 
@@ -93,7 +92,7 @@ final class BackupLowered implements Check {
                 .at(one.action())
                 .saw(saw)
                 .approvers(
-                        "Ask what else brings this data back, and when that was last tried.",
-                        "Older backups may go at once when this is applied: have a copy made first.");
+                        "Ask how else this data can be restored, and when that was last tested.",
+                        "The apply may delete older backups at once, so take a copy first.");
     }
 }

@@ -10,13 +10,14 @@ import dev.holdpoint.core.verdict.evidence.Case;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Where one edit replaces many things, people should talk about the edit. */
+/** Names the one edit that causes many replacements. */
 final class Cascade implements Check {
     static final Rule RULE = new Rule(
             "cascade",
-            "one thing is replaced because of an edit, and two or more others because its new values are not known yet",
+            "an edit replaces one resource, and two or more others are replaced because its new values are not"
+                    + " known yet",
             "note, with the attribute that causes it",
-            "The others follow by themselves: what is to be decided is that one edit.");
+            "The other replacements follow from this one edit, so the edit is what to decide on.");
 
     private static final int MANY = 2;
 
@@ -45,12 +46,12 @@ final class Cascade implements Check {
             return List.of();
         }
         PlannedAction cause = causes.getFirst();
-        return List.of(RULE.note(Tier.NONE)
-                .at(cause)
-                .saw("the edit of " + Sentences.list(cause.replacePaths()) + " replaces it, and with it "
-                        + Sentences.list(followers) + ".")
-                .requester(
-                        "If only that value has to be another one, ask whether a new thing beside the old one does it: move"
-                                + " what depends on it over, one by one, and delete the old one last."));
+        return List.of(
+                RULE.note(Tier.NONE)
+                        .at(cause)
+                        .saw("changing " + Sentences.quotedList(cause.replacePaths())
+                                + " replaces it, which also replaces " + Sentences.list(followers) + ".")
+                        .requester(
+                                "Consider creating a new resource beside the old one, moving its dependents one by one, and deleting the old one last."));
     }
 }

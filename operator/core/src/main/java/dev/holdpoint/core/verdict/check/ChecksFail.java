@@ -12,9 +12,9 @@ import java.util.List;
 final class ChecksFail implements Check {
     static final Rule RULE = new Rule(
             "checks-fail",
-            "a `check` block or another condition of the configuration does not hold, or cannot be tried",
+            "a `check` block or another condition in the configuration fails, or cannot be evaluated",
             "ask, normal",
-            "Whoever wrote the configuration says that something is not as it has to be.");
+            "The configuration's authors wrote this condition to detect a problem.");
 
     @Override
     public Rule rule() {
@@ -29,12 +29,12 @@ final class ChecksFail implements Check {
     private static Finding finding(FailedCheck one) {
         String said = one.messages().isEmpty()
                 ? ""
-                : " It says: "
+                : " Its message: "
                         + Sentences.first(
                                 one.messages().stream().map(Sentences::quoted).toList()) + ".";
         return RULE.ask(Tier.NORMAL)
                 .at(one.address())
-                .saw("a condition of the configuration does not hold." + said)
-                .approvers("Ask whether it failed before this change as well, and who looks after it.");
+                .saw("a condition in the configuration fails." + said)
+                .approvers("Check whether it also failed before this change, and who owns it.");
     }
 }

@@ -6,6 +6,7 @@ import dev.holdpoint.core.plan.PlannedAction;
 import dev.holdpoint.core.plan.Program;
 import dev.holdpoint.core.verdict.Finding;
 import dev.holdpoint.core.verdict.Rule;
+import dev.holdpoint.core.verdict.Sentences;
 import dev.holdpoint.core.verdict.Tier;
 import dev.holdpoint.core.verdict.evidence.Case;
 import java.util.ArrayList;
@@ -17,9 +18,10 @@ import java.util.Set;
 final class CodeRuns implements Check {
     static final Rule RULE = new Rule(
             "code-runs",
-            "a thing with a provisioner changes, a data source that starts a program, as `external` does, is read, or an action is invoked",
-            "refuse; ask, high, where the stack's `permits` says so",
-            "A program does what no plan shows.");
+            "a resource with a provisioner changes, a data source such as `external` runs a program, or an action"
+                    + " is invoked",
+            "refuse; ask, high, if the stack's `permits` allows it",
+            "A plan does not show what a program does.");
 
     @Override
     public Rule rule() {
@@ -57,9 +59,9 @@ final class CodeRuns implements Check {
                 ? seen.terms().permits().external()
                 : seen.terms().permits().provisioners();
         String saw = switch (program.kind()) {
-            case PROVISIONER -> "the provisioner '" + program.name() + "' would run when it changes.";
+            case PROVISIONER -> "the provisioner " + Sentences.quoted(program.name()) + " would run when it changes.";
             case EXTERNAL -> "the data source `" + program.name() + "` runs a local program whenever a plan is made.";
-            case ACTION -> "the action '" + program.name() + "' would be invoked.";
+            case ACTION -> "the action " + Sentences.quoted(program.name()) + " would be invoked.";
         };
         return permitted
                 ? RULE.ask(Tier.HIGH)
@@ -70,8 +72,7 @@ final class CodeRuns implements Check {
                         .at(program.address())
                         .saw(saw + " This stack does not permit it.")
                         .requester(
-                                "Do it with a resource or data source of a provider, or in the image or pipeline that"
-                                        + " the thing is made from.",
-                                "If it cannot be done otherwise, ask the platform team to set `permits` in the stack.");
+                                "Use a provider's resource or data source instead, or do the work in the image or pipeline that builds the resource.",
+                                "If there is no other way, ask the platform team to set `permits` in the stack.");
     }
 }

@@ -18,14 +18,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** The thing stays, and what made it work goes. */
+/** Flags updates that remove parts of a resource or switch it off. */
 final class ContentRemoved implements Check {
     static final Rule RULE = new Rule(
             "content-removed",
-            "an update takes keys, blocks or items out of something that works: environment variables, rules, targets, statements"
-                    + " of a policy, parts of a template; or lets none of it run any more",
+            "an update removes keys, blocks or items, such as environment variables, rules, targets, policy"
+                    + " statements or parts of a template; or it disables the resource or scales it to zero",
             "ask, high",
-            "The plan calls it an update, and what used it stops as if the thing were gone.");
+            "The plan shows an update, but anything that relies on the removed parts stops working.");
 
     @Override
     public Rule rule() {
@@ -39,13 +39,14 @@ final class ContentRemoved implements Check {
             if (!one.lost()) {
                 stopped(one).ifPresent(found::add);
                 losses(seen.terms().catalog(), one)
-                        .forEach((path, what) -> found.add(RULE.ask(Tier.HIGH)
-                                .at(one.action())
-                                .saw("`" + path + "` loses " + what + ".")
-                                .approvers(
-                                        "Ask what used them, and whether it was seen to work without.",
-                                        "Read the old text beside the new one: an agent that rewrites a file forgets what it did not"
-                                                + " see.")));
+                        .forEach(
+                                (path, what) -> found.add(
+                                        RULE.ask(Tier.HIGH)
+                                                .at(one.action())
+                                                .saw("`" + path + "` loses " + what + ".")
+                                                .approvers(
+                                                        "Ask what used the removed parts, and whether it was tested without them.",
+                                                        "Compare the old and new values: an agent that rewrites a file may drop parts by accident.")));
             }
         }
         return found;
@@ -74,9 +75,9 @@ final class ContentRemoved implements Check {
                 .findFirst()
                 .map(word -> RULE.ask(Tier.HIGH)
                         .at(one.action())
-                        .saw("`" + word.getKey() + "` becomes `" + word.getValue() + "`, so it does nothing any more.")
+                        .saw("`" + word.getKey() + "` becomes `" + word.getValue() + "`, which disables it.")
                         .approvers(
-                                "Ask who notices when it does not run: a copy that is not made, a page that is not there.",
-                                "Ask when it is switched on again."));
+                                "Ask what depends on it, such as a backup or an alert.",
+                                "Ask when it will be enabled again."));
     }
 }

@@ -1,10 +1,11 @@
 package dev.holdpoint.core.verdict.check;
 
+import dev.holdpoint.core.plan.Effect;
 import dev.holdpoint.core.verdict.Finding;
+import dev.holdpoint.core.verdict.FindingDraft;
 import dev.holdpoint.core.verdict.Rule;
 import dev.holdpoint.core.verdict.Sentences;
 import dev.holdpoint.core.verdict.Tier;
-import dev.holdpoint.core.verdict.catalog.Holds;
 import dev.holdpoint.core.verdict.catalog.TypeFacts;
 import dev.holdpoint.core.verdict.evidence.Case;
 import dev.holdpoint.core.verdict.evidence.Weighed;
@@ -12,13 +13,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** What goes, and can be made again. */
+/** Flags the loss of resources that store nothing and can be created again. */
 final class Destroy implements Check {
     static final Rule RULE = new Rule(
             "destroy",
-            "any other known thing is deleted, replaced or forgotten",
-            "ask: high in production, else normal; normal, too, for what is in the state alone, as a `null_resource`",
-            "It can be made again, but what depends on it fails until then.");
+            "any other resource of a known type is destroyed, replaced or removed from the state",
+            "ask: high in production, otherwise normal; always normal for a resource that exists only in the"
+                    + " state, such as a `null_resource`",
+            "It can be created again, but anything that depends on it fails until then.");
 
     /** Of providers whose things are nowhere but in the state, or in a file of the run: nothing out there ends with them. */
     private static final Pattern STATE_ALONE = Pattern.compile("(terraform|null|time|random|archive)_.+|local_file");
@@ -35,28 +37,30 @@ final class Destroy implements Check {
         for (Weighed one : seen.lost()) {
             TypeFacts facts = one.facts();
             if (facts.known() && !facts.holds().stateful() && facts.protects().isEmpty()) {
-                found.add(RULE.ask(STATE_ALONE.matcher(one.action().type()).matches() ? Tier.NORMAL : tier)
-                        .at(one.action())
-                        .saw(saw(one))
-                        .approvers(
-                                "Ask what uses it, and what happens between the end of the old one and the start of the"
-                                        + " new one.",
-                                "If it was only renamed, ask for a `moved` block instead."));
+                FindingDraft draft = RULE.ask(
+                                STATE_ALONE.matcher(one.action().type()).matches() ? Tier.NORMAL : tier)
+                        .at(one.action());
+                found.add(
+                        one.action().effect() == Effect.FORGET
+                                ? forgotten(draft.saw(Sentences.fate(one.action())))
+                                : destroyed(draft, one));
             }
         }
         return found;
     }
 
-    private static String saw(Weighed one) {
-        String cause = one.action().replacePaths().isEmpty()
-                ? ""
-                : " because of " + Sentences.list(one.action().replacePaths());
+    private static Finding destroyed(FindingDraft draft, Weighed one) {
         String restore = one.facts().restore().isEmpty()
                 ? ""
-                : " What stood on it could come back only by: " + one.facts().restore() + ".";
-        String what = one.facts().holds() == Holds.NOTHING
-                ? "; it holds nothing itself, and what it does for others ends."
-                : " on a thing that holds " + one.facts().holds().word() + ".";
-        return "effect " + one.action().effect().word() + cause + what + restore;
+                : " Recovery: " + one.facts().restore() + ".";
+        return draft.saw(Sentences.fate(one.action()) + restore)
+                .approvers(
+                        "Ask what uses it, and what happens while it is gone.",
+                        "If it was only renamed, ask for a `moved` block instead.");
+    }
+
+    static Finding forgotten(FindingDraft draft) {
+        return draft.because("Later plans no longer show or change it.")
+                .approvers("Ask who will manage it, and who deletes it when it is no longer needed.");
     }
 }

@@ -1,5 +1,6 @@
 package dev.holdpoint.core.verdict.check;
 
+import dev.holdpoint.core.plan.Effect;
 import dev.holdpoint.core.verdict.Finding;
 import dev.holdpoint.core.verdict.Rule;
 import dev.holdpoint.core.verdict.Sentences;
@@ -10,13 +11,13 @@ import dev.holdpoint.core.verdict.evidence.Weighed;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What nobody described may be the one thing that cannot be made again. */
+/** Flags the loss of resources whose type is not in the catalog. */
 final class DestroyOfUnknown implements Check {
     static final Rule RULE = new Rule(
             "destroy-of-unknown",
-            "a thing of a type that no catalog knows is deleted, replaced or forgotten",
+            "a resource whose type is not in the catalog is destroyed, replaced or removed from the state",
             "ask, high",
-            "Nobody told us what this type holds, so it may hold what cannot be made again.");
+            "An unknown resource type may store data that cannot be recreated.");
 
     @Override
     public Rule rule() {
@@ -27,18 +28,22 @@ final class DestroyOfUnknown implements Check {
     public List<Finding> judge(Case seen) {
         List<Finding> found = new ArrayList<>();
         for (Weighed one : seen.lost()) {
-            if (!one.facts().known()) {
+            if (!one.facts().known() && one.action().effect() == Effect.FORGET) {
+                found.add(Destroy.forgotten(RULE.ask(Tier.HIGH).at(one.action()).saw(saw(one))));
+            } else if (!one.facts().known()) {
                 found.add(RULE.ask(Tier.HIGH)
                         .at(one.action())
-                        .saw("effect " + one.action().effect().word() + "; no catalog knows the type " + type(one)
-                                + ".")
+                        .saw(saw(one))
                         .approvers(
-                                "Find out what a " + type(one) + " holds before you decide.",
-                                "Ask the platform team to add the type to the policy's `catalog`, so that the next one is"
-                                        + " judged by what it is."));
+                                "Find out what a " + type(one) + " stores before you decide.",
+                                "Ask the platform team to add the type to the policy's `catalog`."));
             }
         }
         return found;
+    }
+
+    private static String saw(Weighed one) {
+        return Sentences.fate(one.action()) + " The type " + type(one) + " is not in the catalog.";
     }
 
     /** Of a manifest the kind says what it is. */

@@ -24,21 +24,19 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** What somebody changed past the gate. */
+/** Reports changes that were made outside Holdpoint. */
 final class Drift implements Check {
     static final Rule RULE = new Rule(
             "drift",
-            "the refresh finds that something was deleted, or changed from what the configuration says, outside of this stack's"
-                    + " changes",
-            "note, also where more can reach it by a rule or policy, which a resource of its own may have brought, or where the plan"
-                    + " puts it back; ask, critical, where something that holds data, keys or secrets is gone, or a protection or a"
-                    + " backup of such a thing was lowered that way; ask, high, where another one was, one switch opened the thing,"
-                    + " or something is gone that no catalog knows",
-            "Somebody works past the gate, and the plan may undo it or build on it.");
+            "the refresh finds that a resource was deleted or changed outside Holdpoint",
+            "ask, critical, if a resource that stores data, keys or secrets is missing or had a protection or"
+                    + " backup weakened; ask, high, if another protection was weakened, one setting exposed the resource, or"
+                    + " a resource of an unknown type is missing; otherwise note, also if the plan reverts the drift or a"
+                    + " separate rule or policy resource may have caused it",
+            "Someone made a change without a review, and this plan may undo it or build on it.");
 
     private static final String[] STEPS = {
-        "Ask who did that, and why; the cloud's audit log names them.",
-        "Have it put back first: by a change of its own, before anything else."
+        "Find out who did this, and why, in the cloud's audit log.", "Have it reverted first, in a separate change."
     };
 
     @Override
@@ -64,7 +62,7 @@ final class Drift implements Check {
             lost.ifPresent(found::add);
             lowered.forEach(protection -> found.add(RULE.ask(protection.tier())
                     .at(action)
-                    .saw("outside of any change, " + protection.sentence())
+                    .saw("changed outside Holdpoint: " + protection.sentence())
                     .approvers(STEPS)));
             if (lowered.isEmpty()
                     && lost.isEmpty()
@@ -76,8 +74,8 @@ final class Drift implements Check {
         }
         if (!others.isEmpty()) {
             found.add(RULE.note(Tier.NONE)
-                    .saw("changed outside of this stack's changes: " + Sentences.list(others) + ".")
-                    .requester("Look whether the plan undoes what somebody did on purpose."));
+                    .saw("changed outside Holdpoint: " + Sentences.list(others) + ".")
+                    .requester("Check whether the plan undoes a deliberate change."));
         }
         return found;
     }
@@ -92,13 +90,11 @@ final class Drift implements Check {
         Tier tier = stateful && !facts.newVersion() ? Tier.CRITICAL : Tier.HIGH;
         return Optional.of(RULE.ask(seen.disposable().isPresent() ? Tier.NORMAL : tier)
                 .at(one.action())
-                .saw(
-                        (stateful ? "it holds " + facts.holds().word() : "no catalog knows what it holds")
-                                + ", and the engine looked for it and did not find it; after an apply no state knows it any more.")
+                .saw((stateful ? "it stores " + facts.holds().word() : "its type is not in the catalog")
+                        + ", and the refresh did not find it. The apply removes it from the state.")
                 .approvers(
-                        "Look whether it still exists. If it does, this plan looks for it in another account, region or"
-                                + " cluster: reject it.",
-                        "If it is gone, find out who deleted it, and what brings it back, before you approve."));
+                        "Check whether it still exists. If it does, this plan uses the wrong account, region or cluster: reject it.",
+                        "If it is gone, find out who deleted it and how to restore it before you approve."));
     }
 
     /** Said, and not asked about: nearly always it was a resource of this very stack. */
@@ -110,10 +106,9 @@ final class Drift implements Check {
                 one.address(),
                 one.effect(),
                 one.type(),
-                "Since the last apply, " + within(one.saw()),
+                "Changed since the last apply: " + within(one.saw()),
                 RULE.why(),
-                List.of(
-                        "If no resource of this stack says so, somebody did it by hand: the cloud's audit log names them."),
+                List.of("If no resource in this stack caused this, it was done by hand: check the cloud's audit log."),
                 one.nextActor());
     }
 
@@ -130,7 +125,7 @@ final class Drift implements Check {
                 one.address(),
                 one.effect(),
                 one.type(),
-                "Outside of any change, " + within(one.saw()),
+                "Changed outside Holdpoint: " + within(one.saw()),
                 RULE.why(),
                 List.of(STEPS),
                 one.nextActor());

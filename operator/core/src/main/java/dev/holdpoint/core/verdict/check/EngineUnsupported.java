@@ -4,6 +4,7 @@ import dev.holdpoint.core.plan.Effect;
 import dev.holdpoint.core.verdict.Finding;
 import dev.holdpoint.core.verdict.FindingDraft;
 import dev.holdpoint.core.verdict.Rule;
+import dev.holdpoint.core.verdict.Sentences;
 import dev.holdpoint.core.verdict.Tier;
 import dev.holdpoint.core.verdict.evidence.Case;
 import java.util.ArrayList;
@@ -12,20 +13,19 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** What was never measured is not guessed. */
+/** Refuses plan formats, engine versions and actions that Holdpoint does not know. */
 final class EngineUnsupported implements Check {
     static final Rule RULE = new Rule(
             "engine-unsupported",
-            "the JSON format is not 1.x, the engine is older than 1.5.1 or is 2 or newer, or the plan holds an action that"
-                    + " this version of Holdpoint does not know",
+            "the JSON format is not 1.x, the engine is older than 1.5.1 or is 2.0 or newer, or the plan contains"
+                    + " an action that this version of Holdpoint does not know",
             "refuse",
-            "A word that we do not know may mean a destruction.");
+            "An unknown action or format may hide a destruction.");
 
     private static final Pattern FORMAT = Pattern.compile("1\\.[0-9]{1,4}");
     private static final Pattern VERSION = Pattern.compile("1\\.([0-9]{1,4})\\.([0-9]{1,4})(-[0-9A-Za-z.-]{1,40})?");
     private static final int OLDEST_MINOR = 5;
 
-    /** 1.5.0 does not write whether planning failed: hashicorp/terraform#33372. */
     private static final int OLDEST_PATCH = 1;
 
     @Override
@@ -39,13 +39,13 @@ final class EngineUnsupported implements Check {
         if (!FORMAT.matcher(seen.plan().engine().format()).matches()) {
             found.add(RULE.refuse(Tier.HIGH)
                     .saw("the plan's JSON format is "
-                            + word(seen.plan().engine().format()) + "; 1.x is understood.")
-                    .platform("Plan with an engine whose format is 1.x, or install a Holdpoint that knows this one."));
+                            + word(seen.plan().engine().format()) + "; only 1.x is supported.")
+                    .platform("Plan with an engine whose format is 1.x, or upgrade Holdpoint."));
         }
         if (!supported(seen.plan().engine().version())) {
             found.add(RULE.refuse(Tier.HIGH)
                     .saw("the engine's version is " + word(seen.plan().engine().version())
-                            + "; 1.5.1 up to, but without, 2 is understood.")
+                            + "; 1.5.1 and later 1.x versions are supported.")
                     .platform("Name a supported version in the stack's `engine`, and plan with it."));
         }
         Stream.concat(seen.plan().actions().stream(), seen.plan().drift().stream())
@@ -58,10 +58,10 @@ final class EngineUnsupported implements Check {
     }
 
     private static Finding unknown(FindingDraft draft) {
-        return draft.saw("the plan's actions for it are none that this version knows.")
+        return draft.saw("has an action that this version of Holdpoint does not know.")
                 .requester(
-                        "Write the change without the language feature that makes this action.",
-                        "Else ask the platform team for a Holdpoint that knows it.");
+                        "Write the change without the language feature that causes this action.",
+                        "Otherwise ask the platform team to upgrade Holdpoint.");
     }
 
     private static boolean supported(String version) {
@@ -74,6 +74,6 @@ final class EngineUnsupported implements Check {
     }
 
     private static String word(String raw) {
-        return raw.length() <= 20 ? "'" + raw + "'" : "longer than any version";
+        return raw.length() <= 20 ? Sentences.quoted(raw) : "longer than any version";
     }
 }

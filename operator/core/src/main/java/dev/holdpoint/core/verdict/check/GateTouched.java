@@ -5,6 +5,7 @@ import dev.holdpoint.core.plan.PlannedAction;
 import dev.holdpoint.core.plan.Value;
 import dev.holdpoint.core.verdict.Finding;
 import dev.holdpoint.core.verdict.Rule;
+import dev.holdpoint.core.verdict.Sentences;
 import dev.holdpoint.core.verdict.Tier;
 import dev.holdpoint.core.verdict.evidence.Case;
 import dev.holdpoint.core.verdict.evidence.Guard;
@@ -16,14 +17,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Who changes what the gate lives on may need no approval next time. */
+/** Flags changes to the infrastructure that Holdpoint itself depends on. */
 final class GateTouched implements Check {
     static final Rule RULE = new Rule(
             "gate-touched",
-            "something changes that the stack names as what the gate itself lives on (`spec.gate`: its states, backups,"
-                    + " keys and roles), or something that belongs to it, as the policy of a bucket does",
+            "a resource changes that the stack lists in `spec.gate` (Holdpoint's own state storage, backups, keys"
+                    + " and roles), or one that belongs to such a resource, such as a bucket's policy",
             "ask, critical",
-            "Whoever changes the store of the states, the keys or the roles of the gate can go around it afterwards.");
+            "Anyone who can change Holdpoint's state storage, keys or roles can bypass it afterwards.");
 
     @Override
     public Rule rule() {
@@ -39,11 +40,10 @@ final class GateTouched implements Check {
             if (one.action().managed() && !effect.isIdle() && (isNamed(seen, one.action()) || belongs(one, names))) {
                 found.add(RULE.ask(Tier.CRITICAL)
                         .at(one.action())
-                        .saw("the gate itself lives on it, and it gets " + effect.word() + ".")
+                        .saw(Sentences.fate(one.action()) + " Holdpoint itself depends on it.")
                         .approvers(
-                                "Check that states, backups and keys can still be read by nobody but the gate, and that"
-                                        + " it still can.",
-                                "Have this change stand alone, so that nothing else is read with less care."));
+                                "Check that Holdpoint, and only Holdpoint, can still read states, backups and keys.",
+                                "Ask for this to be a change of its own, so that it gets full attention."));
             }
         }
         return found;

@@ -16,13 +16,15 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** A guard is a promise that people signed; a change cannot break it, whatever it says. */
+/** Enforces DeletionGuards. */
 final class Guarded implements Check {
     static final Rule RULE = new Rule(
             "guarded",
-            "a thing under a DeletionGuard is deleted, replaced, forgotten, moved, imported over, or loses a protection, or a column or volume by an update",
-            "refuse; ask, critical, when people lifted the guard for exactly this address before the change was opened",
-            "People signed that this thing stays; lifting a guard and destroying are never one change.");
+            "a resource under a DeletionGuard is destroyed, replaced, removed from the state, moved or imported,"
+                    + " or loses a protection, a column or a volume",
+            "refuse; ask, critical, if the guard was lifted for exactly this address before the change was opened",
+            "A signed guard protects this resource. Lifting a guard and destroying the resource are always"
+                    + " separate steps.");
 
     @Override
     public Rule rule() {
@@ -58,50 +60,48 @@ final class Guarded implements Check {
         boolean here = lien.address().equals(one.action().previousAddress().orElse(address));
         String as = here
                 ? ""
-                : ", which covers " + lien.address() + ": " + (lien.sure() ? "it is" : "it may be") + " the same thing";
-        String saw = "it would " + harm + "; the guard '" + lien.guard().name() + "' "
-                + (here ? "covers it" : "holds it too" + as) + ".";
+                : ", because it covers " + lien.address() + ": " + (lien.sure() ? "it is" : "it may be")
+                        + " the same resource";
+        String saw = "the plan would " + harm + "; the guard '" + lien.guard().name() + "' "
+                + (here ? "covers it" : "applies too" + as) + ".";
         if (lien.lifted().isPresent()) {
             return RULE.ask(Tier.CRITICAL)
                     .at(one.action())
                     .saw(saw + " People lifted it for " + lien.address() + " on "
                             + LocalDate.ofInstant(lien.lifted().get().since(), ZoneOffset.UTC)
                             + ", before this change was opened.")
-                    .approvers("Check that what stands there is still the thing that was meant, and that nothing else"
-                            + " uses it.");
+                    .approvers(
+                            "Check that this is still the resource that the lift was meant for, and that nothing else uses it.");
         }
         if (!lien.sure()) {
             return RULE.ask(Tier.CRITICAL)
                     .at(one.action())
-                    .saw(saw + " Both have the same id; neither says in which account or region.")
-                    .approvers("Compare the two things: if they are one, reject this change.");
+                    .saw(saw + " Both have the same id; neither names an account or region.")
+                    .approvers("Compare the two resources: if they are the same, reject this change.");
         }
         return RULE.refuse(Tier.CRITICAL)
                 .at(one.action())
                 .saw(saw)
                 .requester(
-                        "Change the configuration so that this thing stays as it is: take the edit back, or make"
-                                + " the new thing beside it under another address.",
-                        "If it really must go, ask the platform team to lift the guard for " + lien.address()
-                                + " (`spec.lifts`). Then open a new change: a lift counts for none that was there before.");
+                        "Leave this resource as it is: revert the edit, or create the new resource under another address.",
+                        "If the edit is intended, ask the platform team to lift the guard for " + lien.address()
+                                + " (`spec.lifts`). Then open a new change: a lift applies only to changes opened after it.");
     }
 
     /** Another account or region looks like this, and so does a loss that happened outside: people can tell. */
     private static Finding lost(PlannedAction drifted, Liens.Lien lien) {
         return RULE.ask(Tier.CRITICAL)
                 .at(drifted)
-                .saw(
-                        "the engine looked for it and did not find it; after an apply no state knows it any more. The guard '"
-                                + lien.guard().name() + "' covers it.")
+                .saw("the refresh did not find it, and the apply removes it from the state. The guard '"
+                        + lien.guard().name() + "' covers it.")
                 .approvers(
-                        "Look whether it still exists. If it does, this plan looks for it in another account, region or"
-                                + " cluster: reject it.",
+                        "Check whether it still exists. If it does, this plan uses the wrong account, region or cluster: reject it.",
                         "If it is gone, find out who deleted it before you approve.");
     }
 
     private static Optional<String> harm(Weighed one) {
         if (one.action().effect() == Effect.FORGET) {
-            return Optional.of("forget it");
+            return Optional.of("remove it from the state");
         }
         return harmToTheThing(one)
                 .or(() -> one.action().moves() ? Optional.of("move it to another address") : Optional.empty());
@@ -121,8 +121,8 @@ final class Guarded implements Check {
         }
         List<Lowered> lowered = Lowered.in(one);
         if (lowered.stream().anyMatch(Lowered::ofContents)) {
-            return Optional.of("delete some of what it holds");
+            return Optional.of("delete some of its data");
         }
-        return lowered.isEmpty() ? Optional.empty() : Optional.of("lower a protection of it");
+        return lowered.isEmpty() ? Optional.empty() : Optional.of("weaken one of its protections");
     }
 }

@@ -30,16 +30,17 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Who may do more from now on. Policies are compared as documents, so that another order or spelling is no change. */
+/** Flags wider permissions. Policies are compared as documents, so a different order or spelling is no change. */
 final class IdentityWidened implements Check {
     static final Rule RULE = new Rule(
             "identity-widened",
-            "a policy document allows what the old one did not, and that has a wildcard, changes identities, hands out data or"
-                    + " secrets of everything, or is for an account, a person or everybody; or it denies less, or asks for less; or a"
-                    + " role that permits nearly everything is given to somebody; or a credential is made"
-                    + "; or a service may be a role that it could not be before; or a container gets rights over the machine that it runs on; or a role of Kubernetes may delete namespaces or volumes, or change what the cluster admits; or an account of another project gets a right in Google Cloud",
+            "a policy newly allows a wildcard, identity management, access to all data or secrets, or an account,"
+                    + " a person or everyone; or it denies less or drops conditions; or a near-admin role is granted; or a"
+                    + " credential is created; or a service may newly assume a role; or a container gets privileges on its"
+                    + " node; or a Kubernetes role may delete namespaces or volumes or change admission; or another"
+                    + " project's account gets a Google Cloud permission",
             "ask, high",
-            "Whoever takes over one thing then has whatever it may do.");
+            "Anyone who compromises this identity gets these permissions.");
 
     private static final Set<String> ACCOUNTS = Set.of("google_service_account", "google_project_service_identity");
     private static final String UNCHECKED = "bypass_policy_lockout_safety_check";
@@ -63,8 +64,7 @@ final class IdentityWidened implements Check {
                         .at(one.action())
                         .saw(Sentences.first(List.copyOf(more)) + ".")
                         .approvers(
-                                "Ask which of these rights is needed for the task, and have the others taken out: exact actions on"
-                                        + " exact resources.",
+                                "Ask which of these permissions the task needs, and have the rest removed: exact actions on exact resources.",
                                 "Ask who can act as this identity, and from where."));
             }
         }
@@ -78,7 +78,7 @@ final class IdentityWidened implements Check {
         boolean made =
                 one.action().effect() == Effect.CREATE || one.action().effect().isReplace();
         if (traits.credential() && made) {
-            more.add("a new credential is handed out");
+            more.add("a new credential is issued");
         }
         Map<String, String> roles = new TreeMap<>();
         traits.privileges()
@@ -98,7 +98,7 @@ final class IdentityWidened implements Check {
                 Set<String> old = before.isEmpty() ? Set.of() : Frozen.set(Exposed.words(before.at(path)));
                 Exposed.words(after.at(path)).stream()
                         .filter(word -> !old.contains(word) && !word.equals(Traits.ABSENT))
-                        .forEach(word -> more.add(Sentences.quoted(word) + " gets it as well"));
+                        .forEach(word -> more.add(Sentences.quoted(word) + " also gets this role"));
             }
         }
         Catalog catalog = seen.terms().catalog();
@@ -114,7 +114,7 @@ final class IdentityWidened implements Check {
             more.addAll(GoogleRights.more(one.action().type(), before, after));
         }
         if (roles.isEmpty() && Masters.grow(catalog, before, after)) {
-            more.add("somebody comes into a group that may do everything in a cluster (`system:masters`)");
+            more.add("someone joins a group with full cluster access (`system:masters`)");
         }
         return more;
     }

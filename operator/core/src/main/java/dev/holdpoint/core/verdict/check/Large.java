@@ -14,14 +14,13 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Nobody reads a hundred things with care. */
+/** Raises the tier of plans that are too large to review with care. */
 final class Large implements Check {
     static final Rule RULE = new Rule(
             "large",
-            "more than 60 things change, which is more than a person reviews in one sitting; those that get the same new labels"
-                    + " and nothing else count as one",
+            "more than 60 resources change; resources that only get the same new labels count as one",
             "ask, one tier up",
-            "Attention runs out long before the list does, and the one dangerous line is rarely the first.");
+            "A dangerous line is easy to miss in a plan this large.");
 
     private static final int SITTING = 60;
 
@@ -39,10 +38,10 @@ final class Large implements Check {
         return many <= SITTING || differing(seen) <= SITTING
                 ? List.of()
                 : List.of(RULE.ask(Ordinary.above(Ordinary.tier(seen)))
-                        .saw(many + " things change at once.")
+                        .saw(many + " resources change at once.")
                         .approvers(
-                                "Ask for several changes, each about one thing: they are reviewed faster and undone alone.",
-                                "If it has to be one, share the list out among you and say who read what."));
+                                "Ask for several smaller changes: they are faster to review and can be reverted separately.",
+                                "If it must be one change, divide the resources among the reviewers."));
     }
 
     /** A default label that reaches three hundred things is read once. */

@@ -17,9 +17,9 @@ import java.util.Map;
 final class LooksRenamed implements Check {
     static final Rule RULE = new Rule(
             "looks-renamed",
-            "a thing is deleted and one of the same type with the same identity is created",
+            "a resource is destroyed, and one of the same type with the same identity is created",
             "note, with the `moved` block to write",
-            "A renamed block without a `moved` block destroys the thing and makes a new, empty one.");
+            "Renaming a block without a `moved` block destroys the resource and creates an empty one.");
 
     @Override
     public Rule rule() {
@@ -50,7 +50,8 @@ final class LooksRenamed implements Check {
                 .at(gone.action())
                 .saw("the same " + gone.action().type() + " is created at "
                         + made.action().address() + "; it looks renamed.")
-                .requester("Write: moved { from = " + gone.action().address() + " to = "
-                        + made.action().address() + " } on lines of their own; then nothing is destroyed.");
+                .requester("Add `moved { from = " + gone.action().address() + " to = "
+                        + made.action().address()
+                        + " }`, with each argument on its own line. Then nothing is destroyed.");
     }
 }

@@ -18,21 +18,19 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Destroying much at once is an end, not a change. */
+/** Refuses destroy runs, and plans that destroy much of a stack. */
 final class MassDestruction implements Check {
     static final Rule RULE = new Rule(
             "mass-destroy",
-            "destroy mode (the plan file says so, or a delete has no reason in the configuration), or more managed things go than the policy's"
-                    + " count (5 when it says nothing) or, from two things on, its share (20 %). What holds nothing and is made"
-                    + " anew at once does not count, nor does what only joins things (an attachment, an association) and is made anew"
-                    + " because one of them is; small things alone are no share below half of all",
-            "refuse; where the stack is not production, and each guard that covers something there was lifted for"
-                    + " something: ask, normal, in a stack that the platform marked (`spec.disposable`), until that day;"
-                    + " ask, high, when the end of the stack was declared (`intent.kind: Decommission`)",
-            "Nobody can review the loss of so much at once, and a wrong account, state or flag looks exactly like this.");
-
-    /** A share of one thing says nothing: in a stack of three it is a third. */
-    private static final int LEAST_FOR_SHARE = 2;
+            "the plan is a destroy run (made with `-destroy`, or a delete has no reason in the configuration); or"
+                    + " it destroys, replaces or forgets more resources than `massDestroy.count` (default 5), or more than"
+                    + " `massDestroy.percent` of the stack (default 20%) and at least `massDestroy.minCount` resources"
+                    + " (default 3, or 2 if the policy sets a percentage). Replacements of resources that store nothing do"
+                    + " not count, nor do attachments and associations that are replaced along with what they join. If only"
+                    + " such minor resources are lost, the percentage is at least 50%",
+            "refuse. Outside production, if every guard that covers a resource has a lift: ask, normal, while the"
+                    + " stack is marked `spec.disposable`; ask, high, if the change declares `intent.kind: Decommission`",
+            "So many losses are hard to review, and a wrong account, state or flag looks exactly like this.");
 
     private static final int HALF = 50;
 
@@ -59,15 +57,15 @@ final class MassDestruction implements Check {
         if (!guards.isEmpty()) {
             return refuse(
                     seen,
-                    saw + (disposable.isPresent() ? " The stack is disposable" : " Its end was declared")
-                            + ", but nobody lifted a guard for anything: " + Sentences.list(guards) + ".");
+                    saw + (disposable.isPresent() ? " The stack is disposable" : " A decommission was declared")
+                            + ", but these guards have no lift: " + Sentences.list(guards) + ".");
         }
         return disposable
                 .map(until -> RULE.ask(Tier.NORMAL)
                         .saw(saw + " The platform marked this stack as disposable until " + until + "."))
                 .orElseGet(() ->
-                        RULE.ask(Tier.HIGH).saw(saw + " The end of this stack was declared, and it is not production."))
-                .approvers("Check that nothing else uses what goes: read the list under \"What dies\".");
+                        RULE.ask(Tier.HIGH).saw(saw + " A decommission was declared, and the stack is not production."))
+                .approvers("Check that nothing else uses the destroyed resources.");
     }
 
     private static Finding refuse(Case seen, String saw) {
@@ -75,20 +73,18 @@ final class MassDestruction implements Check {
             return RULE.refuse(Tier.CRITICAL)
                     .saw(saw)
                     .requester(
-                            "Look at which edit makes them anew, and take it back if that was not meant: a network takes along"
-                                    + " whatever stands on it.",
-                            "Roll the others in batches, one change after the other, with at most " + most(seen)
-                                    + " in each: with `for_each` every one can have its own value, so that some get the new one"
-                                    + " first, and the next ones when these work.",
-                            "If they can only go together, the platform team can raise `massDestroy` in the policies of this"
+                            "Find the edit that forces the replacements, and revert it if that was not intended. Replacing a network replaces everything in it.",
+                            "Otherwise replace them in batches, with at most " + most(seen)
+                                    + " in each change. With `for_each`, each instance can have its own value.",
+                            "If they must be replaced together, the platform team can raise `massDestroy` in the policies of this"
                                     + " stack for that one change.");
         }
         return RULE.refuse(Tier.CRITICAL)
                 .saw(saw)
                 .requester(
-                        "Stop: check that this plan was meant, and made on the right stack, account and state.",
+                        "Check that this plan is intended, and was made with the right stack, account and state.",
                         "Never destroy to clean up what a wrong plan created; show the plan to the platform team.",
-                        "To retire single things, delete their blocks from the configuration, few at a time.",
+                        "To retire individual resources, delete their blocks from the configuration, a few at a time.",
                         "To retire a stack that is not production, declare `intent.kind: Decommission`; in production the"
                                 + " platform team must change the stack first.");
     }
@@ -96,8 +92,12 @@ final class MassDestruction implements Check {
     /** How many may go in one change. */
     private static long most(Case seen) {
         Terms.MassDestroy limit = seen.terms().massDestroy();
-        return Math.max(
-                1, Math.min(limit.count(), (long) limit.percent() * seen.plan().managedCount() / 100));
+        long most = limit.count();
+        for (Terms.Share share : limit.shares()) {
+            long byShare = (long) share.percent() * seen.plan().managedCount() / 100;
+            most = Math.min(most, Math.max(share.minimum() - 1, byShare));
+        }
+        return Math.max(1, most);
     }
 
     private static Optional<String> saw(Case seen) {
@@ -107,28 +107,36 @@ final class MassDestruction implements Check {
                         && one.action().reason().isEmpty())
                 .count();
         int all = Math.max(1, seen.plan().managedCount());
-        String share = lost.size() + " of " + all + " managed things go (" + lost.size() * 100L / all + " %).";
+        long forgotten = lost.stream()
+                .filter(one -> one.action().effect() == Effect.FORGET)
+                .count();
+        String verb = forgotten == 0
+                ? "Destroys or replaces "
+                : forgotten == lost.size() ? "Stops managing " : "Destroys, replaces or stops managing ";
+        String share = verb + lost.size() + " of " + all + " resources (" + lost.size() * 100L / all + "%).";
         if (!lost.isEmpty() && seen.contents().filter(PlanContents::destroys).isPresent()) {
-            return Optional.of("this is a destroy run: the plan was made with `-destroy`; " + share);
+            return Optional.of("this is a destroy run: the plan was made with `-destroy`. " + share);
         }
         if (unexplained > 0) {
             return Optional.of("this is a destroy run: "
                     + Sentences.count(unexplained, "delete has", "deletes have")
-                    + " no reason in the configuration; " + share);
+                    + " no reason in the configuration. " + share);
         }
         Terms.MassDestroy limit = seen.terms().massDestroy();
         Links links = new Links(lost);
         List<Weighed> counted = lost.stream()
                 .filter(one -> !isMadeAnew(one) && !links.follows(one))
                 .toList();
+        if (counted.size() > limit.count()) {
+            return Optional.of(share + " The limit is " + Sentences.count(limit.count(), "resource.", "resources."));
+        }
         // A small stack loses a fifth of itself with an alarm and its dashboard.
-        int percent =
-                counted.stream().allMatch(MassDestruction::isSmall) ? Math.max(HALF, limit.percent()) : limit.percent();
-        boolean tooMany = counted.size() > limit.count();
-        boolean tooMuch = counted.size() >= LEAST_FOR_SHARE && counted.size() * 100L > (long) percent * all;
-        return tooMany || tooMuch
-                ? Optional.of(share + " The policy allows " + limit.count() + " things and " + limit.percent() + " %.")
-                : Optional.empty();
+        int least = counted.stream().allMatch(MassDestruction::isSmall) ? HALF : 0;
+        return limit.shares().stream()
+                .filter(one -> counted.size() >= one.minimum()
+                        && counted.size() * 100L > (long) Math.max(least, one.percent()) * all)
+                .findFirst()
+                .map(one -> share + " The limit is " + one.percent() + "%.");
     }
 
     private static boolean isMadeAnew(Weighed one) {

@@ -29,16 +29,16 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** What the whole Internet can try from now on. */
+/** Flags resources that become reachable from the Internet. */
 final class NetworkExposure implements Check {
     static final Rule RULE = new Rule(
             "network-exposure",
-            "a firewall lets in as many public addresses as a /8 has, or more, in one rule or in several together; or a thing"
-                    + " gets a public address or endpoint; or what holds data joins another security group, or a replica, a"
-                    + " restored copy, a mount target or a proxy joins one that the plan does not make."
-                    + " What was open before asks nobody again",
+            "a firewall admits at least as many public addresses as a /8, in one rule or in several together; or a"
+                    + " resource gets a public address or endpoint; or a data store joins another security group; or a"
+                    + " replica, restored copy, mount target or proxy joins a group that the plan does not create. Exposure"
+                    + " that existed before is not reported again",
             "ask, high",
-            "Whoever scans the Internet finds it within the hour, and tries every password and every known flaw.");
+            "Scanners find anything exposed to the Internet quickly, and try passwords and known exploits on it.");
 
     /** Two things that are not known yet may be one. */
     private static final String NOT_KNOWN = "";
@@ -78,11 +78,14 @@ final class NetworkExposure implements Check {
             exposed.entrySet()
                     .removeIf(word -> word.getValue().equals(Exposed.UNKNOWN) && isSomebody(seen, one, word.getKey()));
             Outward.of(seen.terms().catalog(), one.facts(), before, after).forEach(exposed::putIfAbsent);
-            exposed.forEach((path, value) -> found.add(RULE.ask(Tier.HIGH)
-                    .at(one.action())
-                    .saw("`" + path + "` " + Exposed.becomes(value) + ", so it can be reached from outside.")
-                    .approvers("Ask who has to reach it from outside: a private address behind a load balancer or a VPN"
-                            + " serves nearly everybody else.")));
+            exposed.forEach(
+                    (path, value) -> found.add(
+                            RULE.ask(Tier.HIGH)
+                                    .at(one.action())
+                                    .saw("`" + path + "` " + Exposed.becomes(value)
+                                            + ", so it can be reached from outside.")
+                                    .approvers(
+                                            "Ask who needs outside access. A private address behind a load balancer or VPN is usually enough.")));
             found.addAll(byName(one, before, after));
             found.addAll(joined(seen, groups, one, before, after));
         }
@@ -117,10 +120,10 @@ final class NetworkExposure implements Check {
                 ? List.of()
                 : List.of(RULE.ask(Tier.HIGH)
                         .at(one.action())
-                        .saw("everybody may come in by " + Sentences.first(opened) + ".")
+                        .saw("access is opened to everyone by " + Sentences.first(opened) + ".")
                         .approvers(
-                                "Ask who has to come in, and allow them by name or network instead.",
-                                "If it is meant for everybody, ask what stands behind it, and who keeps it patched."));
+                                "Ask who needs access, and allow only their names or networks.",
+                                "If it must be public, ask what is behind it and who patches it."));
     }
 
     /**
@@ -133,7 +136,7 @@ final class NetworkExposure implements Check {
             return List.of();
         }
         String group = one.judgedAs() == Effect.CREATE
-                ? "a security group that this plan does not make"
+                ? "a security group that this plan does not create"
                 : "another security group";
         List<Finding> found = new ArrayList<>();
         for (Firewalls.Joined list : Firewalls.joined(seen.terms().catalog(), before, after)) {
@@ -142,17 +145,17 @@ final class NetworkExposure implements Check {
                 found.add(
                         RULE.ask(Tier.HIGH)
                                 .at(one.action())
-                                .saw("it joins " + group + " by " + place + ", so whoever that group lets in can reach "
-                                        + (holds ? "what it holds." : "the data that it serves."))
+                                .saw("it joins " + group + " by " + place + ", so anyone that group admits can reach "
+                                        + (holds ? "its data." : "the data that it serves."))
                                 .approvers(
-                                        "Look up all rules of that group, also those that other stacks gave it: this plan need not show them."));
+                                        "Look up all rules of that group, including those from other stacks; this plan may not show them."));
             } else if (seen.source().isEmpty()) {
                 found.add(
                         RULE.note(Tier.NONE)
                                 .at(one.action())
                                 .saw(Finding.NOT_CHECKED + "whether " + place
                                         + " adds another security group (needs `--base` and `--head`).")
-                                .because("That stands in the configuration alone.")
+                                .because("Only the configuration shows this.")
                                 .requester(
                                         "Give the configuration before and after the change as well (`--base DIR --head DIR`)."));
             }
@@ -180,15 +183,14 @@ final class NetworkExposure implements Check {
     private static String saw(Openings now, Openings old) {
         return now.wider(old)
                 .map(opened -> saw(now, opened))
-                .orElse(
-                        "the plan has more rules of firewalls than can be compared, so people have to read whom this one lets in");
+                .orElse("the plan has too many firewall rules to compare; read this one to see whom it admits");
     }
 
     private static String saw(Openings now, List<Openings.Opening> opened) {
         return Stream.of(
-                        told("the whole Internet may", opened, one -> one.isKnown() && now.toEverybody(one)),
-                        told("a large part of the Internet may", opened, one -> one.isKnown() && !now.toEverybody(one)),
-                        told("it is known only after apply who may", opened, one -> !one.isKnown()))
+                        told("the whole Internet", opened, one -> one.isKnown() && now.toEverybody(one)),
+                        told("a large part of the Internet", opened, one -> one.isKnown() && !now.toEverybody(one)),
+                        told("sources known only after apply", opened, one -> !one.isKnown()))
                 .filter(words -> !words.isEmpty())
                 .collect(Collectors.joining("; "));
     }
@@ -199,7 +201,7 @@ final class NetworkExposure implements Check {
                 .map(Openings.Opening::what)
                 .distinct()
                 .toList();
-        return where.isEmpty() ? "" : who + " come in at " + Sentences.first(where);
+        return where.isEmpty() ? "" : "opens " + Sentences.first(where) + " to " + who;
     }
 
     private static Finding open(Weighed one, String saw) {
@@ -207,7 +209,7 @@ final class NetworkExposure implements Check {
                 .at(one.action())
                 .saw(saw + ".")
                 .approvers(
-                        "Ask who has to come in, and allow their network instead: a load balancer, a VPN, an office.",
-                        "If it is meant for everybody, ask what stands behind it, and who keeps it patched.");
+                        "Ask who needs access, and allow only their network: a load balancer, a VPN, an office.",
+                        "If it must be public, ask what is behind it and who patches it.");
     }
 }

@@ -6,13 +6,13 @@ import dev.holdpoint.core.verdict.Tier;
 import dev.holdpoint.core.verdict.evidence.Case;
 import java.util.List;
 
-/** Most trouble comes from changes; in a freeze there is nobody to mend it. */
+/** Refuses plans outside a change window or during a freeze. */
 final class OutOfWindow implements Check {
     static final Rule RULE = new Rule(
             "out-of-window",
-            "a window of a policy is closed, or one of its freezes holds",
-            "refuse until then; in the operator the plan is reviewed all the same, and its apply waits",
-            "Who would mend what goes wrong is away, or has asked for quiet.");
+            "a policy's change window is closed, or a freeze is in effect",
+            "refuse until it opens; in the cluster the plan is still reviewed, and its apply waits",
+            "The people who would fix a failed change may be unavailable.");
 
     @Override
     public Rule rule() {
@@ -23,12 +23,13 @@ final class OutOfWindow implements Check {
     public List<Finding> judge(Case seen) {
         return seen.terms()
                 .closed()
-                .map(why -> List.of(RULE.refuse(Tier.NORMAL)
-                        .saw(why + ".")
-                        .requester(
-                                "Wait until it is open again.",
-                                "If this change ends an outage, ask the people who sign the policies to open it, before others approve"
-                                        + " the change: a changed policy begins a new round.")))
+                .map(
+                        why -> List.of(
+                                RULE.refuse(Tier.NORMAL)
+                                        .saw(why + ".")
+                                        .requester(
+                                                "Wait until the window opens.",
+                                                "If this change fixes an outage, ask the policy's signers to open the window before anyone approves: a changed policy starts a new round.")))
                 .orElse(List.of());
     }
 }

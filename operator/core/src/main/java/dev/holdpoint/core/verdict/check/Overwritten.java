@@ -18,15 +18,15 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** The thing stays, and what was in it is gone. By names, since each provider calls it otherwise and none calls it a deletion. */
+/** Flags changes that keep a resource but overwrite its data. Providers call none of them a deletion, so they are found by name. */
 final class Overwritten implements Check {
     static final Rule RULE = new Rule(
             "data-overwritten",
-            "a backup is restored over something that is there: an update says from what, or a thing is made whose only work is"
-                    + " to restore; or a program that runs with the apply drops or empties tables, schemas or databases, or deletes folders, disks or objects"
-                    + "; or an update deletes columns or volumes by itself",
+            "a backup is restored over an existing resource; or a program that runs during the apply drops or"
+                    + " empties tables, schemas or databases, or deletes folders, disks or objects; or an update deletes"
+                    + " columns or volumes",
             "ask, critical",
-            "What was written since is gone as soon as this is applied, and the plan calls it an update or something new.");
+            "The apply destroys data, although the plan shows only an update or a create.");
 
     /** Types, and kinds of Kubernetes. That a snapshot can be restored faster writes over nothing. */
     private static final Pattern RESTORES =
@@ -70,14 +70,14 @@ final class Overwritten implements Check {
                 .at(one.action())
                 .saw(saw)
                 .approvers(
-                        "Ask what was written since that copy was made, and have a backup of today made first.",
-                        "Have it restored into a new thing beside this one, compare, and only then switch over.");
+                        "Ask what was written since that backup, and take a new backup first.",
+                        "Prefer restoring into a new resource, comparing, and then switching over.");
     }
 
     private static Optional<String> restoring(Weighed one) {
         String type = Manifests.kind(one.action()).orElse(one.action().type());
         return RESTORES.matcher(type).matches()
-                ? Optional.of("it is made to restore a copy, over whatever stands where it is restored to.")
+                ? Optional.of("restores a backup, overwriting the data at its target.")
                 : Optional.empty();
     }
 
@@ -91,7 +91,7 @@ final class Overwritten implements Check {
                                 && !now.get(name).equals(OFF)
                                 && !now.get(name).equals(before.at(name).getFirst()))
                         .findFirst()
-                        .map(name -> "`" + name + "` is set: a copy is written over what is there.")
+                        .map(name -> "`" + name + "` is set: a backup overwrites the current data.")
                 : Optional.empty();
     }
 
@@ -105,7 +105,7 @@ final class Overwritten implements Check {
         return Wipes.first(seen.terms().catalog(), before, one.action().after().bare())
                 .map(path -> emptied(
                         one,
-                        "`" + Sentences.place(path) + "` runs with the apply, and drops or empties what holds data."));
+                        "`" + Sentences.place(path) + "` runs during the apply, and drops or empties a data store."));
     }
 
     private static Finding emptied(Weighed one, String saw) {
@@ -114,7 +114,7 @@ final class Overwritten implements Check {
                 .saw(saw)
                 .approvers(
                         "Ask what reads this data, and when it was last written to.",
-                        "Have a backup made first, and ask how it is brought back.");
+                        "Take a backup first, and check that it can be restored.");
     }
 
     /** What acts by being made. Of a type that no catalog knows, nobody can say that it does not. */

@@ -11,15 +11,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** What the rules of a company's own policies found, among all others. */
+/** Reports the findings of custom rules. */
 final class Own implements Check {
     static final Rule RULE = new Rule(
             "own-rule",
-            "a rule that stands in a policy of yours (`spec.rules`) is true for a thing, or nobody can know yet whether it is",
-            "refuse or ask, as the rule says; a rule that cannot be read refuses",
-            "Somebody who signs your policies decided so.");
+            "a custom rule in one of your policies (`spec.rules`) is true for a resource, or cannot be evaluated"
+                    + " before the apply",
+            "refuse or ask, as the rule says; an invalid rule refuses",
+            "A custom rule in one of your signed policies requires this.");
 
-    private static final String USUAL = "Ask the people who sign your policies what they want instead.";
+    private static final String USUAL = "Ask the policy's signers what to do instead.";
 
     @Override
     public Rule rule() {

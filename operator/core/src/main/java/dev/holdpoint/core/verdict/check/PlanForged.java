@@ -25,11 +25,13 @@ import java.util.Map;
 final class PlanForged implements Check {
     static final Rule RULE = new Rule(
             "plan-forged",
-            "the plan file is not built as an engine builds it, or does something else than its rendering says, or holds another configuration or other variables than Git has, or another state than the registered one beyond what the"
-                    + " refresh reports as changed outside; or a change names another thing than the state does",
-            "refuse; ask, high, where a provider rewrote how it stores a thing, so that it cannot be compared",
-            "Apply does what stands in the file, not what its rendering shows: this is how a harmless review destroys something"
-                    + " else.");
+            "the plan file is malformed or differs from its JSON rendering; or its configuration or variables"
+                    + " differ from Git; or its state differs from the registered state beyond reported drift; or a change"
+                    + " starts from other values than the state has",
+            "refuse; ask, high, if a provider upgrade changed how a resource is stored, so that it cannot be"
+                    + " compared",
+            "The apply executes the plan file, not its rendering, so a harmless review could hide a destructive"
+                    + " plan.");
 
     @Override
     public Rule rule() {
@@ -62,12 +64,12 @@ final class PlanForged implements Check {
             difference.contradictions().forEach((address, why) -> found.add(forged(address, why)));
             List<String> rewritten = difference.rewritten();
             if (!rewritten.isEmpty()) {
-                found.add(RULE.ask(Tier.HIGH)
-                        .saw("another version of a provider stores " + Sentences.list(rewritten)
-                                + " in another form, so it cannot be compared with the registered state.")
-                        .approvers(
-                                "Ask whether the provider was upgraded on purpose; the next apply stores the new form, and this"
-                                        + " does not come again."));
+                found.add(
+                        RULE.ask(Tier.HIGH)
+                                .saw("another version of a provider stores " + Sentences.list(rewritten)
+                                        + " in another format, so it cannot be compared with the registered state.")
+                                .approvers(
+                                        "Ask whether the provider was upgraded on purpose; the next apply stores the new format, which clears this finding."));
             }
         }
         difference.others().forEach((address, why) -> found.add(forged(address, why)));
@@ -93,8 +95,8 @@ final class PlanForged implements Check {
             } else {
                 found.add(RULE.ask(Tier.HIGH)
                         .at("var." + name)
-                        .saw("its value is calculated, or too long, so the plan file's cannot be compared with it.")
-                        .requester("Write the value out."));
+                        .saw("its value is computed or too long, so it cannot be compared with the plan file.")
+                        .requester("Write the value as a literal."));
             }
         });
     }
@@ -109,8 +111,7 @@ final class PlanForged implements Check {
                 .at(address)
                 .saw(saw)
                 .platform(
-                        "Treat it as an attack until you know better: find out what ran while the plan was made (providers, modules,"
-                                + " data sources of this change).",
-                        "Do not plan this change again before that; withdraw it.");
+                        "Treat this as an attack until shown otherwise: find out which providers, modules and data sources ran during planning.",
+                        "Withdraw the change, and do not plan it again before that.");
     }
 }

@@ -4,19 +4,20 @@ import dev.holdpoint.core.plan.Effect;
 import dev.holdpoint.core.plan.Plan;
 import dev.holdpoint.core.verdict.Finding;
 import dev.holdpoint.core.verdict.Rule;
+import dev.holdpoint.core.verdict.Sentences;
 import dev.holdpoint.core.verdict.Tier;
 import dev.holdpoint.core.verdict.evidence.Case;
 import java.util.List;
 
-/** An errored plan still writes a file; what it left out nobody saw. */
+/** Refuses failed plans: an engine writes a plan file even after an error. */
 final class PlanIncomplete implements Check {
     static final Rule RULE = new Rule(
             "plan-incomplete",
-            "planning failed on the way (`errored`), or the engine says it would not apply the plan (`applyable: false`)"
-                    + " although something would change, or the plan cannot be read at all; or the engine would apply something"
-                    + " (`applyable: true`) and the plan lists nothing",
-            "refuse; ask, normal, where nothing is listed",
-            "A plan that is not whole shows less than what would happen.");
+            "planning failed (`errored`), the engine would not apply the plan (`applyable: false`) although it has"
+                    + " changes, or the plan cannot be read; or the plan is `applyable` but lists nothing",
+            "refuse; ask, normal, if nothing is listed; note for Terraform 1.5, whose JSON does not say whether"
+                    + " planning failed",
+            "An incomplete plan shows less than what would happen.");
 
     @Override
     public Rule rule() {
@@ -26,16 +27,21 @@ final class PlanIncomplete implements Check {
     @Override
     public List<Finding> judge(Case seen) {
         Plan.Health health = seen.plan().health();
+        if (health.errored() == Plan.Said.NOTHING && predatesErrored(seen.plan().engine())) {
+            return List.of(RULE.note(Tier.NONE)
+                    .saw(Finding.NOT_CHECKED
+                            + "whether planning failed (Terraform 1.5 does not record it in the JSON).")
+                    .requester("Check the exit code of `terraform plan`. Terraform does not apply a failed plan."));
+        }
         if (health.errored() != Plan.Said.NO) {
             String saw = health.errored() == Plan.Said.YES
-                    ? "the engine stopped with an error while planning, and wrote down what it had until then."
+                    ? "planning stopped with an error, so this plan is incomplete."
                     : "the plan does not say whether planning failed.";
             return List.of(RULE.refuse(Tier.HIGH)
                     .saw(saw)
                     .requester(
                             "Run plan again and read the engine's error: it names the file and the line.",
-                            "If it is `prevent_destroy`, keep that line and take back the edit that would destroy the"
-                                    + " thing.",
+                            "If it is `prevent_destroy`, keep that line and revert the edit that would destroy the resource.",
                             "Push the corrected files; a new plan is made from them."));
         }
         boolean changes =
@@ -45,7 +51,7 @@ final class PlanIncomplete implements Check {
                     .saw("the plan would change something, but the engine marks it as not applyable.")
                     .requester(
                             "Make the plan again, without refresh-only or other special modes.",
-                            "If it stays so, show the engine's messages to the platform team."));
+                            "If that does not help, show the engine's messages to the platform team."));
         }
         boolean listed = changes
                 || !seen.plan().drift().isEmpty()
@@ -54,18 +60,23 @@ final class PlanIncomplete implements Check {
             return List.of(RULE.ask(Tier.NORMAL)
                     .saw("the engine says that there is something to apply, and the plan lists nothing.")
                     .approvers(
-                            "Have the plan made again: a file that was cut short or edited reads like this.",
-                            "If it stays so, look at what the engine itself says of it (`show`)."));
+                            "Have the plan made again: a truncated or edited file looks like this.",
+                            "If that does not help, read the plan with `terraform show`."));
         }
         return List.of();
+    }
+
+    /** Terraform added {@code errored} to the JSON in 1.6. A plan, unlike a state, has a timestamp. */
+    private static boolean predatesErrored(Plan.Engine engine) {
+        return engine.version().startsWith("1.5.") && !engine.made().isEmpty();
     }
 
     /** For a plan that could not be read: place and reason stand in for it. */
     static Finding unreadable(String place, String reason) {
         return RULE.refuse(Tier.HIGH)
-                .saw("the plan cannot be read (" + place + "): " + reason + ".")
+                .saw("the plan cannot be read (" + Sentences.quoted(place) + "): " + reason + ".")
                 .platform(
-                        "Make the plan again; a file that was cut short or edited reads like this.",
+                        "Make the plan again; a truncated or edited file looks like this.",
                         "If it happens twice, look at the run's log and at the engine's version.");
     }
 }

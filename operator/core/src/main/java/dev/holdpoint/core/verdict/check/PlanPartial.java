@@ -7,14 +7,14 @@ import dev.holdpoint.core.verdict.Rule;
 import dev.holdpoint.core.verdict.evidence.Case;
 import java.util.List;
 
-/** Targets and excludes hide the rest; absence means nothing in such a plan. */
+/** Raises the tier of plans made with targets, excludes or deferred changes. */
 final class PlanPartial implements Check {
     static final Rule RULE = new Rule(
             "plan-partial",
-            "the plan covers a part of the configuration only: the engine says `complete: false`, changes were deferred,"
-                    + " it was made with targets or excludes, or managed things of the prior state are not in it at all",
+            "the plan covers only part of the configuration: `complete: false`, deferred changes, targets or"
+                    + " excludes, or resources in the prior state that the plan does not list",
             "ask, one tier up",
-            "What a partial plan does not mention may still be waiting to happen.");
+            "Changes that a partial plan leaves out are still pending.");
 
     @Override
     public Rule rule() {
@@ -35,11 +35,11 @@ final class PlanPartial implements Check {
         return List.of(RULE.ask(Ordinary.above(Ordinary.tier(seen)))
                 .saw(
                         listed < held
-                                ? "it lists " + listed + " managed things while the state holds " + held
+                                ? "the plan lists " + listed + " resources, but the state has " + held
                                         + "; targets, excludes or deferred changes leave the rest out."
-                                : "it is not the whole plan: targets, excludes or deferred changes leave something out.")
+                                : "this is a partial plan: targets, excludes or deferred changes leave something out.")
                 .approvers(
                         "Ask why the whole plan is not applied; targets are for repairs.",
-                        "Prefer a plan without targets: then what is not listed does not change."));
+                        "Prefer a plan without targets, which shows every pending change."));
     }
 }

@@ -17,14 +17,14 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The quiet step before a loss. */
+/** Flags changes that weaken a protection, such as turning off deletion protection. */
 final class ProtectionLowered implements Check {
     static final Rule RULE = new Rule(
             "protection-lowered",
-            "an attribute that protects moves off its safe side, shrinks, or becomes known only after apply; or"
-                    + " `prevent_destroy` goes from the configuration; or a thing whose only work is to protect another one goes",
-            "ask: critical if the thing holds data, keys or secrets and the protection keeps them, else high",
-            "After this the next mistake is not stopped any more.");
+            "a protective attribute is weakened or becomes known only after apply; or `prevent_destroy` is"
+                    + " removed; or a resource that exists only to protect another is destroyed",
+            "ask: critical if the protection keeps data, keys or secrets, otherwise high",
+            "Without this protection, nothing stops the next mistake.");
 
     @Override
     public Rule rule() {
@@ -43,8 +43,8 @@ final class ProtectionLowered implements Check {
                         .at(one.action())
                         .saw(lowered.sentence())
                         .approvers(
-                                "Ask what this is needed for: most changes work with the protection on.",
-                                "Ask when it comes back, and that a change for it is written already."));
+                                "Ask why this is needed: most changes work with the protection on.",
+                                "Ask when the protection will be restored, and whether that change is ready."));
             }
             found.addAll(byName(seen, one));
         }
@@ -54,8 +54,8 @@ final class ProtectionLowered implements Check {
                 found.add(RULE.ask(Tier.HIGH)
                         .at("provider." + provider)
                         .saw("`" + Sentences.place(setting)
-                                + "` changes: it says what this provider spares or keeps when it deletes.")
-                        .approvers("Ask what it is needed for, and look it up in the provider's documentation."));
+                                + "` changes; it controls what this provider keeps when it deletes a resource.")
+                        .approvers("Ask why this is needed, and read the provider's documentation on it."));
             }
             // What goes in the same plan is refused: see UnprotectAndDestroy.
             if (change instanceof QuietChange.Unprotected(var address)
@@ -67,10 +67,10 @@ final class ProtectionLowered implements Check {
                         .stateful();
                 found.add(RULE.ask(stateful ? Tier.CRITICAL : Tier.HIGH)
                         .at(address)
-                        .saw("`prevent_destroy` goes from its configuration, so a later plan may destroy it.")
+                        .saw("`prevent_destroy` is removed from its configuration, so a later plan may destroy it.")
                         .approvers(
-                                "Ask what this is needed for: most changes work with the protection on.",
-                                "Ask when it comes back, and that a change for it is written already."));
+                                "Ask why this is needed: most changes work with the protection on.",
+                                "Ask when the protection will be restored, and whether that change is ready."));
             }
         });
         return found;
@@ -86,10 +86,10 @@ final class ProtectionLowered implements Check {
                 ? List.of()
                 : List.of(RULE.ask(Tier.HIGH)
                         .at(one.action())
-                        .saw(Sentences.first(lowered) + ": by its name this protects, or lets more in.")
+                        .saw(Sentences.first(lowered) + ". The name suggests a security setting.")
                         .approvers(
-                                "Look up in the provider's documentation what it does.",
-                                "Ask what this is needed for, and what the thing is open to from then on."));
+                                "Read the provider's documentation on this attribute.",
+                                "Ask why this is needed, and what it exposes the resource to."));
     }
 
     /** Of several instances some may go while the others stay without it. */

@@ -17,16 +17,16 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** The same addresses, somewhere else: the engine then looks for every thing in the wrong place. */
+/** Flags a provider that now points at another account, region or endpoint. */
 final class ProviderRetargeted implements Check {
     static final Rule RULE = new Rule(
             "provider-retargeted",
-            "account, region, project, endpoint or alias of a provider changes, through which things of this stack are managed; it"
-                    + " is read from the configuration before and after, and not judged without both",
-            "refuse; ask, critical, where the value is calculated from something that changes; ask, high, where another"
-                    + " name stands for the same place",
-            "The engine would look for everything in the new place, find nothing, and build it a second time; or change what"
-                    + " belongs to others there.");
+            "the account, region, project, endpoint or alias of a provider that manages resources changes. This"
+                    + " check needs the configuration before and after the change",
+            "refuse; ask, critical, if the value is computed from something that changes; ask, high, if another"
+                    + " alias points at the same place",
+            "The engine would look for every resource in the new place, and create it again or change someone"
+                    + " else's.");
 
     @Override
     public Rule rule() {
@@ -41,7 +41,7 @@ final class ProviderRetargeted implements Check {
                     .saw(
                             Finding.NOT_CHECKED
                                     + "edits to provider settings, `prevent_destroy`, `removed` blocks and expressions over computed names (needs `--base` and `--head`).")
-                    .because("That stands in the configuration alone.")
+                    .because("Only the configuration shows this.")
                     .requester(
                             "Give the configuration before and after the change as well (`--base DIR --head DIR`)."));
         }
@@ -56,12 +56,11 @@ final class ProviderRetargeted implements Check {
                         (same ? renamed : rebound).putIfAbsent(address, through(before, after));
                     case QuietChange.Unread u ->
                         found.add(RULE.ask(Tier.CRITICAL)
-                                .saw("the configuration before this change, or the one after it, cannot be read as a"
-                                        + " whole, so nobody knows whether a provider points elsewhere or"
-                                        + " `prevent_destroy` is gone.")
+                                .saw(
+                                        "the configuration before or after this change cannot be fully read, so a retargeted provider or a removed `prevent_destroy` would go unnoticed.")
                                 .approvers(
-                                        "Compare the blocks of providers, and all `lifecycle` blocks, yourself.",
-                                        "Have the file that cannot be read mended, in a change of its own."));
+                                        "Compare the `provider` and `lifecycle` blocks yourself.",
+                                        "Have the unreadable file fixed in a separate change."));
                     case QuietChange.Unprotected u -> {} // protection-lowered tells of these two
                     case QuietChange.Loosened l -> {}
                 }
@@ -93,7 +92,7 @@ final class ProviderRetargeted implements Check {
     private static Finding renamed(String address, String how) {
         return RULE.ask(Tier.HIGH)
                 .at(address)
-                .saw(how + " Both are written to point at the same place.")
+                .saw(how + " Both are configured for the same place.")
                 .approvers("Check that both use the same account and credentials; those are not compared.");
     }
 
@@ -101,10 +100,10 @@ final class ProviderRetargeted implements Check {
         if (things == 0) {
             return RULE.ask(Tier.CRITICAL)
                     .at(provider)
-                    .saw("`" + Sentences.place(setting)
-                            + "` of the provider changes, and data is read through it: what this finds may be another thing"
-                            + " than before, also for a provider that is told its place by it.")
-                    .approvers("Check that everything which uses this data still means the same place.");
+                    .saw(
+                            "`" + Sentences.place(setting)
+                                    + "` of the provider changes, and data sources use it. They may now return other resources, also to providers configured from them.")
+                    .approvers("Check that everything which uses this data still refers to the same place.");
         }
         String managed = Sentences.count(things, "resource is", "resources are") + " managed through it.";
         String name = "`" + Sentences.place(setting) + "` of the provider ";
@@ -112,11 +111,11 @@ final class ProviderRetargeted implements Check {
                 ? refuse(provider, name + "changes, and " + managed)
                 : RULE.ask(Tier.CRITICAL)
                         .at(provider)
-                        .saw(name + "may change: something that it is made from does, and " + managed)
+                        .saw(name + "may change: a value that it is computed from changes, and " + managed)
                         .approvers(
                                 "Ask for the old and the new value; they must be the same place.",
                                 "If they are not, reject: the engine would look for everything in the new place, find"
-                                        + " nothing, and build it a second time.");
+                                        + " nothing, and create it again.");
     }
 
     private static String through(String before, String after) {
@@ -155,8 +154,8 @@ final class ProviderRetargeted implements Check {
                 .at(place)
                 .saw(saw)
                 .requester(
-                        "Leave the provider as it is, and add another one with an alias for what is new in the other place.",
-                        "If things are to move there, plan that as a migration: made there first, then taken over, then removed here.",
+                        "Leave the provider as it is, and add another one with an alias for new resources in the other place.",
+                        "To move resources, plan a migration: create them there, switch over, then remove them here.",
                         "If only its name changes, keep the old name.");
     }
 }

@@ -17,15 +17,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** When nearly everything is gone, it is rarely the things that went, and nearly always the place one looks at. */
+/** Refuses plans whose refresh misses many resources, which usually means a wrong account or region. */
 final class RealityLost implements Check {
     static final Rule RULE = new Rule(
             "reality-lost",
-            "the refresh finds more things gone than the policy lets a plan destroy (5, or from two things on 20 %); or one that"
-                    + " holds data, keys or secrets, which the same plan makes anew",
+            "the refresh finds more resources missing than a plan may destroy (by default more than 5, or at least"
+                    + " 2 and more than 20%); or a resource that stores data, keys or secrets is missing and the plan"
+                    + " creates it again",
             "refuse",
-            "A wrong account, region or credential looks exactly like this, and the plan would build everything a second time"
-                    + " there.");
+            "A wrong account, region or credential looks exactly like this, and the plan would create everything"
+                    + " again there.");
 
     private static final int LEAST_FOR_SHARE = 2;
 
@@ -61,13 +62,13 @@ final class RealityLost implements Check {
         }
         return List.of(
                 RULE.refuse(Tier.CRITICAL)
-                        .saw(gone.size() + " of " + all + " managed things are not there any more, the refresh says: "
+                        .saw("the refresh did not find " + gone.size() + " of " + all + " resources: "
                                 + Sentences.list(gone) + ".")
                         .requester(
-                                "Look at one of them with the cloud's own console or command, in the account where it was made.",
+                                "Look for one of them with the cloud's console or CLI, in the account where it was created.",
                                 "If it is there, the plan ran with another account, region or endpoint: have that put right, and plan"
                                         + " again.",
-                                "If they are really gone, that is an incident: tell the platform team before anything is made anew."));
+                                "If they are really gone, that is an incident: tell the platform team before anything is recreated."));
     }
 
     /** One database is no mass, and an empty one in its place is all the more like the real one. */
@@ -99,18 +100,17 @@ final class RealityLost implements Check {
             return RULE.ask(Tier.CRITICAL)
                     .at(made.action())
                     .saw("the refresh did not find " + gone.action().address()
-                            + ", which held logs, and the plan would make it anew, empty.")
-                    .approvers("Look who deleted it, and whether it is there in another account or region.");
+                            + ", which stored logs, and the plan would recreate it empty.")
+                    .approvers("Find out who deleted it, and whether it exists in another account or region.");
         }
         return RULE.refuse(Tier.CRITICAL)
                 .at(made.action())
-                .saw("the refresh did not find " + gone.action().address() + ", which holds "
-                        + gone.facts().holds().word() + ", and the plan would make it anew, empty.")
+                .saw("the refresh did not find " + gone.action().address() + ", which stores "
+                        + gone.facts().holds().word() + ", and the plan would recreate it empty.")
                 .requester(
-                        "Look for it with the cloud's own console or command, in the account and region where it was made.",
-                        "If it is there, the plan ran with another account, region or alias: have that put right, and plan again.",
+                        "Look for it with the cloud's console or CLI, in the account and region where it was created.",
+                        "If it is there, the plan ran with another account, region or alias: have that fixed, and plan again.",
                         "If it is really gone, that is an incident: tell the platform team, who can restore it and import it.",
-                        "To begin anew without its contents, first take its block out of the configuration, so that people"
-                                + " accept the loss; write it again in a later change.");
+                        "To start over without its data, first remove its block, so that approvers accept the loss. Add it again in a later change.");
     }
 }

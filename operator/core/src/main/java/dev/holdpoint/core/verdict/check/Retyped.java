@@ -65,15 +65,14 @@ final class Retyped {
             return StatefulDestroy.RULE
                     .refuse(Tier.CRITICAL)
                     .at(action)
-                    .saw(saw + ": the state forgets what it was, and no rule would see it go.")
-                    .requester("Take the `moved` block out. What is to go, goes under its own address.");
+                    .saw(saw + ". The state would lose the original resource without any check.")
+                    .requester("Remove the `moved` block. Destroy or forget the resource under its own address.");
         }
         return StatefulDestroy.RULE
                 .ask(Tier.HIGH)
                 .at(action)
                 .saw(saw + ".")
-                .because("The state forgets what it was, and its provider takes it for something else.")
-                .approvers(
-                        "Look in the provider's documentation whether the one type is meant to be moved to the other.");
+                .because("The state loses the original type, and the provider treats the resource as another kind.")
+                .approvers("Check in the provider's documentation that a move between these types is supported.");
     }
 }

@@ -8,13 +8,13 @@ import dev.holdpoint.core.verdict.Tier;
 import dev.holdpoint.core.verdict.evidence.Case;
 import java.util.List;
 
-/** What the static scan refuses stays refused here, and what it asks about is asked, so that the verdict shows everything. */
+/** Adds the static scan's findings to the verdict. */
 final class Scanned implements Check {
     static final Rule RULE = new Rule(
             "scan",
-            "the static scan of the configuration objects; the finding carries the scan's own rule name",
-            "refuse, ask or note, as the scan weighs it",
-            "This would run, or read, before anybody could look at a plan.");
+            "the static scan of the configuration has a finding; it keeps the scan's own rule name",
+            "refuse, ask or note, as the scan decides",
+            "The scan checks what a configuration would run or read before anyone has seen its plan.");
 
     @Override
     public Rule rule() {

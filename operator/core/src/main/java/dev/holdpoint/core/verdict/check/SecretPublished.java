@@ -23,18 +23,18 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** A secret that comes to stand where it is read by people, logs and everybody who may describe the thing. */
+/** Flags secrets that are written where people or logs can read them. */
 final class SecretPublished implements Check {
     static final Rule RULE = new Rule(
             "secret-published",
-            "a value that the engine or the state marks as sensitive comes to stand in a tag, label, name, description, record of DNS,"
-                    + " file of a repository or output that is not sensitive; or, in clear, in environment variables, arguments of a"
-                    + " job or a container's definition; or in user data, in clear or not (where"
-                    + " the provider keeps a digest of user data alone, nobody can see that)",
-            "refuse; ask, high, in what a program reads, in a name that is not called `name`, where a secret stood before, and where it reads like a name, the number"
-                    + " of an account, an ARN or another id of a cloud, an address, or a URL that lets nobody in;"
-                    + " a UUID only where it is the value of a variable like `subscription_id` or `tenant_id`",
-            "Whoever may describe the thing, read its logs or its bill knows the secret.");
+            "a sensitive value is written to a tag, label, name, description, DNS record, repository file or"
+                    + " non-sensitive output; or in clear to environment variables, job arguments or a container definition;"
+                    + " or to user data (not detectable if the provider stores only its hash)",
+            "refuse; ask, high, if only a program reads the place, if it is a name attribute other than `name`, if"
+                    + " it contained a secret before, or if the value looks like a name, account number, ARN or other cloud"
+                    + " id, address, or URL without credentials; a UUID counts as an id only in a variable like"
+                    + " `subscription_id` or `tenant_id`",
+            "Anyone who can describe the resource, or read its logs or its bill, learns the secret.");
 
     @Override
     public Rule rule() {
@@ -71,9 +71,8 @@ final class SecretPublished implements Check {
                                             "`" + Sentences.place(path) + "`")
                                     .at(one.action())
                                     .requester(
-                                            "Take it out, and name the thing by something that is no secret: a program gets a"
-                                                    + " reference (a secret's ARN, `valueFrom`, a mounted secret) and fetches it.",
-                                            "If it was applied anywhere already, have the secret changed.")));
+                                            "Remove the value. Give programs a reference instead: a secret's ARN, `valueFrom`, or a mounted secret.",
+                                            "If it was already applied anywhere, rotate the secret.")));
                 }
             });
             inKeys(hidden, one, told).ifPresent(found::add);
@@ -105,8 +104,8 @@ final class SecretPublished implements Check {
                 return Optional.of(judged(hidden, true, Optional.empty(), secret.get(), "a key of `" + labels + "`")
                         .at(one.action())
                         .requester(
-                                "Take it out, and name the thing by something that is no secret.",
-                                "If it was applied anywhere already, have the secret changed."));
+                                "Use a key that is not a secret.",
+                                "If it was already applied anywhere, rotate the secret."));
             }
         }
         return Optional.empty();
@@ -128,9 +127,9 @@ final class SecretPublished implements Check {
     private static FindingDraft judged(
             Hidden hidden, boolean people, Optional<String> before, String secret, String where) {
         boolean name = hidden.isName(secret);
-        String saw = "a sensitive value comes to stand in " + where
-                + (before.isPresent() ? ", where another one stood before" : "")
-                + (name ? "; it reads like a name, so it may be none" : "") + ".";
+        String saw = "a sensitive value is written to " + where
+                + (before.isPresent() ? ", replacing another one" : "")
+                + (name ? "; it looks like a name, so it may not be a secret" : "") + ".";
         boolean known = before.filter(old -> !hidden.isName(old)).isPresent();
         return (people && !known && !name ? RULE.refuse(Tier.HIGH) : RULE.ask(Tier.HIGH)).saw(saw);
     }

@@ -69,16 +69,16 @@ public record StandingRule(
         return verdict.findings().stream()
                 .filter(finding -> finding.severity() != Severity.NOTE)
                 .findFirst()
-                .map(finding -> "the rule " + finding.rule() + " asks or refuses, and goes before it");
+                .map(finding -> "the rule " + finding.rule() + " has a finding, which takes precedence");
     }
 
     private Optional<String> whole(Case seen) {
         int things = seen.weighed().size();
         if (things == 0) {
-            return Optional.of("the plan changes none of the things that it is about");
+            return Optional.of("the plan changes no resources");
         }
         if (things > atMost) {
-            return Optional.of("the plan changes " + things + " things, and it covers " + atMost + " at once");
+            return Optional.of("the plan changes " + things + " resources, and it covers " + atMost + " at once");
         }
         if (!seen.plan().outputs().isEmpty()) {
             return Optional.of("an output changes, and others may read it");
@@ -98,7 +98,7 @@ public record StandingRule(
             return Optional.of("is of another type");
         }
         if (!addresses.isEmpty() && addresses.stream().noneMatch(pattern -> names(pattern, action.address()))) {
-            return Optional.of("stands elsewhere");
+            return Optional.of("is not among its addresses");
         }
         return unfit(one.facts())
                 .or(() -> action.effect() == Effect.CREATE
@@ -115,7 +115,7 @@ public record StandingRule(
     /** Why nothing of a type is ever covered, whatever people sign; empty when it may be. */
     public static Optional<String> unfit(TypeFacts facts) {
         if (!facts.known()) {
-            return Optional.of("is of a type that no catalog knows");
+            return Optional.of("is of a type that is not in the catalog");
         }
         return facts.holds().compareTo(Holds.IDENTITY) <= 0
                 ? Optional.of("holds " + facts.holds().word())

@@ -8,15 +8,15 @@ import dev.holdpoint.core.verdict.evidence.Case;
 import dev.holdpoint.core.verdict.evidence.Registered;
 import java.util.List;
 
-/** The second half of the incident: an old archive was unpacked, and its state pointed at production. */
+/** Refuses plans made on another state than the stack's registered one. */
 final class StateForeign implements Check {
     static final Rule RULE = new Rule(
             "state-foreign",
-            "the plan was made on a state of another lineage, of another serial than the registered one, or on a state"
-                    + " although none is registered; without the plan file this is noted as unproven",
+            "the plan was made on a state with another lineage or serial than the registered one, or on a state"
+                    + " although none is registered; without the plan file this is not checked",
             "refuse",
-            "A state from elsewhere or from the past points at things that others run: its plan destroys or overwrites"
-                    + " what it does not know.");
+            "A foreign or outdated state points at resources that others run, and its plan would destroy or"
+                    + " overwrite them.");
 
     @Override
     public Rule rule() {
@@ -55,7 +55,7 @@ final class StateForeign implements Check {
 
     private static Finding unregistered(Case seen) {
         return refuse("the plan was made on a state with " + seen.plan().prior().size()
-                + " managed things, but no state is registered for this stack.");
+                + " resources, but no state is registered for this stack.");
     }
 
     private static Finding refuse(String saw) {
@@ -71,6 +71,6 @@ final class StateForeign implements Check {
     private static Finding unproven() {
         return RULE.note(Tier.NONE)
                 .saw(Finding.NOT_CHECKED + "the lineage and serial of the plan's state (needs `--plan-file`).")
-                .requester("Nothing to do here: in the cluster this is judged from the plan file itself.");
+                .requester("Give the plan file as well (`--plan-file FILE`). In the cluster this is always checked.");
     }
 }

@@ -17,17 +17,16 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** The first half of the incident: a plan made without the state wants to create everything a second time. */
+/** Refuses plans made without the stack's state, which would create everything a second time. */
 final class StateLost implements Check {
     static final Rule RULE = new Rule(
             "state-lost",
-            "managed things of the registered state are missing from the state that the plan started from (moves mapped,"
-                    + " what the refresh found deleted left out), or there is no such state while the stack once held"
-                    + " something",
-            "refuse; ask, high, for a stack's first plan, which knows nothing of what exists, and for one after everything in it"
-                    + " was destroyed",
-            "Applying this builds a second copy beside the real one, and whoever cleans up afterwards destroys the wrong"
-                    + " one.");
+            "resources in the registered state are missing from the plan's prior state (allowing for moves and for"
+                    + " deletions that the refresh found), or the plan has no prior state although the stack has had"
+                    + " resources",
+            "refuse; ask, high, for a stack's first plan, and for the first plan after everything was destroyed",
+            "Applying this creates a second copy of existing infrastructure, and a cleanup may then destroy the"
+                    + " wrong one.");
 
     @Override
     public Rule rule() {
@@ -86,14 +85,14 @@ final class StateLost implements Check {
                 .toList();
         String start = seen.plan().prior().isEmpty()
                 ? "the plan started from an empty state"
-                : "the plan started from a state with " + seen.plan().prior().size() + " managed things";
+                : "the plan started from a state with " + seen.plan().prior().size() + " resources";
         String doubled = twice.isEmpty()
                 ? "Missing: " + Sentences.list(missing) + "."
-                : Sentences.count(twice.size(), "thing that exists", "things that exist") + " would be created twice: "
+                : Sentences.count(twice.size(), "existing resource", "existing resources") + " would be created twice: "
                         + Sentences.first(twice) + ".";
         return List.of(RULE.refuse(Tier.CRITICAL)
                 .saw("the state file is missing, not the infrastructure: " + registered.size()
-                        + " managed things are registered for this stack, " + start + ", and " + missing.size()
+                        + " resources are registered for this stack, " + start + ", and " + missing.size()
                         + " of them are not in it. " + doubled)
                 .requester(steps()));
     }
@@ -101,19 +100,18 @@ final class StateLost implements Check {
     /** Nobody lost anything here: the newest state says that nothing is left. */
     private static Finding again(Case seen) {
         return RULE.ask(Tier.HIGH)
-                .saw(
-                        "this stack held managed things, its registered state has none any more, and the plan would create "
-                                + Sentences.count(creates(seen), "thing", "things") + " anew.")
+                .saw("this stack had resources, its registered state is now empty, and the plan would create "
+                        + Sentences.count(creates(seen), "resource", "resources") + ".")
                 .approvers(
                         "Approve only if everything in this stack was destroyed on purpose: the ledger names the change.",
-                        "If things of it still exist, the requester writes `import` blocks for them.");
+                        "If any of its resources still exist, the requester writes `import` blocks for them.");
     }
 
     private static Finding forgotten(Case seen) {
         return RULE.refuse(Tier.CRITICAL)
-                .saw("the state file is missing, not the infrastructure: this stack has held managed things before, yet"
+                .saw("the state file is missing, not the infrastructure: this stack has had resources before, yet"
                         + " the plan started from an empty state and would create "
-                        + Sentences.count(creates(seen), "thing", "things") + " anew.")
+                        + Sentences.count(creates(seen), "resource", "resources") + ".")
                 .platform(steps());
     }
 
@@ -128,11 +126,11 @@ final class StateLost implements Check {
         }
         return List.of(RULE.ask(Tier.HIGH)
                 .saw("this is the stack's first plan: no state is registered, so it would create "
-                        + Sentences.count(outside, "thing", "things")
-                        + " outside whether or not they exist already.")
+                        + Sentences.count(outside, "resource", "resources")
+                        + " whether or not they already exist.")
                 .approvers(
-                        "Look into the account itself: approve only if nothing of this exists there yet.",
-                        "For what exists, the requester writes `import` blocks; then the plan shows what would really"
+                        "Check the cloud account: approve only if none of these resources exist yet.",
+                        "For existing resources, the requester writes `import` blocks; then the plan shows what would really"
                                 + " change."));
     }
 
@@ -148,11 +146,11 @@ final class StateLost implements Check {
         long outside = outside(seen);
         FindingDraft draft = outside == 0 ? RULE.note(Tier.NONE) : RULE.ask(Tier.HIGH);
         return List.of(draft.saw("the plan starts from an empty state and would create "
-                        + Sentences.count(creates(seen), "thing", "things")
-                        + "; if they exist already, this builds a second copy of each.")
+                        + Sentences.count(creates(seen), "resource", "resources")
+                        + "; any that already exist would be duplicated.")
                 .requester(
-                        "Give the registered state (`--state FILE`, as `state pull` prints it), and the two are compared.",
-                        "If this is a new stack, say so to whoever approves."));
+                        "Give the current state (`--state FILE`, from `state pull`) to compare it with the plan.",
+                        "If this is a new stack, tell the approvers."));
     }
 
     private static long creates(Case seen) {
@@ -163,12 +161,12 @@ final class StateLost implements Check {
 
     private static String[] steps() {
         return new String[] {
-            "Do not apply this, do not import by hand, and delete nothing to clean up: what exists is the real one.",
+            "Do not apply this, do not import by hand, and delete nothing to clean up: the existing resources are the real ones.",
             "Plan against the stack's registered state: through Holdpoint, or with this stack's backend in the"
                     + " configuration; a folder without its state always looks empty.",
             "If the registered state itself is lost, ask the platform team to restore the stack's StackState and its"
                     + " Secrets in the namespace holdpoint-state, then plan again.",
-            "A right plan shows few changes; nobody needs to approve this one.",
+            "Expect few changes in the corrected plan.",
         };
     }
 }

@@ -15,21 +15,18 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** What cannot be made again by applying again. */
+/** Refuses the loss of resources that store data, keys or secrets. */
 final class StatefulDestroy implements Check {
     static final Rule RULE = new Rule(
             "stateful-destroy",
-            "something that holds data, keys or secrets is deleted, replaced or forgotten, or a deposed copy of it is"
-                    + " deleted; or it is moved to an address of another type",
-            "refuse; ask, critical, when people lifted the guard for exactly this address before the change was opened, and signed"
-                    + " for a copy of the last three days that was brought back and that the plan leaves alone; ask,"
-                    + " high, for any other move to another type than its successor, for a credential that somebody"
-                    + " was given, since taking one back must never wait, for a"
-                    + " password or a key of the state that is drawn anew, and where more things than `mass-destroy` allows are"
-                    + " replaced that are usually"
-                    + " edited so; ask, normal, in a stack that is not"
-                    + " production and that the platform marked as disposable (`spec.disposable`), until that day",
-            "Applying again brings the thing back empty; what it held is gone, and often its automatic backups with it.");
+            "a resource that stores data, keys or secrets is destroyed, replaced or removed from the state, or its"
+                    + " deposed object is destroyed; or a resource is moved to an address of another type",
+            "refuse. Ask, critical, if the guard was lifted for exactly this address before the change was opened,"
+                    + " with a signed record of a restore-tested backup from the last three days that the plan does not"
+                    + " touch. Ask, high, for a revoked credential, a regenerated password or key, a move between other"
+                    + " types than a type and its successor if neither stores data, and more new versions at once than"
+                    + " `mass-destroy` allows. Ask, normal, while a non-production stack is marked `spec.disposable`",
+            "Applying again creates an empty resource. The data is lost, often with its automatic backups.");
 
     /** Their whole content is a value that they draw, or are given. */
     private static final Set<String> DRAWN =
@@ -70,16 +67,16 @@ final class StatefulDestroy implements Check {
     private static Finding outlived(Weighed one, TestedBackup copy) {
         return RULE.ask(Tier.CRITICAL)
                 .at(one.action())
-                .saw(effect(one) + " A copy of it was made at " + copy.taken() + " (`" + copy.copy()
-                        + "`); people signed that they brought it back, and what came was whole.")
+                .saw(effect(one) + " A backup was taken at " + copy.taken() + " (`" + copy.copy()
+                        + "`), and its restore test is signed.")
                 .approvers(
-                        "Ask what was written since that copy was made: it is gone for good.",
-                        "Ask whether the copy stays when the thing goes: automatic backups end with their database.");
+                        "Ask what was written since that backup: it will be lost.",
+                        "Check that the backup outlives the resource: automatic backups are deleted with their database.");
     }
 
     private static String effect(Weighed one) {
-        return "it holds " + one.facts().holds().word() + ", and the plan's effect on it is "
-                + one.action().effect().word() + ".";
+        return Sentences.fate(one.action()) + " It stores "
+                + one.facts().holds().word() + ".";
     }
 
     /** A password is rotated by drawing another one; nobody knows whether something was encrypted with the old one. */
@@ -91,10 +88,9 @@ final class StatefulDestroy implements Check {
         return RULE.ask(Tier.HIGH)
                 .at(one.action())
                 .saw(
-                        "its value is replaced by another one, and the old one is gone: whoever still uses it is locked out, and what"
-                                + " was encrypted with it cannot be read any more.")
+                        "its value is replaced: clients that use the old one are locked out, and data encrypted with it becomes unreadable.")
                 .approvers(
-                        "Ask what it is used for: a password that is set anew everywhere, or a key to something.",
+                        "Ask whether it is a password that is updated everywhere, or an encryption key.",
                         "Ask who gets the new one, and when.");
     }
 
@@ -110,9 +106,9 @@ final class StatefulDestroy implements Check {
                 : List.of(RULE.ask(Tier.HIGH)
                         .at(many.getFirst().action())
                         .saw(many.size()
-                                + " things are replaced at once, and what the old ones held or let through is gone.")
+                                + " resources are replaced at once, and their old contents and rules are lost.")
                         .approvers(
-                                "Look whether the new ones hold, and let through, what the old ones did.",
+                                "Check that the new ones contain, and allow, what the old ones did.",
                                 "Ask who still uses the old names."));
     }
 
@@ -125,17 +121,17 @@ final class StatefulDestroy implements Check {
         return left.isEmpty()
                 ? List.of()
                 : List.of(RULE.note(Tier.NONE)
-                        .saw("what stands under the old names is deleted, with all of its older versions: "
+                        .saw("the objects under the old names are deleted, with all their versions: "
                                 + Sentences.list(left) + ".")
-                        .approvers("Look whether anybody still needs what has the old name."));
+                        .approvers("Check whether anyone still needs them."));
     }
 
     private static Finding givenUp(Weighed one, LocalDate until) {
         return RULE.ask(Tier.NORMAL)
                 .at(one.action())
                 .saw(effect(one) + " The platform marked this stack as disposable until " + until + ".")
-                .approvers("Check that no other stack uses it, and that nobody put anything into it that must outlive"
-                        + " this stack.");
+                .approvers(
+                        "Check that no other stack uses it, and that it stores nothing that must outlive this stack.");
     }
 
     /** A key that leaked must go at once, and another one is made in a minute. What no state knows any more is not taken back. */
@@ -148,8 +144,8 @@ final class StatefulDestroy implements Check {
     private static Finding revoked(Weighed one) {
         return RULE.ask(Tier.HIGH)
                 .at(one.action())
-                .saw("it is a credential, and the plan's effect on it is "
-                        + one.action().effect().word() + ": whoever still uses it is locked out at once.")
+                .saw(Sentences.fate(one.action())
+                        + " It is a credential: anyone who still uses it is locked out at once.")
                 .approvers(
                         "Ask who uses it, and whether they have another one already.",
                         "If it leaked, approve first, and ask what was done with it afterwards.");
@@ -157,36 +153,32 @@ final class StatefulDestroy implements Check {
 
     private static String wayBack(String restore) {
         if (restore.startsWith(NOTHING)) {
-            return " Nothing brings it back" + restore.substring(NOTHING.length()) + ".";
+            return " It cannot be restored" + restore.substring(NOTHING.length()) + ".";
         }
-        return restore.isEmpty() ? "" : " It could come back only by: " + restore + ".";
+        return restore.isEmpty() ? "" : " Recovery: " + restore + ".";
     }
 
     private static Finding finding(Weighed one) {
-        String because = one.action().effect().isReplace()
-                        && !one.action().replacePaths().isEmpty()
-                ? " The cause is " + Sentences.list(one.action().replacePaths()) + ", which cannot be changed in place."
-                : "";
         String first = switch (one.action().effect()) {
             case REPLACE_DESTROY_FIRST, REPLACE_CREATE_FIRST ->
-                "Take back the edit that forces the replacement"
+                "Revert the edit that forces the replacement"
                         + (one.action().replacePaths().isEmpty()
                                 ? "."
-                                : " (" + Sentences.list(one.action().replacePaths()) + ").");
+                                : " (" + Sentences.quotedList(one.action().replacePaths()) + ").");
             case DELETE, DEPOSED_DELETE ->
                 "Put its block back into the configuration. If it was only renamed, write a `moved` block from the old"
                         + " address to the new one.";
-            case FORGET -> "Take the `removed` block back: what no state knows, nobody protects or backs up.";
-            case CREATE, UPDATE, IMPORT, MOVE, READ, OPEN, NOOP, RUN, UNKNOWN -> "Take the edit back.";
+            case FORGET -> "Revert the edit that removes it from the state, such as a `removed` block.";
+            case CREATE, UPDATE, IMPORT, MOVE, READ, OPEN, NOOP, RUN, UNKNOWN -> "Revert the edit.";
         };
+        boolean forgotten = one.action().effect() == Effect.FORGET;
         return RULE.refuse(Tier.CRITICAL)
                 .at(one.action())
-                .saw(effect(one) + because + wayBack(one.facts().restore()))
+                .saw(effect(one) + (forgotten ? "" : wayBack(one.facts().restore())))
+                .because(forgotten ? "Later plans and guards no longer cover it." : RULE.why())
                 .requester(
                         first,
-                        "If the contents must live elsewhere: create the new thing beside it in one change, copy, check,"
-                                + " and only then speak of removing the old one.",
-                        "Nobody can approve this plan: no copy of the last days is on record that was brought back and looked"
-                                + " at. Leave the thing where it is.");
+                        "To migrate the data, create the new resource in one change, copy and verify the data, and remove the old one in a later change.",
+                        "Leave the resource in place. This plan cannot be approved, because no recent restore-tested backup is on record.");
     }
 }

@@ -11,13 +11,13 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Says which types are judged without knowledge. */
+/** Names the resource types that get only generic checks. */
 final class TypeUnknown implements Check {
     static final Rule RULE = new Rule(
             "type-unknown",
-            "something of a type that no catalog knows is created or updated",
-            "note; creating asks at tier normal at least",
-            "What is not described is judged by its verbs alone.");
+            "a resource whose type is not in the catalog is created or updated",
+            "note; creating one needs at least tier normal",
+            "Unknown resource types get only generic checks.");
 
     @Override
     public Rule rule() {
@@ -36,7 +36,8 @@ final class TypeUnknown implements Check {
         return types.isEmpty()
                 ? List.of()
                 : List.of(RULE.note(Tier.NONE)
-                        .saw("no catalog knows " + Sentences.list(types) + ".")
-                        .platform("Add the types to the policy's `catalog`, with what they hold."));
+                        .saw(Finding.NOT_CHECKED + "risks specific to " + Sentences.list(types)
+                                + " (not in the catalog).")
+                        .platform("Add the types to the policy's `catalog`, with what they store."));
     }
 }

@@ -21,10 +21,10 @@ import java.util.TreeSet;
 final class UndeclaredEffect implements Check {
     static final Rule RULE = new Rule(
             "undeclared-effect",
-            "the plan has kinds or counts outside what the change declared; where nothing was declared: a delete, replace"
-                    + " or forget",
+            "the plan has effects or counts beyond the change's declared intent; without a declaration, any"
+                    + " delete, replace or forget",
             "refuse",
-            "When the plan does what its author did not expect, the author was wrong about something.");
+            "The plan does more than its author expected, so the author misunderstood something.");
 
     @Override
     public Rule rule() {
@@ -58,16 +58,15 @@ final class UndeclaredEffect implements Check {
         String word = kind.name().toLowerCase(Locale.ROOT);
         return RULE.refuse(Tier.HIGH)
                 .at(addresses.size() == 1 ? addresses.iterator().next() : "")
-                .saw(Sentences.count(addresses.size(), word, "times " + word)
+                .saw("the plan would " + word + " " + Sentences.count(addresses.size(), "resource", "resources")
                         + (intent.allowances().isEmpty()
                                 ? ", and nothing was declared: "
                                 : " beyond what was declared: ")
                         + Sentences.list(addresses) + ".")
                 .requester(
-                        "Look at why the plan does this; if it was not meant, correct the files.",
-                        "If it is meant, open the change again with `intent.effects` that name it, as in"
-                                + " {effect: " + kind.name().charAt(0) + word.substring(1) + ", atMost: "
-                                + addresses.size() + "}.");
+                        "Find out why the plan does this. If it is not intended, correct the files.",
+                        "If it is intended, open the change again and declare it in `intent.effects`: `{effect: "
+                                + kind.name().charAt(0) + word.substring(1) + ", atMost: " + addresses.size() + "}`.");
     }
 
     private static boolean covered(Weighed one, Intent.Kind kind, Intent intent, Map<String, Integer> left) {

@@ -12,13 +12,13 @@ import dev.holdpoint.core.verdict.evidence.Weighed;
 import java.util.ArrayList;
 import java.util.List;
 
-/** One stroke that takes the lock off and the thing away leaves nobody the time between. */
+/** Refuses plans that remove a protection and destroy the protected resource at once. */
 final class UnprotectAndDestroy implements Check {
     static final Rule RULE = new Rule(
             "unprotect-and-destroy",
-            "one plan lowers a protection and deletes, replaces or forgets what it protected, or deletes some of what that holds; where the link between the"
-                    + " two is not known yet, they are taken to belong together; not a firewall or the like that is deleted with"
-                    + " what it stood before, where that holds no data, keys or secrets",
+            "one plan weakens a protection and destroys, replaces or forgets the protected resource, or deletes"
+                    + " some of its data. If the link between the two is known only after apply, it is assumed. A firewall"
+                    + " or similar that is destroyed together with a stateless resource is exempt",
             "refuse",
             "A protection exists so that destroying needs a second, later decision.");
 
@@ -50,7 +50,7 @@ final class UnprotectAndDestroy implements Check {
                         .filter(lost -> !isLifted(seen, lost))
                         .findFirst()
                         .ifPresent(lost ->
-                                found.add(refuse(lost, "`prevent_destroy` goes from its configuration.", lost)));
+                                found.add(refuse(lost, "`prevent_destroy` is removed from its configuration.", lost)));
             }
         });
         return found;
@@ -87,8 +87,11 @@ final class UnprotectAndDestroy implements Check {
     private static Finding refuse(Weighed at, String lowered, Weighed gone) {
         return refuse(
                 at,
-                lowered + " In the same plan " + gone.action().address() + " (" + gone.what() + ") gets "
-                        + gone.action().effect().word() + ".");
+                lowered + " The same plan would "
+                        + (gone.action().effect().isReplace()
+                                ? "replace "
+                                : gone.action().effect() == Effect.FORGET ? "forget " : "destroy ")
+                        + gone.action().address() + ".");
     }
 
     private static Finding refuse(Weighed at, String saw) {
@@ -96,8 +99,7 @@ final class UnprotectAndDestroy implements Check {
                 .at(at.action())
                 .saw(saw)
                 .requester(
-                        "Keep the protection, and take back what destroys the thing.",
-                        "If both are really wanted they are two changes: first the one that lowers the protection, with its"
-                                + " own approvals; the other one after it is applied.");
+                        "Keep the protection, and revert the edit that destroys the resource.",
+                        "If both are intended, make two changes: first remove the protection, with its own approvals, then destroy the resource.");
     }
 }

@@ -42,7 +42,7 @@ public final class GoogleRights {
                         members(after)
                                 .filter(member -> !members.contains(member) && isStranger(member, project))
                                 .map(member -> Sentences.quoted(member)
-                                        + " gets a right, and nothing shows that it is an account of this project"),
+                                        + " gets a permission, and may not be an account of this project"),
                         // Whoever makes a dataset has to name an owner, and it is empty then.
                         owners(before.isEmpty() ? before : after)
                                 .filter(owner -> !owners.contains(owner))

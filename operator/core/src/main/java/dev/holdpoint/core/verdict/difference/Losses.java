@@ -143,7 +143,7 @@ public final class Losses {
                     hidden
                             ? missing.size() + " of " + old.size()
                             : Sentences.first(
-                                    missing.stream().map(Sentences::place).toList()));
+                                    missing.stream().map(Sentences::quoted).toList()));
         }
         old.keySet().stream()
                 .filter(name -> now.containsKey(name) && (!WORDS.contains(name) || isOfFirewall(name, old)))
@@ -194,7 +194,7 @@ public final class Losses {
                 ? items
                 : after.value().isEmpty() ? List.of() : List.of(after.value());
         if (now.size() < old.size()) {
-            found.put(Sentences.place(path), (old.size() - now.size()) + " of " + old.size());
+            found.put(Sentences.place(path), (old.size() - now.size()) + " of " + old.size() + " elements");
             return;
         }
         List<Integer> left = Unmatched.places(old, now);

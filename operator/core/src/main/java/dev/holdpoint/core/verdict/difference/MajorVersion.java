@@ -46,7 +46,7 @@ public final class MajorVersion {
                                 word(before, name),
                                 after.at(name).getFirst()))
                         .findFirst()
-                        .map(name -> "`" + name + "` goes from " + Sentences.quoted(word(before, name)) + " to "
+                        .map(name -> "`" + name + "` changes from " + Sentences.quoted(word(before, name)) + " to "
                                 + after.at(name)
                                         .getFirst()
                                         .plain()

@@ -21,11 +21,11 @@ public final class PolicyChange {
     private static final String SERVICE = "Service ";
     private static final Pattern ACCOUNT = Pattern.compile("AWS (?:arn:[^:]*:iam::)?([0-9]{12})(:.*)?");
     private static final Pattern ROOT = Pattern.compile("AWS (arn:[^:]*:iam::)?[0-9]{12}(:root)?");
-    private static final String UNKNOWN = "its policy is known only after apply, so nobody can read it yet";
-    private static final String UNREADABLE = "its policy cannot be read as one";
+    private static final String UNKNOWN = "its policy is known only after apply, so it cannot be reviewed";
+    private static final String UNREADABLE = "its policy is not a valid policy document";
     /** AWS takes no policy that is long enough for it. */
     private static final String TOO_MUCH =
-            "the plan has more in its policies than can be compared, so people have to read what is new in this one";
+            "the plan's policies are too large to compare; read this one to see what is new";
 
     /** For each right of one action on one resource. */
     private static final int STEPS = 500;
@@ -89,14 +89,14 @@ public final class PolicyChange {
                 .filter(PolicyChange::locksOut)
                 .filter(denied -> !isAmong(old, denied))
                 .forEach(denied ->
-                        more.add("it denies nearly everything, also to whoever would have to put that right"));
+                        more.add("it denies nearly everything, even to the administrators who would have to fix it"));
         if (!empty) {
             come.stream()
                     .filter(PolicyChange::letsInFromOnePlace)
                     .filter(denied -> !isAmong(old, denied))
-                    .forEach(denied ->
-                            more.add("it denies nearly everything to whoever comes from elsewhere, perhaps also to"
-                                    + " whoever would have to put that right"));
+                    .forEach(
+                            denied -> more.add(
+                                    "it denies nearly everything from other sources, perhaps even to the administrators who would have to fix it"));
         }
         if (!more.contains(UNKNOWN)) {
             without(old, now).stream()
@@ -194,14 +194,15 @@ public final class PolicyChange {
             } else if (own && part.resources().stream().anyMatch(Permissions::everything)) {
                 more.add("it allows " + Sentences.quoted(action) + " on every resource" + under);
             } else if (own && Permissions.ofIdentities(action)) {
-                more.add("it allows " + Sentences.quoted(action) + ", by which one gets other rights" + under);
+                more.add("it allows " + Sentences.quoted(action) + ", which can escalate privileges" + under);
             } else if (own && Permissions.takes(action)) {
-                more.add("it allows " + Sentences.quoted(action) + ", which ends or takes over what it is for" + under);
+                more.add("it allows " + Sentences.quoted(action) + ", which can destroy or take over its target"
+                        + under);
             } else if (own) {
                 part.resources().stream()
                         .filter(Permissions::several)
                         .forEach(resource -> more.add("it allows " + Sentences.quoted(action)
-                                + " on all that is called " + Sentences.quoted(resource) + under));
+                                + " on everything that matches " + Sentences.quoted(resource) + under));
             }
         }
         // Services write into buckets and queues everywhere. One that reads may do so for whomever it serves,

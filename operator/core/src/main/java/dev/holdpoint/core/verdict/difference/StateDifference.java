@@ -56,7 +56,9 @@ public final class StateDifference {
         plan.drift().stream().filter(PlannedAction::managed).forEach(action -> drift.put(action.address(), action));
         plan.actions().stream()
                 .filter(action -> action.managed() && action.effect() != Effect.DEPOSED_DELETE)
-                .forEach(action -> actions.put(action.address(), action));
+                // Of a forget and a create at one address, the forget is about the resource in the state.
+                .forEach(action -> actions.merge(
+                        action.address(), action, (first, second) -> first.effect() == Effect.FORGET ? first : second));
         this.registered = moved(new TreeMap<>(registered));
         this.inside.forEach(this::compare);
         this.registered.keySet().stream()
@@ -76,7 +78,7 @@ public final class StateDifference {
             String old = address.substring(0, deposed);
             String there = moves.getOrDefault(old, old);
             if (now.put(there + address.substring(deposed), held) != null) {
-                contradictions.put(there, "the plan file moves another thing onto its address.");
+                contradictions.put(there, "the plan file moves another resource onto its address.");
             }
         });
         return now;
@@ -125,7 +127,7 @@ public final class StateDifference {
         Held was = registered.get(address);
         if (was == null) {
             if (!isImported(address)) {
-                contradictions.put(address, "it stands in the plan file's state, but not in the registered one.");
+                contradictions.put(address, "it is in the plan file's state, but not in the registered one.");
             }
             return;
         }
@@ -151,7 +153,7 @@ public final class StateDifference {
             contradictions.put(
                     address,
                     "the plan file's state has another " + Sentences.quoted(name.get())
-                            + " than the registered one, and a provider may find things by that.");
+                            + " than the registered one, and a provider may look the resource up by it.");
         } else if (isExplained(address, was, now) || unreported) {
             return;
         } else if (newer || Leaves.isLess(now.attributes(), was.attributes())) {

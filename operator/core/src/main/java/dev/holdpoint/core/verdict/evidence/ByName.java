@@ -55,7 +55,7 @@ public record ByName(String path, String before, String after, boolean backup) {
     /** Where a record says what it leads to. */
     private static final Pattern TARGETS = Pattern.compile("records|rrdatas|content|value|record\\.exchange");
 
-    private static final String UNSEEN = "whatever it was";
+    private static final String UNSEEN = "its earlier value";
     private static final Value ON = new Value.Text("on");
     private static final Value OFF = new Value.Text("off");
 
@@ -117,8 +117,8 @@ public record ByName(String path, String before, String after, boolean backup) {
         }
         if (now.path().equals(now.attribute()) && now.values().contains(Value.unknown())) {
             String what = now.values().stream().allMatch(Value.unknown()::equals)
-                    ? "what is known only after apply"
-                    : "what cannot be read as a document";
+                    ? "a value known only after apply"
+                    : "an unreadable document";
             return Optional.of(new ByName(now.path(), UNSEEN, what, false));
         }
         Telling telling = Telling.of(now.path());
@@ -208,6 +208,7 @@ public record ByName(String path, String before, String after, boolean backup) {
                 values.get(own.getFirst())
                         .plain()
                         .filter(text -> SHORT.matcher(text).matches())
+                        .map(text -> text.matches("true|false|[0-9.-]+") ? text : Sentences.quoted(text))
                         .orElse("something");
             default -> "several values";
         };
@@ -217,6 +218,7 @@ public record ByName(String path, String before, String after, boolean backup) {
     public String words() {
         return before.isEmpty()
                 ? "a setting inside `" + Sentences.place(path) + "`, which is marked as sensitive, is lowered"
-                : "`" + Sentences.place(path) + "` goes from " + before + " to " + after;
+                : "`" + Sentences.place(path) + "` changes"
+                        + (before.equals(after) ? "" : " from " + before + " to " + after);
     }
 }

@@ -175,18 +175,17 @@ public record Lowered(Weighed one, String path, String before, String after) {
     /** A sentence for people. */
     public String sentence() {
         if (path.isEmpty()) {
-            return "the protection goes as a whole (" + one.action().effect().word() + ").";
+            return "this protection is removed (" + one.action().effect().word() + ").";
         }
         if (ofContents()) {
-            return "`" + path + "` " + lost() + ", and the data that goes with it is deleted.";
+            return "`" + path + "` " + lost() + ", which deletes the data in it.";
         }
         if (before.isEmpty()) {
-            return "`" + path + "` is set to " + after
-                    + " on something that may be there already, whatever it was before.";
+            return "`" + path + "` is set to " + after + ", overwriting any existing setting.";
         }
         return before.equals(after)
                 ? "`" + path + "` protects less than before; it had " + before + "."
-                : "`" + path + "` goes from " + before + " to " + after + ".";
+                : "`" + path + "` changes from " + before + " to " + after + ".";
     }
 
     /** Of names those that go, unless they are hidden from people; of a number both. */
@@ -194,10 +193,10 @@ public record Lowered(Weighed one, String path, String before, String after) {
         List<Value> old = one.action().before().at(path);
         List<Value> now = one.action().after().at(path);
         if (!(one.facts().protections().get(path) instanceof SafeSide.Same)) {
-            return "goes from " + before + " to " + after;
+            return "changes from " + before + " to " + after;
         }
         if (now.stream().anyMatch(Value.Unknown.class::isInstance)) {
-            return "is known only after apply, so any of them may go";
+            return "is known only after apply, so any of them may be removed";
         }
         List<String> gone = Unmatched.places(old, now).stream()
                 .flatMap(place -> old.get(place).plain().stream())
@@ -227,7 +226,7 @@ public record Lowered(Weighed one, String path, String before, String after) {
             case Value.Secret s -> "(sensitive)";
             case Value.Flag(var set) -> Boolean.toString(set);
             case Value.Digits(var text) -> text;
-            case Value.Text(var text) -> text.isEmpty() ? "nothing" : "\"" + text + "\"";
+            case Value.Text(var text) -> text.isEmpty() ? "nothing" : Sentences.quoted(text);
             case Value.Many(var items) -> items.isEmpty() ? "nothing" : items.size() == 1 ? word(items) : "a list";
             case Value.Fields(var entries) -> entries.isEmpty() ? "nothing" : "a block";
         };

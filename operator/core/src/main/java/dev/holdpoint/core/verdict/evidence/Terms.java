@@ -2,9 +2,11 @@ package dev.holdpoint.core.verdict.evidence;
 
 import dev.holdpoint.core.verdict.catalog.Catalog;
 import java.time.LocalDate;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * What the settings in force say, as far as the verdict needs it.
@@ -61,18 +63,49 @@ public record Terms(
     }
 
     /**
-     * More than so many, or more than this share of the managed things.
+     * A plan is a mass destruction if it exceeds the count or any of the shares.
      *
-     * @param count things
-     * @param percent 1 to 100
+     * @param count resources
      */
-    public record MassDestroy(int count, int percent) {
-        /** 09-verdict: 5 or 20 %. */
-        public static final MassDestroy DEFAULT = new MassDestroy(5, 20);
+    public record MassDestroy(int count, List<Share> shares) {
+        /** A percentage that a policy states applies from this many resources, unless the policy gives a minimum. */
+        public static final int STATED_MINIMUM = 2;
 
-        /** The stricter of two in each respect. */
+        /** More than 5 resources, or at least 3 that are more than 20% of the stack. */
+        public static final MassDestroy DEFAULT = new MassDestroy(5, List.of(new Share(20, 3)));
+
+        /** Drops shares that cannot decide anything, so that equal limits are equal values. */
+        public MassDestroy {
+            List<Share> all = shares;
+            shares = all.stream()
+                    .distinct()
+                    .filter(share -> share.percent() < 100 && all.stream().noneMatch(share::isLaxerThan))
+                    .sorted(Comparator.comparingInt(Share::percent))
+                    .toList();
+        }
+
+        /** With a percentage that a policy states. */
+        public MassDestroy(int count, int percent) {
+            this(count, List.of(new Share(percent, STATED_MINIMUM)));
+        }
+
+        /** The lowest percentage. */
+        public int percent() {
+            return shares.isEmpty() ? 100 : shares.getFirst().percent();
+        }
+
+        /** Both limits together. */
         public MassDestroy and(MassDestroy other) {
-            return new MassDestroy(Math.min(count, other.count), Math.min(percent, other.percent));
+            return new MassDestroy(
+                    Math.min(count, other.count),
+                    Stream.concat(shares.stream(), other.shares.stream()).toList());
+        }
+    }
+
+    /** More than {@code percent} of a stack's resources, if those are at least {@code minimum}. */
+    public record Share(int percent, int minimum) {
+        private boolean isLaxerThan(Share other) {
+            return !equals(other) && percent >= other.percent && minimum >= other.minimum;
         }
     }
 

@@ -83,6 +83,6 @@ public record Weighed(PlannedAction action, TypeFacts facts) {
 
     /** What is lost with it, for people: {@code aws_db_instance, holds data}. */
     public String what() {
-        return action.type() + (facts.known() ? ", holds " + facts.holds().word() : ", a type that no catalog knows");
+        return action.type() + (facts.known() ? ", holds " + facts.holds().word() : ", not in the catalog");
     }
 }

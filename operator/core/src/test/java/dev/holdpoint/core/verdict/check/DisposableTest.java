@@ -63,7 +63,7 @@ class DisposableTest {
         assertThat(plan.judge().findings()).anySatisfy(finding -> {
             assertThat(finding.rule()).isEqualTo("adopts");
             assertThat(finding.tier()).isEqualTo(Tier.HIGH);
-            assertThat(finding.saw()).contains("with what was there before");
+            assertThat(finding.saw()).contains("could then delete that object");
         });
         assertThat(plan.unmarked().judge().findings())
                 .allSatisfy(finding -> assertThat(finding.tier()).isEqualTo(Tier.NONE));
@@ -79,7 +79,7 @@ class DisposableTest {
                 .singleElement()
                 .satisfies(finding -> {
                     assertThat(finding.severity()).isEqualTo(Severity.NOTE);
-                    assertThat(finding.saw()).contains("object.a").contains("older versions");
+                    assertThat(finding.saw()).contains("object.a").contains("all their versions");
                 });
     }
 

@@ -100,7 +100,7 @@ class LiftTest {
         for (Effect effect : List.of(Effect.DELETE, Effect.IMPORT, Effect.REPLACE_CREATE_FIRST)) {
             Finding finding = guarded(copy(one, effect, "i-1", "arn:1").on(state, Optional.empty()));
             assertThat(finding.severity()).as("%s", effect).isEqualTo(Severity.REFUSE);
-            assertThat(finding.saw()).contains("which covers server.main: it is the same thing");
+            assertThat(finding.saw()).contains("because it covers server.main: it is the same resource");
         }
         assertThat(guarded(copy(one.lifting(lifted("server.main")), Effect.DELETE, "i-1", "arn:1")
                                 .on(state, Optional.empty()))
@@ -151,7 +151,7 @@ class LiftTest {
                 .isFalse();
         Finding unsure = guarded(copy(one, Effect.DELETE, "main", "").on(state, Optional.empty()));
         assertThat(unsure.severity()).isEqualTo(Severity.ASK);
-        assertThat(unsure.saw()).contains("it may be the same thing");
+        assertThat(unsure.saw()).contains("it may be the same resource");
     }
 
     /** Another account or region makes the engine look in vain, and the state forget what stands. */

@@ -92,7 +92,7 @@ class PlanRulesTest {
                 .filteredOn(finding -> finding.rule().equals("cascade"))
                 .singleElement()
                 .satisfies(finding -> assertThat(finding.saw())
-                        .isEqualTo("The edit of range replaces it, and with it server.one, server.two."));
+                        .isEqualTo("Changing `range` replaces it, which also replaces server.one, server.two."));
         assertThat(rules(new Cases()
                         .with(replaced("server.net", "range", new Value.Text("b")))
                         .with(replaced("server.one", "net", Value.unknown()))
@@ -158,7 +158,7 @@ class PlanRulesTest {
         assertThat(partial.judge().tier()).isEqualTo(Tier.HIGH);
         assertThat(partial.judge().findings().getFirst().saw())
                 .as("nothing is missing from its list")
-                .startsWith("It is not the whole plan");
+                .startsWith("This is a partial plan");
         assertThat(new Cases().with("server.a", "server", Effect.UPDATE).judge().tier())
                 .isEqualTo(Tier.NORMAL);
     }

@@ -184,7 +184,7 @@ class RulesTest {
     }
 
     @Test
-    void an_import_asks_and_one_that_also_changes_is_refused() {
+    void an_import_asks_and_one_that_is_also_replaced_is_refused() {
         assertThat(rules(new Cases().with("db.a", "db", Effect.IMPORT).judge())).containsExactly("ask adopts");
         PlannedAction both = new PlannedAction(
                 "db.a",
@@ -192,13 +192,13 @@ class RulesTest {
                 PlannedAction.Mode.MANAGED,
                 "db",
                 "p",
-                Effect.UPDATE,
+                Effect.REPLACE_DESTROY_FIRST,
                 true,
                 "",
                 Value.nothing(),
                 Value.nothing(),
                 List.of());
-        assertThat(rules(new Cases().with(both).judge())).containsExactly("refuse adopts");
+        assertThat(rules(new Cases().with(both).judge())).contains("refuse adopts");
     }
 
     @Test

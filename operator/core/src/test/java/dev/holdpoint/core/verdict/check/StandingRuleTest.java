@@ -158,7 +158,7 @@ final class StandingRuleTest {
     void what_holds_data_or_is_unknown_is_never_covered_though_people_named_it() {
         assertThat(objection(scaled("db.orders", "db"))).hasValue("db.orders holds data");
         assertThat(objection(scaled("stranger.a", "stranger")))
-                .hasValue("stranger.a is of a type that no catalog knows");
+                .hasValue("stranger.a is of a type that is not in the catalog");
     }
 
     @Test
@@ -167,12 +167,13 @@ final class StandingRuleTest {
         for (String name : List.of("a", "b", "c")) {
             three.with("server." + name, "server", Effect.CREATE);
         }
-        assertThat(objection(three)).hasValueSatisfying(why -> assertThat(why).contains("3 things"));
+        assertThat(objection(three)).hasValueSatisfying(why -> assertThat(why).contains("3 resources"));
         StandingRule there = new StandingRule(
                 "x", RULE.types(), RULE.effects(), RULE.attributes(), List.of("module.web.*", "server.b"), 2);
         assertThat(objection(there, scaled("module.web.server.a", "server").seen()))
                 .isEmpty();
-        assertThat(objection(there, scaled("server.a", "server").seen())).hasValue("server.a stands elsewhere");
+        assertThat(objection(there, scaled("server.a", "server").seen()))
+                .hasValue("server.a is not among its addresses");
     }
 
     @Test

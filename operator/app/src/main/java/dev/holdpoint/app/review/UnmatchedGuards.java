@@ -1,0 +1,57 @@
+package dev.holdpoint.app.review;
+
+import dev.holdpoint.core.plan.Address;
+import dev.holdpoint.core.verdict.Sentences;
+import dev.holdpoint.core.verdict.evidence.Case;
+import dev.holdpoint.core.verdict.evidence.Guard;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Notes on guard entries that match no resource: after a typo or a rename, such an entry protects nothing. */
+final class UnmatchedGuards {
+    private UnmatchedGuards() {}
+
+    /** One sentence per guard with such entries, without a final period. */
+    static List<String> notes(Case seen, Redactor redactor) {
+        if (seen.terms().guards().isEmpty() || seen.plan().engine().format().isEmpty()) {
+            return List.of();
+        }
+        Set<String> addresses = new TreeSet<>(seen.known());
+        addresses.addAll(seen.plan().prior());
+        Stream.concat(seen.plan().actions().stream(), seen.plan().drift().stream())
+                .forEach(action -> {
+                    addresses.add(action.address());
+                    action.previousAddress().ifPresent(addresses::add);
+                });
+        Set<String> types = addresses.stream().map(Address::type).collect(Collectors.toSet());
+        List<String> notes = new ArrayList<>();
+        for (Guard guard : seen.terms().guards()) {
+            List<String> unmatched = new ArrayList<>();
+            guard.addresses().stream()
+                    .filter(entry -> addresses.stream().noneMatch(address -> Guard.fitsAddress(entry, address)))
+                    .forEach(entry -> unmatched.add(Sentences.quoted(entry) + suggestion(entry, addresses, redactor)));
+            guard.types().stream()
+                    .filter(entry -> types.stream().noneMatch(type -> Guard.fits(entry, type)))
+                    .forEach(entry -> unmatched.add("type " + Sentences.quoted(entry)));
+            if (!unmatched.isEmpty()) {
+                notes.add("in DeletionGuard " + Sentences.quoted(guard.name()) + ", " + Sentences.first(unmatched)
+                        + (unmatched.size() == 1 ? " matches" : " match") + " no resource in this stack");
+            }
+        }
+        return notes;
+    }
+
+    /** An address that differs in case, or by being inside a module. */
+    private static String suggestion(String entry, Set<String> addresses, Redactor redactor) {
+        return addresses.stream()
+                .map(Address::configured)
+                .filter(address -> address.equalsIgnoreCase(entry) || address.endsWith("." + entry))
+                .findFirst()
+                .map(address -> " (did you mean " + Sentences.quoted(redactor.address(address)) + "?)")
+                .orElse("");
+    }
+}
