@@ -35,12 +35,12 @@ final class Commands {
 
     private static final Map<String, List<String>> IN_CLONE = Map.of(
             "demo", List.of("--estate", "--fast", "--name", "--record"),
-            "test", List.of("--full"),
+            "test", List.of("--fast", "--full", "--only"),
             "dev", List.of("up", "down", "status", "image"));
 
     static {
         list("demo", "Plays the main job from nothing, on a local cluster.", () -> new CloneOnly());
-        list("test", "Runs all tests; --full adds the long ones.", () -> new CloneOnly());
+        list("test", "Runs the tests; --fast needs no cluster, --full adds the long ones.", () -> new CloneOnly());
         list("dev", "The local cluster: up, down, status.", () -> new CloneOnly());
         list("approve", "Signs an approval of a change and pushes it.", () -> new VoteCommand("approve"));
         list("reject", "Signs a rejection of a change and pushes it.", () -> new VoteCommand("reject"));

@@ -1,6 +1,7 @@
 package dev.holdpoint.app.reconcile.gate;
 
 import dev.holdpoint.app.port.RunDesk;
+import dev.holdpoint.app.port.Sleeper;
 import dev.holdpoint.app.reconcile.Changes;
 import dev.holdpoint.app.reconcile.Ports;
 import dev.holdpoint.app.reconcile.Reporter;
@@ -29,7 +30,8 @@ public final class GateAssembly {
                         new RoundJudge(parts.signatures()),
                         new OutcomeReporter(
                                 changes, new Reporter(parts.client(), ports.clock(), (before, after) -> {})),
-                        INTENT_LIMIT),
+                        INTENT_LIMIT,
+                        Sleeper.REAL),
                 subject,
                 assignment);
     }

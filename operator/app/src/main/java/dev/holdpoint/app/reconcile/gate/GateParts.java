@@ -1,5 +1,6 @@
 package dev.holdpoint.app.reconcile.gate;
 
+import dev.holdpoint.app.port.Sleeper;
 import dev.holdpoint.app.reconcile.Changes;
 import dev.holdpoint.app.reconcile.scene.ChangeBranch;
 import dev.holdpoint.app.reconcile.scene.RoundJudge;
@@ -11,4 +12,9 @@ import java.time.Duration;
  * @param intentLimit how long the attestor may take to name this pod in the ledger
  */
 record GateParts(
-        Changes changes, ChangeBranch branches, RoundJudge judge, OutcomeReporter outcomes, Duration intentLimit) {}
+        Changes changes,
+        ChangeBranch branches,
+        RoundJudge judge,
+        OutcomeReporter outcomes,
+        Duration intentLimit,
+        Sleeper sleeper) {}

@@ -242,9 +242,9 @@ final class OrderGate implements ApplyGate {
                 .flatMap(order -> scene.history().intent(scene.stack(), order).map(pod -> new Intent(order, pod)));
     }
 
-    private static void pause() {
+    private void pause() {
         try {
-            Thread.sleep(INTENT_POLL);
+            parts.sleeper().sleep(INTENT_POLL);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new Unavailable("interrupted while waiting for the intent", e);

@@ -27,7 +27,8 @@ public final class ShopGate {
                 world.branches(),
                 new RoundJudge(OperatorSignatures::good),
                 new OutcomeReporter(world.changes(), reporter),
-                Duration.ofSeconds(1));
+                Duration.ofSeconds(1),
+                pause -> Thread.sleep(pause.dividedBy(50)));
         GateSubject subject = new GateSubject("agents", "more-memory", ShopWorld.UID, 1, "shop-prod", ShopAtWork.POD);
         return new OrderGate(ports, parts, subject, assignment);
     }
