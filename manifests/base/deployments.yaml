@@ -13,6 +13,10 @@ spec:
   template:
     metadata:
       labels: {app.kubernetes.io/part-of: holdpoint, app.kubernetes.io/name: operator}
+      annotations:
+        kubectl.kubernetes.io/default-container: operator
+        eks.amazonaws.com/skip-containers: provider-cache
+        azure.workload.identity/skip-containers: provider-cache
     spec:
       serviceAccountName: controller
       enableServiceLinks: false
@@ -46,7 +50,25 @@ spec:
         - {name: tmp, mountPath: /tmp}
         - {name: git, mountPath: /etc/holdpoint/git, readOnly: true}
         - {name: signing, mountPath: /etc/holdpoint/signing, readOnly: true}
+      # Downloads providers for this role's runs. It has no key, and the empty volume keeps the account's token out.
+      - name: provider-cache
+        image: ${image}
+        imagePullPolicy: ${pullPolicy}
+        args: [provider-cache]
+        env:
+        - {name: JDK_JAVA_OPTIONS, value: "-XX:TieredStopAtLevel=1 -Xmn8m -Xmx128m"}
+        - {name: MALLOC_ARENA_MAX, value: "2"}
+        ports:
+        - {name: packages, containerPort: 8444}
+        # The limit leaves room for packages in the page cache.
+        resources: {requests: {cpu: 10m, memory: 64Mi}, limits: {memory: 2Gi}}
+        securityContext: {allowPrivilegeEscalation: false, readOnlyRootFilesystem: true, capabilities: {drop: [ALL]}}
+        volumeMounts:
+        - {name: provider-cache, mountPath: /tmp}
+        - {name: no-token, mountPath: /var/run/secrets/kubernetes.io/serviceaccount, readOnly: true}
       volumes:
+      - {name: provider-cache, emptyDir: {sizeLimit: 16Gi}}
+      - {name: no-token, emptyDir: {sizeLimit: 1Mi}}
       - {name: tmp, emptyDir: {sizeLimit: 2Gi}}
       - {name: git, secret: {secretName: operator-git, defaultMode: 0440}}
       - {name: signing, secret: {secretName: operator-signing, defaultMode: 0440}}
@@ -64,6 +86,10 @@ spec:
   template:
     metadata:
       labels: {app.kubernetes.io/part-of: holdpoint, app.kubernetes.io/name: attestor}
+      annotations:
+        kubectl.kubernetes.io/default-container: attestor
+        eks.amazonaws.com/skip-containers: provider-cache
+        azure.workload.identity/skip-containers: provider-cache
     spec:
       serviceAccountName: attestor
       enableServiceLinks: false
@@ -95,7 +121,25 @@ spec:
         - {name: tmp, mountPath: /tmp}
         - {name: git, mountPath: /etc/holdpoint/git, readOnly: true}
         - {name: signing, mountPath: /etc/holdpoint/signing, readOnly: true}
+      # Downloads providers for this role's runs. It has no key, and the empty volume keeps the account's token out.
+      - name: provider-cache
+        image: ${image}
+        imagePullPolicy: ${pullPolicy}
+        args: [provider-cache]
+        env:
+        - {name: JDK_JAVA_OPTIONS, value: "-XX:TieredStopAtLevel=1 -Xmn8m -Xmx128m"}
+        - {name: MALLOC_ARENA_MAX, value: "2"}
+        ports:
+        - {name: packages, containerPort: 8444}
+        # The limit leaves room for packages in the page cache.
+        resources: {requests: {cpu: 10m, memory: 64Mi}, limits: {memory: 2Gi}}
+        securityContext: {allowPrivilegeEscalation: false, readOnlyRootFilesystem: true, capabilities: {drop: [ALL]}}
+        volumeMounts:
+        - {name: provider-cache, mountPath: /tmp}
+        - {name: no-token, mountPath: /var/run/secrets/kubernetes.io/serviceaccount, readOnly: true}
       volumes:
+      - {name: provider-cache, emptyDir: {sizeLimit: 16Gi}}
+      - {name: no-token, emptyDir: {sizeLimit: 1Mi}}
       - {name: tmp, emptyDir: {sizeLimit: 2Gi}}
       - {name: git, secret: {secretName: attestor-git, defaultMode: 0440}}
       - {name: signing, secret: {secretName: attestor-signing, defaultMode: 0440}}

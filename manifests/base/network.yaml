@@ -15,7 +15,7 @@ kind: NetworkPolicy
 metadata: {name: holdpoint-deny, namespace: holdpoint-runs-apply}
 spec: {podSelector: {}, policyTypes: [Ingress, Egress]}
 ---
-# The desk of the role that started the run.
+# The role that started the run: its desk (8443) and its provider cache (8444).
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata: {name: holdpoint-desk, namespace: holdpoint-runs-plan}
@@ -26,7 +26,7 @@ spec:
   - to:
     - namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: holdpoint-system}}
       podSelector: {matchLabels: {app.kubernetes.io/name: operator}}
-    ports: [{protocol: TCP, port: 8443}]
+    ports: [{protocol: TCP, port: 8443}, {protocol: TCP, port: 8444}]
 ---
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
@@ -37,7 +37,7 @@ spec:
   egress:
   - to:
     - namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: holdpoint-system}}
-    ports: [{protocol: TCP, port: 8443}]
+    ports: [{protocol: TCP, port: 8443}, {protocol: TCP, port: 8444}]
 ---
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
@@ -49,7 +49,7 @@ spec:
   - to:
     - namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: holdpoint-system}}
       podSelector: {matchLabels: {app.kubernetes.io/name: operator}}
-    ports: [{protocol: TCP, port: 8443}]
+    ports: [{protocol: TCP, port: 8443}, {protocol: TCP, port: 8444}]
 ---
 # Cloud interfaces, Git and the API server, by HTTPS; never the cloud's metadata service. What the companion may reach,
 # the engine may reach.
@@ -95,5 +95,5 @@ spec:
         - key: kubernetes.io/metadata.name
           operator: In
           values: [holdpoint-runs-plan, holdpoint-runs-render, holdpoint-runs-apply]
-    ports: [{protocol: TCP, port: 8443}]
+    ports: [{protocol: TCP, port: 8443}, {protocol: TCP, port: 8444}]
   - ports: [{protocol: TCP, port: 8080}]

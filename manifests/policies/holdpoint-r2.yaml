@@ -126,6 +126,7 @@ spec:
          'handover-token': '/var/run/holdpoint', 'cloud-token': '/var/run/holdpoint-cloud',
          'api-token': '/var/run/secrets/kubernetes.io/serviceaccount',
          'engine': '/engine', 'providers': '/providers', 'own-engine-run': '/engine-own', 'own-render': '/engine-own',
+         'provider-downloads': '/provider-downloads',
          'tmp-companion': '/tmp', 'tmp-engine-run': '/tmp', 'tmp-render': '/tmp'})
       message: "holdpoint/R2: this is no run of Holdpoint: its volumes are memory, disk, and tokens for its desk and its cloud; it mounts no Secret; open a change, and the controller starts its runs"
       reason: Forbidden
@@ -134,10 +135,12 @@ spec:
          'handover-token': '/var/run/holdpoint', 'cloud-token': '/var/run/holdpoint-cloud',
          'api-token': '/var/run/secrets/kubernetes.io/serviceaccount',
          'engine': '/engine', 'providers': '/providers', 'own-engine-run': '/engine-own', 'own-render': '/engine-own',
+         'provider-downloads': '/provider-downloads',
          'tmp-companion': '/tmp', 'tmp-engine-run': '/tmp', 'tmp-render': '/tmp'}[?m.name].orValue('') == m.mountPath || (!(m.name in {'work': '/work', 'companion': '/companion', 'git-objects': '/git-objects',
          'handover-token': '/var/run/holdpoint', 'cloud-token': '/var/run/holdpoint-cloud',
          'api-token': '/var/run/secrets/kubernetes.io/serviceaccount',
          'engine': '/engine', 'providers': '/providers', 'own-engine-run': '/engine-own', 'own-render': '/engine-own',
+         'provider-downloads': '/provider-downloads',
          'tmp-companion': '/tmp', 'tmp-engine-run': '/tmp', 'tmp-render': '/tmp'}) && (m.mountPath.startsWith('/var/run/secrets/') && !m.mountPath.contains('..'))))))
       message: "holdpoint/R2: this is no run of Holdpoint: each volume has its place; open a change, and the controller starts its runs"
       reason: Forbidden

@@ -100,7 +100,7 @@ spec:
       message: "holdpoint/R4: pods in holdpoint-system are made by Kubernetes from what the installer installed, and never change: whoever runs one there is the attestor; run yours in another namespace"
       reason: Forbidden
     - expression: |-
-        !has(variables.spec.initContainers) && variables.containers.all(c, c.image in ['${image}']       && c.?args.orValue([]) == [string(variables.program)]
+        !has(variables.spec.initContainers) && variables.containers.all(c, c.image in ['${image}']       && c.?args.orValue([]) == [c.name == 'provider-cache' ? 'provider-cache' : string(variables.program)]
         && !has(c.command) && !has(c.workingDir) && !has(c.lifecycle)
         && !c.?livenessProbe.?exec.hasValue() && !c.?readinessProbe.?exec.hasValue()
         && !c.?startupProbe.?exec.hasValue())
@@ -131,7 +131,7 @@ spec:
       message: "holdpoint/R4: pods in holdpoint-system have the installed environment; leave holdpoint-system out of the webhook that changed it, or install Deployments and rules with the same values"
       reason: Forbidden
     - expression: |-
-        variables.spec.?volumes.orValue([]).all(v, v.name == 'tmp' ? has(v.emptyDir)
+        variables.spec.?volumes.orValue([]).all(v, v.name in ['tmp', 'provider-cache', 'no-token'] ? has(v.emptyDir)
           : v.name in ['git', 'signing']
             ? v.?secret.?secretName.orValue('') in ['operator-' + v.name, 'attestor-' + v.name]
           : has(v.projected) && v.projected.?sources.orValue([]) != null && v.projected.sources.all(s, v.name.startsWith('kube-api-access-')
@@ -144,13 +144,19 @@ spec:
       message: "holdpoint/R4: pods in holdpoint-system have memory, their own credentials and tokens for the API server and their cloud for files; leave holdpoint-system out of the webhook that changed it, or install Deployments and rules with the same values"
       reason: Forbidden
     - expression: |-
-        variables.containers.all(c, c.?volumeMounts.orValue([]).all(m, !has(m.subPath)
+        variables.containers.all(c, c.name == 'provider-cache' || c.?volumeMounts.orValue([]).all(m, !has(m.subPath)
           && !has(m.subPathExpr) && (m.name in ['tmp', 'git', 'signing']
             ? m.mountPath == {'tmp': '/tmp', 'git': '/etc/holdpoint/git',
               'signing': '/etc/holdpoint/signing'}[m.name]
             : m.name.startsWith('kube-api-access-') ? m.mountPath == '/var/run/secrets/kubernetes.io/serviceaccount'
             : (m.mountPath.startsWith('/var/run/secrets/') && !m.mountPath.contains('..')))))
       message: "holdpoint/R4: pods in holdpoint-system have each file in its place, and none over the program; leave holdpoint-system out of the webhook that changed it, or install Deployments and rules with the same values"
+      reason: Forbidden
+    - expression: |-
+        variables.containers.all(c, c.name != 'provider-cache' || c.?volumeMounts.orValue([]).all(m,
+          !has(m.subPath) && !has(m.subPathExpr) && [m.name, m.mountPath] in [['provider-cache', '/tmp'],
+            ['no-token', '/var/run/secrets/kubernetes.io/serviceaccount']]))
+      message: "holdpoint/R4: pods in holdpoint-system have no key and no token in the container provider-cache; leave holdpoint-system out of the webhook that changed it, or install Deployments and rules with the same values"
       reason: Forbidden
     - expression: |-
         !has(variables.spec.nodeName) && !has(variables.spec.hostAliases) && !has(variables.spec.dnsConfig)

@@ -5,9 +5,12 @@ import com.google.cloud.tools.jib.api.Jib;
 import com.google.cloud.tools.jib.api.JibContainerBuilder;
 import com.google.cloud.tools.jib.api.TarImage;
 import com.google.cloud.tools.jib.api.buildplan.Platform;
+import dev.holdpoint.app.port.BundledEngine;
+import dev.holdpoint.app.port.RunPaths;
 import dev.holdpoint.e2e.cluster.Cache;
 import dev.holdpoint.e2e.cluster.ClusterTrouble;
 import dev.holdpoint.e2e.cluster.Digest;
+import dev.holdpoint.e2e.cluster.GoTools;
 import dev.holdpoint.e2e.cluster.LocalCluster;
 import dev.holdpoint.e2e.cluster.Progress;
 import java.io.IOException;
@@ -24,7 +27,7 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 
 /**
- * The two images that an installation runs: Holdpoint's own (one jar, roles by argument, user 65532) and the engine's
+ * The two images that an installation runs: Holdpoint's own (one jar and OpenTofu, roles by argument, user 65532) and the engine's
  * ({@code /engine/tofu} or {@code /engine/terraform}, copied out by the run pods' init container with that image's own {@code cp}).
  */
 public final class Images {
@@ -123,6 +126,7 @@ public final class Images {
         Path runtime = new JavaRuntime(cache, progress).folder();
         Path classes = new ClassArchive(cache, progress).of(runtime, jar, flags());
         return base.addFileEntriesLayer(Layers.tree("runtime", runtime, "/opt/java"))
+                .addFileEntriesLayer(Layers.file("opentofu", bundled().binary(), RunPaths.BUNDLED_ENGINE))
                 .addFileEntriesLayer(Layers.file("jar", jar, JAR))
                 .addFileEntriesLayer(Layers.file("classes", classes, CLASSES))
                 .setEnvironment(Map.of("HOME", "/tmp", "LANG", "C.UTF-8"))
@@ -165,9 +169,15 @@ public final class Images {
         return words;
     }
 
-    private static List<String> entrypoint() {
+    private EngineProgram bundled() {
+        return EngineProgram.openTofu(new GoTools(projectRoot, cache, progress));
+    }
+
+    private List<String> entrypoint() {
+        EngineProgram engine = bundled();
         List<String> words = new ArrayList<>(List.of("/opt/java/bin/java"));
         words.addAll(flags());
+        words.add(new BundledEngine(engine.version(), Digest.of(engine.binary())).jvmOption());
         words.addAll(List.of(
                 "-Xshare:auto", "-XX:SharedArchiveFile=" + CLASSES, "-cp", JAR, "dev.holdpoint.app.main.Holdpoint"));
         return words;

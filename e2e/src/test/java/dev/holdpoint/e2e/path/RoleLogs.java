@@ -28,6 +28,7 @@ final class RoleLogs {
         try {
             return admin.pods()
                     .resource(pod)
+                    .inContainer(pod.getSpec().getContainers().getFirst().getName())
                     .usingTimestamps()
                     .tailingLines(LINES)
                     .getLog();

@@ -22,7 +22,8 @@ public final class Holdpoint {
     public static int run(String... args) {
         Optional<Callable<Integer>> literal = CheckCommand.literally(args)
                 .<Callable<Integer>>map(check -> check)
-                .or(() -> RunCommand.literally(args));
+                .or(() -> RunCommand.literally(args))
+                .or(() -> ProviderCacheCommand.literally(args));
         return literal.isPresent() ? run(literal.get()) : parse(args);
     }
 

@@ -3,6 +3,7 @@ package dev.holdpoint.app.main;
 import dev.holdpoint.app.adapter.git.GitRemote;
 import dev.holdpoint.app.adapter.git.RefScope;
 import dev.holdpoint.app.adapter.handover.HandoverClient;
+import dev.holdpoint.app.adapter.providers.PackageLine;
 import dev.holdpoint.app.adapter.seal.HybridSeal;
 import dev.holdpoint.app.port.GitLogin;
 import dev.holdpoint.app.port.Installation;
@@ -32,7 +33,7 @@ final class PodParts implements RunParts {
 
     @Override
     public RunLine line(RunPaths paths) {
-        return HandoverClient.of(environment);
+        return PackageLine.around(HandoverClient.of(environment), paths, environment);
     }
 
     /** Its client lives as long as the pod. */

@@ -5,6 +5,8 @@ import dev.holdpoint.app.adapter.kube.AnsweredTime;
 import dev.holdpoint.app.adapter.kube.KubePodProof;
 import dev.holdpoint.app.adapter.kube.KubeRuns;
 import dev.holdpoint.app.adapter.kube.OwnJobs;
+import dev.holdpoint.app.adapter.providers.CacheClient;
+import dev.holdpoint.app.adapter.providers.CacheServer;
 import dev.holdpoint.app.port.Desk;
 import dev.holdpoint.app.port.Installation;
 import dev.holdpoint.app.port.Repository;
@@ -13,7 +15,9 @@ import dev.holdpoint.app.port.ServerTime;
 import dev.holdpoint.app.port.Stalled;
 import dev.holdpoint.app.reconcile.ChangeReconciler;
 import dev.holdpoint.app.reconcile.Outlines;
+import dev.holdpoint.app.reconcile.Changes;
 import dev.holdpoint.app.reconcile.RoleParts;
+import dev.holdpoint.app.reconcile.runs.ProviderDesk;
 import dev.holdpoint.app.retention.PlanShare;
 import dev.holdpoint.core.digest.Sha256;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -92,13 +96,13 @@ abstract class RoleCommand implements Callable<Integer> {
         try (HandoverServer handover = new HandoverServer(DESK, Instant.now())) {
             Desk desk = handover.desk(asker, podIp());
             OwnJobs own = new OwnJobs();
-            Working working = assemble(
-                    outside.parts(new KubeRuns(client, installation, desk, own))
-                            .with(new RoleForges(
-                                    files.login(RoleFiles.GIT).url(), () -> files.forgeToken(RoleFiles.GIT))),
-                    outside,
-                    files);
-            handover.serve(new KubePodProof(client, desk, own), working.desk());
+            RoleParts parts = outside.parts(new KubeRuns(client, installation, desk, own))
+                    .with(new RoleForges(files.login(RoleFiles.GIT).url(), () -> files.forgeToken(RoleFiles.GIT)));
+            Working working = assemble(parts, outside, files);
+            handover.serve(
+                    new KubePodProof(client, desk, own),
+                    new ProviderDesk(
+                            working.desk(), new CacheClient(CacheServer.PORT), parts.ports(), new Changes(client)));
             Operator operator = new Operator(o -> o.withKubernetesClient(client).withCloseClientOnStop(false));
             // The SDK makes one store per class. Informers that share it take each other's new changes for old ones.
             working.reconcilers()

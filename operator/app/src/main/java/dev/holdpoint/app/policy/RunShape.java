@@ -33,6 +33,7 @@ final class RunShape {
              'handover-token': '/var/run/holdpoint', 'cloud-token': '/var/run/holdpoint-cloud',
              'api-token': '/var/run/secrets/kubernetes.io/serviceaccount',
              'engine': '/engine', 'providers': '/providers', 'own-engine-run': '/engine-own', 'own-render': '/engine-own',
+             'provider-downloads': '/provider-downloads',
              'tmp-companion': '/tmp', 'tmp-engine-run': '/tmp', 'tmp-render': '/tmp'}""";
 
     /** How the controller writes them: a desk is an address and no name, which somebody else could answer for. */

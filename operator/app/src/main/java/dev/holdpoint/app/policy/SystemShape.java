@@ -34,7 +34,7 @@ final class SystemShape {
                         new Validation(
                                 "!has(variables.spec.initContainers) && variables.containers.all(c, c.image in "
                                         + Cel.strings(values.images()) + """
-                                         && c.?args.orValue([]) == [string(variables.program)]
+                                         && c.?args.orValue([]) == [c.name == 'provider-cache' ? 'provider-cache' : string(variables.program)]
                                   && !has(c.command) && !has(c.workingDir) && !has(c.lifecycle)
                                   && !c.?livenessProbe.?exec.hasValue() && !c.?readinessProbe.?exec.hasValue()
                                   && !c.?startupProbe.?exec.hasValue())""",
@@ -45,7 +45,7 @@ final class SystemShape {
                                 "the installed environment"),
                         new Validation(
                                 """
-                                variables.spec.?volumes.orValue([]).all(v, v.name == 'tmp' ? has(v.emptyDir)
+                                variables.spec.?volumes.orValue([]).all(v, v.name in ['tmp', 'provider-cache', 'no-token'] ? has(v.emptyDir)
                                   : v.name in ['git', 'signing']
                                     ? v.?secret.?secretName.orValue('') in ['operator-' + v.name, 'attestor-' + v.name]
                                   : has(v.projected) && v.projected.?sources.orValue([]) != null && v.projected.sources.all(s, v.name.startsWith('%s')
@@ -53,13 +53,20 @@ final class SystemShape {
                                 "memory, their own credentials and tokens for the API server and their cloud for files"),
                         new Validation(
                                 """
-                                variables.containers.all(c, c.?volumeMounts.orValue([]).all(m, !has(m.subPath)
+                                variables.containers.all(c, c.name == 'provider-cache' || c.?volumeMounts.orValue([]).all(m, !has(m.subPath)
                                   && !has(m.subPathExpr) && (m.name in ['tmp', 'git', 'signing']
                                     ? m.mountPath == {'tmp': '/tmp', 'git': '/etc/holdpoint/git',
                                       'signing': '/etc/holdpoint/signing'}[m.name]
                                     : m.name.startsWith('%s') ? m.mountPath == '/var/run/secrets/kubernetes.io/serviceaccount'
                                     : %s)))""".formatted(TOKEN, PodIdentity.TOKEN_PLACE),
                                 "each file in its place, and none over the program"),
+                        // A mount at the token's path keeps Kubernetes from adding the token.
+                        new Validation(
+                                """
+                        variables.containers.all(c, c.name != 'provider-cache' || c.?volumeMounts.orValue([]).all(m,
+                          !has(m.subPath) && !has(m.subPathExpr) && [m.name, m.mountPath] in [['provider-cache', '/tmp'],
+                            ['no-token', '/var/run/secrets/kubernetes.io/serviceaccount']]))""",
+                                "no key and no token in the container provider-cache"),
                         new Validation(
                                 """
                                 !has(variables.spec.nodeName) && !has(variables.spec.hostAliases) && !has(variables.spec.dnsConfig)

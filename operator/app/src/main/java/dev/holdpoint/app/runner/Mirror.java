@@ -1,5 +1,6 @@
 package dev.holdpoint.app.runner;
 
+import dev.holdpoint.app.port.ProviderCache;
 import dev.holdpoint.app.port.RunPaths;
 import dev.holdpoint.core.plan.ProviderLock;
 import dev.holdpoint.core.plan.ProviderLock.Reading.Sound;
@@ -61,7 +62,7 @@ final class Mirror {
             Optional<Path> found = find(entry);
             if (found.isEmpty()) {
                 return Optional.of("the images of the stack's providers hold no unpacked " + entry.address() + " "
-                        + entry.version() + " for " + PackageHash.PLATFORM
+                        + entry.version() + " for " + ProviderCache.PLATFORM
                         + "; name one that does and sign the stack again");
             }
             Path link = root.resolve(place(entry.address(), entry.version()));
@@ -102,6 +103,6 @@ final class Mirror {
     }
 
     private Path place(String address, String version) {
-        return Path.of(address, version, PackageHash.PLATFORM);
+        return Path.of(address, version, ProviderCache.PLATFORM);
     }
 }

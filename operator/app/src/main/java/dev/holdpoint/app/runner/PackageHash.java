@@ -15,10 +15,6 @@ import java.util.TreeMap;
  * by name ({@code golang.org/x/mod/sumdb/dirhash}, which the engines use).
  */
 public final class PackageHash {
-    /** The platform whose packages run here, as registries name it. */
-    public static final String PLATFORM =
-            "linux_" + (System.getProperty("os.arch").equals("aarch64") ? "arm64" : "amd64");
-
     private PackageHash() {}
 
     /** The {@code zh} hash of a package: SHA-256 of its zip. */

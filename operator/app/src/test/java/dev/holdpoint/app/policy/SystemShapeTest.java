@@ -3,6 +3,7 @@ package dev.holdpoint.app.policy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import dev.holdpoint.app.policy.Paper.Write;
@@ -79,6 +80,22 @@ class SystemShapeTest {
         JsonNode attestor = deployments().get(1);
         ((ObjectNode) attestor.at("/spec/template/spec")).setAll((ObjectNode) YAML.readTree(chosen));
         assertThat(born(attestor, "attestor")).contains("a node from the scheduler");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "{name: signing, mountPath: /etc/holdpoint/signing}",
+                "{name: git, mountPath: /etc/holdpoint/git}",
+                "{name: tmp, mountPath: /tmp}",
+                "{name: kube-api-access-x, mountPath: /var/run/secrets/kubernetes.io/serviceaccount}",
+                "{name: aws-iam-token, mountPath: /var/run/secrets/eks.amazonaws.com/serviceaccount}",
+            })
+    void the_provider_cache_gets_no_key_and_no_token(String mount) throws IOException {
+        JsonNode attestor = deployments().get(1);
+        ((ArrayNode) attestor.at("/spec/template/spec/containers/1/volumeMounts")).add(YAML.readTree(mount));
+
+        assertThat(born(attestor, "attestor")).contains("no key and no token in the container provider-cache");
     }
 
     @Test

@@ -32,6 +32,8 @@ final class RunContainers {
     /** What it writes to memory volumes counts as its own: in an apply run the tree, the plan and states. */
     private static final String APPLY_COMPANION = "2Gi";
 
+    private static final String DOWNLOADS_COMPANION = "3Gi";
+
     /** MiB that are asked for: the AWS provider alone was seen to take 644. */
     private static final int PROVIDER_MEMORY = 1024;
 
@@ -52,10 +54,10 @@ final class RunContainers {
         List<Container> all = new ArrayList<>();
         // First, because it starts while the others copy.
         all.add(companion());
-        if (order.kind() == RunKind.APPLY) {
+        if (order.kind() == RunKind.APPLY && volumes.hasEngineImage()) {
             all.add(engine());
         }
-        List<ProviderSpec> providers = order.spec().providers == null ? List.of() : order.spec().providers;
+        List<ProviderSpec> providers = volumes.providerImages();
         for (int i = 0; i < providers.size(); i++) {
             all.add(provider(i, providers.get(i)));
         }
@@ -71,12 +73,13 @@ final class RunContainers {
      */
     List<Container> main() {
         Container wrapper = engineUser(RunPaths.WRAPPER_CONTAINER, "wrapper");
-        return order.kind() == RunKind.APPLY ? List.of(wrapper) : List.of(wrapper, engine());
+        return order.kind() == RunKind.APPLY || !volumes.hasEngineImage() ? List.of(wrapper) : List.of(wrapper, engine());
     }
 
     /** Names of the containers with foreign images. */
     static List<String> bringers(RunOrder order) {
-        List<ProviderSpec> providers = order.spec().providers == null ? List.of() : order.spec().providers;
+        RunVolumes volumes = new RunVolumes(order);
+        List<ProviderSpec> providers = volumes.providerImages();
         List<String> names = new ArrayList<>(List.of(RunPaths.ENGINE_CONTAINER));
         for (int i = 0; i < providers.size(); i++) {
             names.add(PROVIDER + i);
@@ -96,7 +99,7 @@ final class RunContainers {
     private Container provider(int index, ProviderSpec provider) {
         if (provider.image == null) {
             throw new Stalled("stack " + order.stack() + " names the provider " + provider.source
-                    + " without an image that holds its mirror; add `image` and sign the stack again");
+                    + " without an image that holds its mirror; add `image`, or `providerDownloads` to the stack, and sign the stack again");
         }
         return bringer(
                 PROVIDER + index,
@@ -123,9 +126,17 @@ final class RunContainers {
         return ours(RunPaths.COMPANION_CONTAINER, "companion")
                 .withRestartPolicy("Always")
                 .withEnv(companionEnvironment())
-                .withResources(resources("100m", "160Mi", order.kind() == RunKind.APPLY ? APPLY_COMPANION : COMPANION))
+                .withResources(resources("100m", "160Mi", companionLimit()))
                 .withVolumeMounts(volumes.companion())
                 .build();
+    }
+
+    /** The page cache of the packages that it writes is charged to it; if that is evicted, the engine waits for the disk. */
+    private String companionLimit() {
+        if (volumes.hasDownloads()) {
+            return DOWNLOADS_COMPANION;
+        }
+        return order.kind() == RunKind.APPLY ? APPLY_COMPANION : COMPANION;
     }
 
     private Container engineUser(String name, String as) {
@@ -177,6 +188,8 @@ final class RunContainers {
             all.add(annotation(RunLabels.PLAN_DIGEST_ENV, RunLabels.PLAN_DIGEST));
             all.add(new EnvVar(Installation.ROSTER_PIN, installation.rosterPin(), null));
             all.add(new EnvVar(Installation.STATES_KEY, installation.statesKey(), null));
+        } else if (volumes.hasDownloads()) {
+            all.add(label(RunLabels.STACK_ENV, RunLabels.STACK));
         }
         return all;
     }

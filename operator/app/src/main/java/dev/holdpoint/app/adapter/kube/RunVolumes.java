@@ -1,5 +1,6 @@
 package dev.holdpoint.app.adapter.kube;
 
+import dev.holdpoint.api.ProviderSpec;
 import dev.holdpoint.app.derive.CloudEnvironment;
 import dev.holdpoint.app.port.RunKind;
 import dev.holdpoint.app.port.RunLabels;
@@ -13,6 +14,7 @@ import io.fabric8.kubernetes.api.model.VolumeMount;
 import io.fabric8.kubernetes.api.model.VolumeMountBuilder;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 
 /** The volumes of a run pod, and who mounts which: tokens go to the companion alone, and no Secret to anybody. */
@@ -20,6 +22,7 @@ final class RunVolumes {
     private static final String ENGINE = "engine";
     private static final String ENGINE_SIZE = "512Mi";
     private static final String PROVIDERS = "providers";
+    private static final String DOWNLOADS = "provider-downloads";
     private static final String WORK = "work";
     private static final String COMPANION = "companion";
     private static final String TOKEN = "handover-token";
@@ -44,10 +47,15 @@ final class RunVolumes {
 
     List<Volume> all() {
         List<Volume> all = new ArrayList<>();
-        all.add(disk(ENGINE, ENGINE_SIZE));
+        if (hasEngineImage()) {
+            all.add(disk(ENGINE, ENGINE_SIZE));
+        }
         all.add(disk(own(RunPaths.WRAPPER_CONTAINER), ENGINE_SIZE));
-        if (hasProviders()) {
+        if (hasProviderImages()) {
             all.add(disk(PROVIDERS, "4Gi"));
+        }
+        if (hasDownloads()) {
+            all.add(disk(DOWNLOADS, "8Gi"));
         }
         all.add(memory(WORK, "1Gi"));
         all.add(memory(COMPANION, "256Mi"));
@@ -81,6 +89,9 @@ final class RunVolumes {
         mounts.add(mount(COMPANION, RunPaths.COMPANION, false));
         mounts.add(mount(scratch(RunPaths.COMPANION_CONTAINER), "/tmp", false));
         mounts.add(mount(TOKEN, RunPaths.TOKEN_FOLDER, true));
+        if (hasDownloads()) {
+            mounts.add(mount(DOWNLOADS, RunPaths.DOWNLOADS, false));
+        }
         if (order.kind() == RunKind.APPLY) {
             mounts.add(mount(API_TOKEN, API_FOLDER, true));
             mounts.add(mount(GIT_OBJECTS, RunPaths.GIT_OBJECTS, false));
@@ -91,10 +102,15 @@ final class RunVolumes {
     /** For a container that starts the engine. */
     List<VolumeMount> engineUser(String container) {
         List<VolumeMount> mounts = new ArrayList<>();
-        mounts.add(mount(ENGINE, RunPaths.ENGINE, true));
+        if (hasEngineImage()) {
+            mounts.add(mount(ENGINE, RunPaths.ENGINE, true));
+        }
         mounts.add(mount(own(container), RunPaths.OWN_ENGINE, false));
-        if (hasProviders()) {
+        if (hasProviderImages()) {
             mounts.add(mount(PROVIDERS, RunPaths.PROVIDERS, true));
+        }
+        if (hasDownloads()) {
+            mounts.add(mount(DOWNLOADS, RunPaths.DOWNLOADS, true));
         }
         mounts.add(mount(WORK, RunPaths.WORK, false));
         mounts.add(mount(scratch(container), "/tmp", false));
@@ -104,8 +120,27 @@ final class RunVolumes {
         return mounts;
     }
 
-    private boolean hasProviders() {
-        return order.spec().providers != null && !order.spec().providers.isEmpty();
+    boolean hasEngineImage() {
+        return order.spec().engine.image != null;
+    }
+
+    boolean hasDownloads() {
+        return providers().size() > providerImages().size();
+    }
+
+    /** The providers that are not downloaded. */
+    List<ProviderSpec> providerImages() {
+        return providers().stream()
+                .filter(provider -> provider.image != null || order.spec().providerDownloads == null)
+                .toList();
+    }
+
+    private boolean hasProviderImages() {
+        return !providerImages().isEmpty();
+    }
+
+    private List<ProviderSpec> providers() {
+        return Objects.requireNonNullElse(order.spec().providers, List.of());
     }
 
     /** Of one container: nobody changes what it has hashed. */

@@ -1,0 +1,34 @@
+package dev.holdpoint.e2e.registry;
+
+import dev.holdpoint.e2e.aws.ProviderPackage;
+import dev.holdpoint.e2e.cluster.Cache;
+import dev.holdpoint.e2e.cluster.ClusterTrouble;
+import dev.holdpoint.e2e.cluster.Conda;
+import dev.holdpoint.e2e.cluster.Progress;
+import java.nio.file.Path;
+
+/** A provider of the {@code hashicorp} namespace that conda-forge builds. */
+public record CondaProvider(String type, String version) {
+    /** 28 MB. */
+    public static final CondaProvider RANDOM = new CondaProvider("random", "3.9.0");
+
+    /** 1.3 GB. */
+    public static final CondaProvider AWS = new CondaProvider("aws", "6.46.0");
+
+    public String source() {
+        return "hashicorp/" + type;
+    }
+
+    /** Installs it into the cache unless it is there, and returns the folder with its program. */
+    public Path install(Cache cache, Progress progress) {
+        return Conda.find(System.getenv())
+                .orElseThrow(() -> new ClusterTrouble(
+                        "the provider " + source() + " comes from conda-forge, and no conda client is in use",
+                        "Put micromamba, mamba or conda on the PATH and leave HOLDPOINT_TOOLS unset."))
+                .install("terraform-provider-" + type, version, cache, progress)
+                .resolve("plugins/registry.terraform.io")
+                .resolve(source())
+                .resolve(version)
+                .resolve(ProviderPackage.platform());
+    }
+}

@@ -1,0 +1,99 @@
+package dev.holdpoint.e2e.registry;
+
+import static java.nio.file.StandardOpenOption.CREATE;
+import static java.nio.file.StandardOpenOption.WRITE;
+
+import dev.holdpoint.api.ProviderDownloads;
+import dev.holdpoint.e2e.cluster.Authority.KeyAndCertificate;
+import dev.holdpoint.e2e.cluster.Cache;
+import dev.holdpoint.e2e.cluster.Daemons;
+import dev.holdpoint.e2e.cluster.LocalCluster;
+import dev.holdpoint.e2e.cluster.Progress;
+import dev.holdpoint.e2e.cluster.TextFile;
+import dev.holdpoint.e2e.cluster.Wait;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.Socket;
+import java.nio.channels.FileChannel;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+
+/** A provider registry on a local cluster's node address. It runs until the cluster is taken down. */
+public final class LocalRegistry {
+    private static final int PORT = 8419;
+    private static final String DAEMON = "provider-registry";
+
+    private final Cache cache;
+    private final Progress progress;
+    private final RegistrySite site;
+
+    public LocalRegistry(Cache cache, Progress progress) {
+        this.cache = cache;
+        this.progress = progress;
+        this.site = new RegistrySite(cache.folder("provider-registry"));
+    }
+
+    /** Makes a provider available to all local clusters. */
+    public LocalRegistry with(CondaProvider provider) {
+        Path unpacked = provider.install(cache, progress);
+        // Closing the channel releases the lock, which keeps other processes from publishing at the same time.
+        try (FileChannel lock = FileChannel.open(site.folder().resolve("publish.lock"), CREATE, WRITE)) {
+            lock.lock();
+            site.publish(provider.source(), provider.version(), unpacked);
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot lock " + site.folder(), e);
+        }
+        return this;
+    }
+
+    /**
+     * Starts it unless it runs already.
+     *
+     * @param name of the cluster
+     * @return the {@code providerDownloads} of a stack that uses it
+     */
+    public ProviderDownloads start(LocalCluster cluster, String name) {
+        Daemons guests = new Daemons(cache.folder("clusters", name, "guests"));
+        String address = cluster.nodeAddress();
+        if (guests.alive(DAEMON).isEmpty()) {
+            KeyAndCertificate identity = cluster.authority().server(DAEMON, List.of(address));
+            guests.start(
+                    DAEMON,
+                    List.of(
+                            Path.of(System.getProperty("java.home"), "bin", "java")
+                                    .toString(),
+                            "-Xmx64m",
+                            "-XX:+UseSerialGC",
+                            "-cp",
+                            System.getProperty("java.class.path"),
+                            RegistryServer.class.getName(),
+                            site.folder().toString(),
+                            address,
+                            Integer.toString(PORT),
+                            identity.certificate().toString(),
+                            identity.key().toString()),
+                    Map.of());
+        }
+        Wait.until("the provider registry listens", Duration.ofMinutes(1), () -> listens(address));
+        ProviderDownloads downloads = new ProviderDownloads();
+        downloads.registry = url(cluster);
+        downloads.caBundle =
+                TextFile.readIfThere(cluster.authority().certificateFile()).orElseThrow();
+        return downloads;
+    }
+
+    /** Its certificate is signed by the cluster's authority. */
+    public static String url(LocalCluster cluster) {
+        return "https://" + cluster.nodeAddress() + ":" + PORT;
+    }
+
+    private static boolean listens(String address) {
+        try (Socket socket = new Socket(address, PORT)) {
+            return socket.isConnected();
+        } catch (IOException e) {
+            return false;
+        }
+    }
+}

@@ -1,0 +1,115 @@
+package dev.holdpoint.e2e.registry;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.holdpoint.e2e.aws.ProviderPackage;
+import dev.holdpoint.e2e.cluster.Digest;
+import dev.holdpoint.e2e.cluster.TextFile;
+import java.io.BufferedOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.LocalDateTime;
+import java.util.stream.Stream;
+import java.util.zip.Deflater;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
+
+/**
+ * The files of a provider registry. Like the public ones, it links to release assets that redirect. It lists no signing
+ * keys, which OpenTofu accepts of its default registry.
+ *
+ * @see <a href="https://opentofu.org/docs/internals/provider-registry-protocol/">the protocol</a>
+ */
+public record RegistrySite(Path folder) {
+    /** A file with this ending contains the URL that the path without the ending redirects to. */
+    public static final String REDIRECT = ".redirect";
+
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    /**
+     * Publishes a version for this machine's platform, unless it is published already.
+     *
+     * @param source as {@code hashicorp/random}
+     * @param unpacked folder with the provider's program
+     */
+    public void publish(String source, String version, Path unpacked) {
+        if (Files.exists(download(source, version))) {
+            return;
+        }
+        try {
+            String name = zip(source, version).getFileName().toString();
+            String sums = name.replace(ProviderPackage.platform() + ".zip", "SHA256SUMS");
+            String release = "releases/" + source + "/";
+            pack(unpacked, zip(source, version));
+            String shasum = Digest.of(zip(source, version));
+            write(".well-known/terraform.json", "{\"providers.v1\": \"/v1/providers/\"}");
+            write(release + name + REDIRECT, "/assets/" + source + "/" + name);
+            write(release + sums, shasum + "  " + name + "\n");
+            write(release + sums + ".sig", "");
+            list(source, version);
+            ObjectNode answer = platform(JSON.createObjectNode())
+                    .put("filename", name)
+                    .put("download_url", "/" + release + name)
+                    .put("shasums_url", "/" + release + sums)
+                    .put("shasums_signature_url", "/" + release + sums + ".sig")
+                    .put("shasum", shasum);
+            answer.putArray("protocols").add("5.0");
+            answer.putObject("signing_keys").putArray("gpg_public_keys");
+            write(folder.relativize(download(source, version)).toString(), answer.toString());
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot publish " + source + " in " + folder, e);
+        }
+    }
+
+    /** The zip of a version. */
+    public Path zip(String source, String version) {
+        String type = source.substring(source.indexOf('/') + 1);
+        return folder.resolve("assets")
+                .resolve(source)
+                .resolve("terraform-provider-" + type + "_" + version + "_" + ProviderPackage.platform() + ".zip");
+    }
+
+    /** The document that names a version's zip and checksums. */
+    public Path download(String source, String version) {
+        return folder.resolve("v1/providers")
+                .resolve(source)
+                .resolve(version + "/download/" + ProviderPackage.platform().replace('_', '/'));
+    }
+
+    /** Adds or replaces a file. */
+    public void write(String path, String text) throws IOException {
+        Files.createDirectories(folder.resolve(path).getParent());
+        Files.writeString(folder.resolve(path), text);
+    }
+
+    private void list(String source, String version) throws IOException {
+        String path = "v1/providers/" + source + "/versions";
+        ObjectNode list = (ObjectNode)
+                JSON.readTree(TextFile.readIfThere(folder.resolve(path)).orElse("{}"));
+        ObjectNode entry = list.withArray("versions").addObject().put("version", version);
+        entry.putArray("protocols").add("5.0");
+        platform(entry.putArray("platforms").addObject());
+        write(path, list.toString());
+    }
+
+    private static ObjectNode platform(ObjectNode object) {
+        String[] parts = ProviderPackage.platform().split("_", 2);
+        return object.put("os", parts[0]).put("arch", parts[1]);
+    }
+
+    private static void pack(Path unpacked, Path zip) throws IOException {
+        Files.createDirectories(zip.getParent());
+        try (ZipOutputStream out = new ZipOutputStream(new BufferedOutputStream(Files.newOutputStream(zip), 1 << 16));
+                Stream<Path> files = Files.walk(unpacked)) {
+            out.setLevel(Deflater.BEST_SPEED);
+            for (Path file : files.filter(Files::isRegularFile).sorted().toList()) {
+                ZipEntry entry = new ZipEntry(unpacked.relativize(file).toString());
+                entry.setTimeLocal(LocalDateTime.of(2000, 1, 1, 0, 0));
+                out.putNextEntry(entry);
+                Files.copy(file, out);
+            }
+        }
+    }
+}

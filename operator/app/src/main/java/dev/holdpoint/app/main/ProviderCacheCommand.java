@@ -1,0 +1,41 @@
+package dev.holdpoint.app.main;
+
+import dev.holdpoint.app.adapter.providers.CacheServer;
+import dev.holdpoint.app.adapter.providers.DownloadingCache;
+import dev.holdpoint.app.adapter.providers.PackageServer;
+import dev.holdpoint.app.adapter.providers.PackageStore;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import org.slf4j.LoggerFactory;
+
+/** The sidecar of operator and attestor that downloads providers. Its container has no key and no token. */
+final class ProviderCacheCommand implements Callable<Integer> {
+    /** The volume has 16 GiB: this, and two downloads in progress. */
+    private static final long CAPACITY = 8L << 30;
+
+    /** Only the Deployments start it, so it has no options and is not in the list of commands. */
+    static Optional<ProviderCacheCommand> literally(String... args) {
+        return List.of(args).equals(List.of("provider-cache")) ? Optional.of(new ProviderCacheCommand()) : Optional.empty();
+    }
+
+    @Override
+    public Integer call() throws IOException, InterruptedException {
+        Thread.setDefaultUncaughtExceptionHandler(new LastWords());
+        ServerLimits.set();
+        PackageStore store =
+                new PackageStore(Path.of(System.getProperty("java.io.tmpdir"), "providers"), CAPACITY, Clock.systemUTC());
+        try (EndSignal end = EndSignal.within(RoleCommand.GRACE);
+                DownloadingCache cache = new DownloadingCache(store, DownloadingCache.Limits.USUAL, Clock.systemUTC());
+                CacheServer role = new CacheServer(CacheServer.PORT, cache);
+                PackageServer pods = new PackageServer(new InetSocketAddress(PackageServer.PORT), store)) {
+            LoggerFactory.getLogger(getClass()).info("provider-cache=ready role={} pods={}", role.port(), pods.port());
+            end.await();
+        }
+        return 0;
+    }
+}
