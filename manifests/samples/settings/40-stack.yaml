@@ -1,4 +1,4 @@
-# One root module with its state. `holdpoint dev image` prints the engine; docs/install.md, step 7, says how providers and roles come about.
+# One root module with its state. See docs/providers.md for providers, and docs/install.md for cloud roles.
 apiVersion: holdpoint.dev/v1alpha1
 kind: InfrastructureStack
 metadata: {name: shop}
@@ -7,9 +7,11 @@ spec:
   repository: infra
   path: stacks/shop
   stage: Production
-  engine: {name: OpenTofu, version: 1.11.14, image: "registry.example.com/opentofu@sha256:…", sha256: "…"}
+  engine: {name: OpenTofu}
   providers:
-  - {source: hashicorp/aws, version: 5.100.0, h1: "h1:…", image: "registry.example.com/provider-aws@sha256:…"}
+  - {source: hashicorp/aws, version: "~> 6.0"}
+  providerDownloads:
+    hosts: [registry.opentofu.org, github.com, "*.githubusercontent.com"]
   cloud:
     tokenAudience: sts.amazonaws.com
     plan:

@@ -41,6 +41,10 @@ final class DownloadingStack implements AutoCloseable {
                 .require();
     }
 
+    void signAgain() {
+        sign(spec -> {});
+    }
+
     private void sign(Consumer<StackSpec> edit) {
         InfrastructureStack stack = stack();
         edit.accept(stack.getSpec());

@@ -13,8 +13,8 @@ import java.util.Optional;
 
 /** Tells reviewers about downloaded providers whose version is new or is not locked. A plan shows neither. */
 public final class ProviderNotes {
-    private static final String CHANGED = "provider-version";
-    private static final String UNLOCKED = "provider-unlocked";
+    private static final String CHANGED = "scan-provider-version";
+    private static final String UNLOCKED = "scan-provider-unlocked";
 
     private ProviderNotes() {}
 

@@ -1,6 +1,7 @@
 package dev.holdpoint.app.adapter.kube;
 
 import dev.holdpoint.api.RunLimits;
+import dev.holdpoint.app.derive.StackEngine;
 import dev.holdpoint.app.port.Desk;
 import dev.holdpoint.app.port.Installation;
 import dev.holdpoint.app.port.RunKind;
@@ -110,6 +111,8 @@ final class RunJob {
 
     /** @param deadline counts from when a node has the pod: a Job's own would count the time in which others have the room */
     private PodSpec pod(RunOrder order, Long deadline) {
+        // Stalls before there is a pod if this image lacks the engine that the stack asks for.
+        StackEngine.of(order.spec());
         RunContainers containers = new RunContainers(order, installation);
         return new PodSpecBuilder()
                 .withRestartPolicy("Never")

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.holdpoint.api.CloudSpec;
+import dev.holdpoint.api.ProviderDownloads;
 import dev.holdpoint.api.ProviderSpec;
 import dev.holdpoint.app.port.Desk;
 import dev.holdpoint.app.port.RunKind;
@@ -209,6 +210,28 @@ class RunJobTest {
                 .satisfies(mount -> assertThat(mount.getReadOnly()).isTrue());
         assertThat(container(pod, "engine-run").getResources().getRequests().get("memory"))
                 .hasToString("1024Mi");
+    }
+
+    @ParameterizedTest
+    @EnumSource(RunKind.class)
+    void with_downloads_and_the_bundled_engine_a_pod_has_our_image_alone_and_the_engine_cannot_write_packages(
+            RunKind kind) {
+        RunOrder order = Orders.order(kind);
+        order.spec().engine.image = null;
+        order.spec().providers = List.of(provider());
+        order.spec().providers.getFirst().image = null;
+        order.spec().providerDownloads = new ProviderDownloads();
+
+        PodSpec pod = jobs.of(order).getSpec().getTemplate().getSpec();
+
+        assertThat(pod.getVolumes()).extracting(Volume::getName).doesNotContain("engine", "providers");
+        assertThat(containers(pod)).allSatisfy(container -> {
+            assertThat(container.getImage()).isEqualTo(Orders.INSTALLATION.image());
+            assertThat(container.getVolumeMounts())
+                    .filteredOn(mount -> mount.getName().equals("provider-downloads"))
+                    .extracting(mount -> Boolean.TRUE.equals(mount.getReadOnly()))
+                    .containsExactly(!container.getName().equals("companion"));
+        });
     }
 
     @Test
