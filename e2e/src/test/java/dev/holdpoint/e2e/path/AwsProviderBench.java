@@ -73,7 +73,8 @@ final class AwsProviderBench {
         double base = median(bare);
         Files.writeString(
                 Path.of(System.getenv("HOLDPOINT_BENCH_TABLE")),
-                "| AWS provider " + CondaProvider.AWS.version() + ", 10 new resources | median s | least to most | times bare |\n"
+                "| AWS provider " + CondaProvider.AWS.version()
+                        + ", 10 new resources | median s | least to most | times bare |\n"
                         + "|---|---|---|---|\n"
                         + row("bare init + plan + show", bare, base)
                         + row("create to AwaitingApproval, warm pool", warm, base)
@@ -103,7 +104,8 @@ final class AwsProviderBench {
         Files.createSymbolicLink(link, CondaProvider.AWS.install(cache, new Progress(System.err, cache)));
         Files.writeString(
                 folder.resolve("tofurc"),
-                "provider_installation {\n  filesystem_mirror {\n    path = \"" + folder.resolve("mirror") + "\"\n  }\n}\n");
+                "provider_installation {\n  filesystem_mirror {\n    path = \"" + folder.resolve("mirror")
+                        + "\"\n  }\n}\n");
         Files.writeString(folder.resolve("bench.tf"), QUEUES);
         tofu(place, "init");
     }

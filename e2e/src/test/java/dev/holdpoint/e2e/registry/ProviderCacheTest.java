@@ -194,7 +194,8 @@ final class ProviderCacheTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"../outside, 1, plain relative path", "/outside, 1, plain relative path", "big, 3000000, limit of 2 MiB"})
+    @CsvSource({"../outside, 1, plain relative path", "/outside, 1, plain relative path", "big, 3000000, limit of 2 MiB"
+    })
     void a_zip_that_leaves_its_folder_or_swells_is_refused(String name, int size, String problem) throws IOException {
         Path zip = folder.resolve("bad.zip");
         try (ZipOutputStream out = new ZipOutputStream(Files.newOutputStream(zip))) {
@@ -231,7 +232,9 @@ final class ProviderCacheTest {
     void one_stacks_registry_does_not_answer_for_another_stack() throws IOException {
         other.publish(SOURCE, "1.0.0", "another program");
 
-        assertThat(cache.fetch(other.asRegistry(), ADDRESS, "1.0.0").orElseThrow().h1())
+        assertThat(cache.fetch(other.asRegistry(), ADDRESS, "1.0.0")
+                        .orElseThrow()
+                        .h1())
                 .isNotEqualTo(fetch("1.0.0").h1());
     }
 

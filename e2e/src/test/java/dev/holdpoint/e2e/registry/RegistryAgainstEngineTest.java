@@ -99,7 +99,10 @@ final class RegistryAgainstEngineTest {
         require("~> 1.2");
         ProviderLock.Entry fromRegistry = resolved();
         try (LoopbackRegistry mirror = new LoopbackRegistry(folder.resolve("mirror"), authority)) {
-            tofu("providers", "mirror", mirror.site.folder().resolve("providers").toString());
+            tofu(
+                    "providers",
+                    "mirror",
+                    mirror.site.folder().resolve("providers").toString());
             registry.close();
             stack.providerDownloads.registry = null;
             stack.providerDownloads.mirror = mirror.server.url() + "/providers";

@@ -107,7 +107,8 @@ public final class ProviderResolver {
                 Optional<String> h1 = fetch(entry.address(), entry.version()).map(ProviderCache.Hashes::h1);
                 if (!h1.equals(Optional.of(entry.h1()))) {
                     throw new Stalled("the plan pins " + entry.address() + " " + entry.version() + " to " + entry.h1()
-                            + ", but the published package " + h1.map("has "::concat).orElse("is gone")
+                            + ", but the published package "
+                            + h1.map("has "::concat).orElse("is gone")
                             + "; find out why, then withdraw the change and open it again");
                 }
             }

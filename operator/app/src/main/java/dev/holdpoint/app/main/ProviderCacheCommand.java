@@ -20,15 +20,17 @@ final class ProviderCacheCommand implements Callable<Integer> {
 
     /** Only the Deployments start it, so it has no options and is not in the list of commands. */
     static Optional<ProviderCacheCommand> literally(String... args) {
-        return List.of(args).equals(List.of("provider-cache")) ? Optional.of(new ProviderCacheCommand()) : Optional.empty();
+        return List.of(args).equals(List.of("provider-cache"))
+                ? Optional.of(new ProviderCacheCommand())
+                : Optional.empty();
     }
 
     @Override
     public Integer call() throws IOException, InterruptedException {
         Thread.setDefaultUncaughtExceptionHandler(new LastWords());
         ServerLimits.set();
-        PackageStore store =
-                new PackageStore(Path.of(System.getProperty("java.io.tmpdir"), "providers"), CAPACITY, Clock.systemUTC());
+        PackageStore store = new PackageStore(
+                Path.of(System.getProperty("java.io.tmpdir"), "providers"), CAPACITY, Clock.systemUTC());
         try (EndSignal end = EndSignal.within(RoleCommand.GRACE);
                 DownloadingCache cache = new DownloadingCache(store, DownloadingCache.Limits.USUAL, Clock.systemUTC());
                 CacheServer role = new CacheServer(CacheServer.PORT, cache);

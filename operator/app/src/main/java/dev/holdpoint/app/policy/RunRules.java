@@ -138,7 +138,7 @@ final class RunRules {
                                 new Validation(
                                         "request.operation == 'UPDATE' || !variables.hurries || variables.ended"
                                                 + " || variables.attestor || variables.kubernetes",
-                                        "holdpoint/R2B: an apply is at work in this pod; killed, it leaves things that no state"
+                                        "holdpoint/R2B: an apply is at work in this pod; killed, it leaves resources that no state"
                                                 + " knows. Leave out --grace-period and --force: it ends what it is doing"),
                                 new Validation(
                                         "request.operation != 'UPDATE' || variables.kubernetes || (" + same + ")",

@@ -61,12 +61,10 @@ final class SystemShape {
                                     : %s)))""".formatted(TOKEN, PodIdentity.TOKEN_PLACE),
                                 "each file in its place, and none over the program"),
                         // A mount at the token's path keeps Kubernetes from adding the token.
-                        new Validation(
-                                """
+                        new Validation("""
                         variables.containers.all(c, c.name != 'provider-cache' || c.?volumeMounts.orValue([]).all(m,
                           !has(m.subPath) && !has(m.subPathExpr) && [m.name, m.mountPath] in [['provider-cache', '/tmp'],
-                            ['no-token', '/var/run/secrets/kubernetes.io/serviceaccount']]))""",
-                                "no key and no token in the container provider-cache"),
+                            ['no-token', '/var/run/secrets/kubernetes.io/serviceaccount']]))""", "no key and no token in the container provider-cache"),
                         new Validation(
                                 """
                                 !has(variables.spec.nodeName) && !has(variables.spec.hostAliases) && !has(variables.spec.dnsConfig)

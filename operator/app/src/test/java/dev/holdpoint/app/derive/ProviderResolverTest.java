@@ -80,8 +80,8 @@ class ProviderResolverTest {
     @CsvSource({"UTF-8, false, false", "UTF-8, true, true", "UTF-16LE, true, true", "UTF-16BE, true, false"})
     void the_lock_file_selects_the_version_however_it_was_saved(String encoding, boolean bom, boolean crlf) {
         String text = lockFile(AWS, "5.9.0", OTHER_H1, hashes(AWS, "5.9.0").zh());
-        byte[] saved =
-                ((bom ? "\uFEFF" : "") + (crlf ? text.replace("\n", "\r\n") : text)).getBytes(Charset.forName(encoding));
+        byte[] saved = ((bom ? "\uFEFF" : "") + (crlf ? text.replace("\n", "\r\n") : text))
+                .getBytes(Charset.forName(encoding));
 
         assertThat(resolved(PublishedProviders.treeOf(List.of(
                         PublishedProviders.file(MAIN, BUCKET.getBytes(UTF_8)), PublishedProviders.file(LOCK, saved)))))
@@ -104,7 +104,11 @@ class ProviderResolverTest {
     @Test
     void hashes_of_another_package_refuse_the_change() {
         refused(
-                Map.of(MAIN, BUCKET, LOCK, lockFile(AWS, "6.1.0", hashes(AWS, "5.9.0").zh())),
+                Map.of(
+                        MAIN,
+                        BUCKET,
+                        LOCK,
+                        lockFile(AWS, "6.1.0", hashes(AWS, "5.9.0").zh())),
                 "No hash in the lock file matches",
                 LOCK + ":3");
     }

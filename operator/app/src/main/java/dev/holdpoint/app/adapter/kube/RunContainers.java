@@ -73,7 +73,9 @@ final class RunContainers {
      */
     List<Container> main() {
         Container wrapper = engineUser(RunPaths.WRAPPER_CONTAINER, "wrapper");
-        return order.kind() == RunKind.APPLY || !volumes.hasEngineImage() ? List.of(wrapper) : List.of(wrapper, engine());
+        return order.kind() == RunKind.APPLY || !volumes.hasEngineImage()
+                ? List.of(wrapper)
+                : List.of(wrapper, engine());
     }
 
     /** Names of the containers with foreign images. */
@@ -98,8 +100,9 @@ final class RunContainers {
 
     private Container provider(int index, ProviderSpec provider) {
         if (provider.image == null) {
-            throw new Stalled("stack " + order.stack() + " names the provider " + provider.source
-                    + " without an image that holds its mirror; add `image`, or `providerDownloads` to the stack, and sign the stack again");
+            throw new Stalled(
+                    "stack " + order.stack() + " names the provider " + provider.source
+                            + " without an image that holds its mirror; add `image`, or `providerDownloads` to the stack, and sign the stack again");
         }
         return bringer(
                 PROVIDER + index,

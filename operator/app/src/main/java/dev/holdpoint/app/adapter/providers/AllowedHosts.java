@@ -31,7 +31,8 @@ final class AllowedHosts {
                     + " mirror, or name another in `providerDownloads` and sign the stack again");
         }
         String host = host(url);
-        if (allowed.stream().noneMatch(one -> one.startsWith("*.") ? host.endsWith(one.substring(1)) : host.equals(one))) {
+        if (allowed.stream()
+                .noneMatch(one -> one.startsWith("*.") ? host.endsWith(one.substring(1)) : host.equals(one))) {
             throw new Stalled("the download needs the host " + host + ", which the stack does not allow; add it to"
                     + " `providerDownloads.hosts` and sign the stack again");
         }
@@ -40,6 +41,7 @@ final class AllowedHosts {
     /** The host as {@code hosts} writes it: with its port unless that is 443. */
     static String host(URI url) {
         boolean usual = url.getPort() == -1 || url.getPort() == HTTPS;
-        return Objects.requireNonNullElse(url.getHost(), "").toLowerCase(Locale.ROOT) + (usual ? "" : ":" + url.getPort());
+        return Objects.requireNonNullElse(url.getHost(), "").toLowerCase(Locale.ROOT)
+                + (usual ? "" : ":" + url.getPort());
     }
 }

@@ -46,7 +46,8 @@ final class Authorities {
     }
 
     private static List<Certificate> read(String pem) {
-        String problem = "`providerDownloads.caBundle` contains no PEM certificate; correct it and sign the stack again";
+        String problem =
+                "`providerDownloads.caBundle` contains no PEM certificate; correct it and sign the stack again";
         try {
             byte[] text = pem.replace("\uFEFF", "").getBytes(StandardCharsets.UTF_8);
             List<Certificate> all = List.copyOf(

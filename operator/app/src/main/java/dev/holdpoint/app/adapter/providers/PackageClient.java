@@ -32,7 +32,9 @@ final class PackageClient {
     /** The names of the packages that a stack used last. */
     List<String> usedBy(String stack) throws IOException {
         try (SocketChannel connection = SocketChannel.open()) {
-            return Arrays.stream(ask(connection, PackageServer.STACK, stack).readUTF().split(" ", -1))
+            return Arrays.stream(ask(connection, PackageServer.STACK, stack)
+                            .readUTF()
+                            .split(" ", -1))
                     .filter(name -> name.matches(PackageServer.NAME))
                     .toList();
         }

@@ -10,9 +10,9 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.Map;
 import java.util.stream.Stream;
 
 /** Verified, unpacked packages on disk, each in a folder named by its {@code h1}. Evicts the least recently used. */

@@ -43,7 +43,8 @@ final class RegistrySource implements PackageSource {
         return platforms.isEmpty()
                 || platforms
                         .valueStream()
-                        .map(it -> it.path("os").asText() + "_" + it.path("arch").asText())
+                        .map(it ->
+                                it.path("os").asText() + "_" + it.path("arch").asText())
                         .anyMatch(ProviderCache.PLATFORM::equals);
     }
 
@@ -78,8 +79,8 @@ final class RegistrySource implements PackageSource {
                 replacement.filter(it -> DEFAULT_HOSTS.contains(parts[0])).orElse("https://" + parts[0]));
         Document services = downloader
                 .document(origin.resolve(".well-known/terraform.json"))
-                .orElseThrow(() -> new Unavailable(
-                        AllowedHosts.host(origin) + " is not a provider registry: it has no .well-known/terraform.json"));
+                .orElseThrow(() -> new Unavailable(AllowedHosts.host(origin)
+                        + " is not a provider registry: it has no .well-known/terraform.json"));
         return Downloader.folder(services.link(services.json(), "providers.v1").toString())
                 .resolve(parts[1] + "/");
     }
