@@ -1,5 +1,7 @@
 package dev.holdpoint.app.reconcile;
 
+import dev.holdpoint.api.StackSecrets;
+import dev.holdpoint.api.SecretValue;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdpoint.api.EditOperation;
@@ -228,5 +230,44 @@ class SharedPathsTest {
 
         assertThat(shop.change().getStatus().round).isEqualTo(1);
         assertThat(shop.open(shop.assignment())).isInstanceOf(Opening.Go.class);
+    }
+
+    /** The stack gets a password, which its root module passes to the shared module. */
+    private void withSecret(String stack, String root) throws IOException {
+        push(
+                root + "/main.tf",
+                "variable \"password\" { sensitive = true }\n" + CALL.replace("\n}", "\n  password = var.password\n}"),
+                MODULE,
+                "variable \"password\" { default = \"\" }\n");
+        SecretValue password = new SecretValue();
+        password.name = "password";
+        password.secret = "db";
+        password.key = "password";
+        sign(stack, spec -> {
+            spec.sharedPaths = List.of("modules");
+            spec.secrets = new StackSecrets();
+            spec.secrets.variables = List.of(password);
+        });
+    }
+
+    @Test
+    void a_new_use_of_a_secret_is_refused_before_there_is_a_branch() throws IOException {
+        withSecret(Shop.STACK, "shop");
+        InfrastructureChange change = edit(EditOperation.Create, "modules/db/more.tf", "locals { a = 1 }\n");
+        assertThat(found(change).source()).isInstanceOf(Source.Unbuilt.class);
+
+        change.getSpec().source.files.getFirst().content = "locals { a = var.password }\n";
+        assertRefused(change, "scan-secret-use", "modules/db/more.tf:1");
+    }
+
+    @Test
+    void nor_can_it_be_added_through_a_stack_without_secrets() throws IOException {
+        twoStacksShareAModule();
+        withSecret("other", "other");
+
+        assertRefused(
+                edit(EditOperation.Create, "modules/db/more.tf", "locals { a = var.password }\n"),
+                "scan-secret-use",
+                "in the stack other");
     }
 }
