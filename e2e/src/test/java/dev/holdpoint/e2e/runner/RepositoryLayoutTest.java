@@ -20,6 +20,7 @@ import dev.holdpoint.app.port.RunKind;
 import dev.holdpoint.app.port.SecretValues;
 import dev.holdpoint.app.runner.EngineRun;
 import dev.holdpoint.app.scan.StaticScan;
+import dev.holdpoint.app.shop.MemoryGate;
 import dev.holdpoint.core.change.RepoPath;
 import dev.holdpoint.core.change.Tree;
 import dev.holdpoint.core.change.TreeEntry;
@@ -56,7 +57,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
-import dev.holdpoint.app.shop.MemoryGate;
 
 /** Repositories in common layouts pass the scan and plan, with the real engine and the real providers. */
 @Tag("slow")
@@ -108,13 +108,15 @@ class RepositoryLayoutTest {
         JsonNode plan = plan("symlinked-file", aws(), SecretValues.NONE);
 
         assertThat(plan.at("/resource_changes/0/address").asText()).isEqualTo("aws_sqs_queue.parcels");
-        assertThat(plan.at("/configuration/provider_config/aws/expressions/region/constant_value").asText())
+        assertThat(plan.at("/configuration/provider_config/aws/expressions/region/constant_value")
+                        .asText())
                 .isEqualTo("eu-north-1");
     }
 
     @Test
     void a_workspace_and_a_variable_file() throws Exception {
-        JsonNode queue = plan("workspaces-and-var-files", aws(), SecretValues.NONE).at("/resource_changes/0/change/after");
+        JsonNode queue =
+                plan("workspaces-and-var-files", aws(), SecretValues.NONE).at("/resource_changes/0/change/after");
 
         assertThat(queue.path("name").asText()).isEqualTo("parcels-prod");
         assertThat(queue.path("message_retention_seconds").asInt()).isEqualTo(86400);
@@ -124,7 +126,8 @@ class RepositoryLayoutTest {
     void a_token_from_a_secret() throws Exception {
         String token = "0123456789".repeat(4);
 
-        JsonNode plan = plan("secret-from-environment", cloudflare(), new SecretValues(Map.of("edge_token", token), Map.of()));
+        JsonNode plan =
+                plan("secret-from-environment", cloudflare(), new SecretValues(Map.of("edge_token", token), Map.of()));
 
         assertThat(plan.at("/variables/edge_token/value").asText()).isEqualTo(token);
     }
@@ -137,10 +140,13 @@ class RepositoryLayoutTest {
 
     private ProviderPackage cloudflare() throws IOException {
         Optional<Conda> conda = Conda.find(System.getenv());
-        assumeTrue(conda.isPresent() && ProviderPackage.platform().equals("linux_amd64"), "needs conda-forge on linux-64");
+        assumeTrue(
+                conda.isPresent() && ProviderPackage.platform().equals("linux_amd64"), "needs conda-forge on linux-64");
         Cache cache = Cache.ofThisMachine();
-        Path installed = conda.get().install("terraform-provider-cloudflare", "2.8.0", cache, new Progress(System.err, cache));
-        Path unpacked = Files.createDirectories(folder.resolve("mirror/registry.opentofu.org/cloudflare/cloudflare/2.8.0/linux_amd64"));
+        Path installed =
+                conda.get().install("terraform-provider-cloudflare", "2.8.0", cache, new Progress(System.err, cache));
+        Path unpacked = Files.createDirectories(
+                folder.resolve("mirror/registry.opentofu.org/cloudflare/cloudflare/2.8.0/linux_amd64"));
         String program = "terraform-provider-cloudflare_v2.8.0_x4";
         Files.copy(installed.resolve("bin").resolve(program), unpacked.resolve(program));
         return new ProviderPackage(unpacked);
@@ -150,15 +156,19 @@ class RepositoryLayoutTest {
     private JsonNode plan(String name, ProviderPackage provider, SecretValues secrets) throws Exception {
         Path repository = REPOSITORIES.resolve(name);
         YAMLMapper yaml = new YAMLMapper();
-        StackSpec stack = yaml.treeToValue(yaml.readTree(repository.resolve("stack.yaml").toFile()).path("spec"), StackSpec.class);
+        StackSpec stack = yaml.treeToValue(
+                yaml.readTree(repository.resolve("stack.yaml").toFile()).path("spec"), StackSpec.class);
         assertThat(scan(repository, stack)).isEqualTo("may be planned\n");
 
         Tree tree = StackVariables.tree(inputs(repository, stack), stack);
         Map<String, byte[]> files = new TreeMap<>();
         tree.files().forEach((path, content) -> files.put(path.text(), content));
-        Map<String, String> cloud = FakeAws.environmentAt("http://127.0.0.1:" + sts.getAddress().getPort());
+        Map<String, String> cloud =
+                FakeAws.environmentAt("http://127.0.0.1:" + sts.getAddress().getPort());
         cloud.put("AWS_EC2_METADATA_DISABLED", "true");
-        Assignment planning = assignment(stack, files, provider, Optional.empty()).in(cloud).with(StackVariables.inputs(stack, secrets));
+        Assignment planning = assignment(stack, files, provider, Optional.empty())
+                .in(cloud)
+                .with(StackVariables.inputs(stack, secrets));
         byte[] stored = ((Delivery.Plan) run(RunKind.PLAN, planning, provider)).plan();
         byte[] planFile = PlanBundle.read(stored).map(PlanBundle::planFile).orElse(stored);
         Assignment rendering = assignment(stack, Map.of(), provider, Optional.of(planFile));
@@ -166,9 +176,13 @@ class RepositoryLayoutTest {
 
         StackSource source = StaticScan.source(tree, stack);
         EngineFormats formats = new EngineFormats();
-        assertThat(((PlanFileReading.Opened) formats.planFile(planFile, stack.path)).contents().configuration())
+        assertThat(((PlanFileReading.Opened) formats.planFile(planFile, stack.path))
+                        .contents()
+                        .configuration())
                 .isEqualTo(source.files());
-        assertThat(VariableDifference.of(source.variables(), ((PlanReading.Sound) formats.plan(json)).plan().variables()))
+        assertThat(VariableDifference.of(
+                        source.variables(),
+                        ((PlanReading.Sound) formats.plan(json)).plan().variables()))
                 .isEmpty();
         return new ObjectMapper().readTree(json);
     }
@@ -177,7 +191,10 @@ class RepositoryLayoutTest {
         StringWriter out = new StringWriter();
         new CommandLine(new ScanCommand())
                 .setOut(new PrintWriter(out))
-                .execute(repository.resolve(stack.path).toString(), "--stack", repository.resolve("stack.yaml").toString());
+                .execute(
+                        repository.resolve(stack.path).toString(),
+                        "--stack",
+                        repository.resolve("stack.yaml").toString());
         return out.toString();
     }
 
@@ -186,22 +203,42 @@ class RepositoryLayoutTest {
         try (Stream<Path> walk = Files.walk(repository)) {
             for (Path file : walk.filter(Files::isRegularFile).toList()) {
                 String path = repository.relativize(file).toString();
-                all.add(Files.isSymbolicLink(file)
-                        ? new TreeEntry(path, TreeEntry.LINK, Files.readSymbolicLink(file).toString().getBytes(UTF_8))
-                        : new TreeEntry(path, TreeEntry.REGULAR, Files.readAllBytes(file)));
+                all.add(
+                        Files.isSymbolicLink(file)
+                                ? new TreeEntry(
+                                        path,
+                                        TreeEntry.LINK,
+                                        Files.readSymbolicLink(file).toString().getBytes(UTF_8))
+                                : new TreeEntry(path, TreeEntry.REGULAR, Files.readAllBytes(file)));
             }
         }
         Tree.Reading reading = StaticScan.inputs(
-                        path -> all.stream().filter(entry -> RepoPath.isWithin(entry.rawPath(), path)).toList(), stack)
+                        path -> all.stream()
+                                .filter(entry -> RepoPath.isWithin(entry.rawPath(), path))
+                                .toList(),
+                        stack)
                 .tree();
         return ((Tree.Reading.Sound) reading).tree();
     }
 
-    private static Assignment assignment(StackSpec stack, Map<String, byte[]> files, ProviderPackage provider, Optional<byte[]> plan) throws IOException {
+    private static Assignment assignment(
+            StackSpec stack, Map<String, byte[]> files, ProviderPackage provider, Optional<byte[]> plan)
+            throws IOException {
         String h1 = HASHES.computeIfAbsent(provider, it -> ProviderHash.of(it, PlayedPod.engine()));
-        ProviderLock lock = new ProviderLock(List.of(new ProviderLock.Entry("registry.opentofu.org/" + provider.source(), provider.version(), h1)));
+        ProviderLock lock = new ProviderLock(
+                List.of(new ProviderLock.Entry("registry.opentofu.org/" + provider.source(), provider.version(), h1)));
         Assignment usual = PlayedPod.assignment(files, Optional.empty(), plan);
-        return new Assignment(usual.engine(), usual.engineVersion(), usual.engineSha256(), stack.path, files, usual.manifest(), lock.text(), Optional.empty(), plan, usual.limitSeconds());
+        return new Assignment(
+                usual.engine(),
+                usual.engineVersion(),
+                usual.engineSha256(),
+                stack.path,
+                files,
+                usual.manifest(),
+                lock.text(),
+                Optional.empty(),
+                plan,
+                usual.limitSeconds());
     }
 
     private Delivery run(RunKind kind, Assignment assignment, ProviderPackage provider) throws Exception {

@@ -1,7 +1,5 @@
 package dev.holdpoint.app.reconcile;
 
-import dev.holdpoint.api.StackSecrets;
-import dev.holdpoint.api.SecretValue;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdpoint.api.EditOperation;
@@ -9,6 +7,8 @@ import dev.holdpoint.api.FileEditSpec;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.InfrastructureStack;
 import dev.holdpoint.api.Phase;
+import dev.holdpoint.api.SecretValue;
+import dev.holdpoint.api.StackSecrets;
 import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.app.reconcile.scene.ChangeBranch;
 import dev.holdpoint.app.reconcile.scene.Scene;
@@ -219,7 +219,7 @@ class SharedPathsTest {
         shop.publish();
         assertThat(world.git.atServer(
                         "show", "holdpoint/agents/more-memory:.holdpoint/changes/agents/more-memory/REVIEW.md"))
-                .contains("Stack other also uses shop/more.tf");
+                .contains("Stack other also uses `shop/more.tf`");
 
         sign("other", stack -> stack.path = "elsewhere");
         sign("third", stack -> stack.path = "shop");
