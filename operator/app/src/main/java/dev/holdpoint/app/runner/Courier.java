@@ -4,6 +4,7 @@ import dev.holdpoint.app.port.RunDesk.Assignment;
 import dev.holdpoint.app.port.RunDesk.Delivery;
 import dev.holdpoint.app.port.RunDesk.Receipt;
 import dev.holdpoint.app.port.RunLine;
+import dev.holdpoint.app.port.Sleeper;
 import dev.holdpoint.app.port.Stalled;
 import dev.holdpoint.app.port.Unavailable;
 import java.io.PrintStream;
@@ -19,8 +20,14 @@ final class Courier {
     private final RunLine line;
     private final Duration patience;
     private final PrintStream log;
+    private final Sleeper sleeper;
 
     Courier(RunLine line, Duration patience, PrintStream log) {
+        this(line, patience, log, Sleeper.REAL);
+    }
+
+    Courier(RunLine line, Duration patience, PrintStream log, Sleeper sleeper) {
+        this.sleeper = sleeper;
         this.line = line;
         this.patience = patience;
         this.log = log;
@@ -28,7 +35,7 @@ final class Courier {
 
     /** The same with no more patience than this. */
     Courier within(Duration limit) {
-        return new Courier(line, limit.compareTo(patience) < 0 ? limit : patience, log);
+        return new Courier(line, limit.compareTo(patience) < 0 ? limit : patience, log, sleeper);
     }
 
     /** Asks what to do. */
@@ -50,13 +57,13 @@ final class Courier {
 
     /** Repeats what time may heal. */
     <T> T patiently(Supplier<T> call) {
-        long end = System.nanoTime() + patience.toNanos();
+        long end = sleeper.nanoTime() + patience.toNanos();
         Duration pause = FIRST_PAUSE;
         while (true) {
             try {
                 return call.get();
             } catch (Unavailable e) {
-                if (System.nanoTime() + pause.toNanos() > end) {
+                if (sleeper.nanoTime() + pause.toNanos() > end) {
                     throw e;
                 }
             }
@@ -76,9 +83,9 @@ final class Courier {
         });
     }
 
-    private static void sleep(Duration pause) {
+    private void sleep(Duration pause) {
         try {
-            Thread.sleep(pause);
+            sleeper.sleep(pause);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new Unavailable("interrupted while waiting for the role that started this run", e);

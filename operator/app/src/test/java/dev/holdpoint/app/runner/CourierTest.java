@@ -8,6 +8,7 @@ import dev.holdpoint.app.port.RunDesk.Receipt;
 import dev.holdpoint.app.port.RunLine;
 import dev.holdpoint.app.port.Stalled;
 import dev.holdpoint.app.port.Unavailable;
+import dev.holdpoint.app.shop.InstantSleeper;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -79,6 +80,6 @@ class CourierTest {
                 return receipt;
             }
         };
-        return new Courier(line, patience, new PrintStream(log, true, StandardCharsets.UTF_8));
+        return new Courier(line, patience, new PrintStream(log, true, StandardCharsets.UTF_8), new InstantSleeper());
     }
 }

@@ -3,6 +3,7 @@ package dev.holdpoint.app.adapter.handover;
 import dev.holdpoint.app.port.RunDesk;
 import dev.holdpoint.app.port.RunLine;
 import dev.holdpoint.app.port.RunPaths;
+import dev.holdpoint.app.port.Sleeper;
 import dev.holdpoint.app.port.Stalled;
 import dev.holdpoint.app.port.Unavailable;
 import dev.holdpoint.core.digest.Sha256;
@@ -41,9 +42,15 @@ public final class HandoverClient implements RunLine {
     private final URI address;
     private final Path token;
     private final HttpClient http;
+    private final Sleeper sleeper;
 
     /** @param token file that the kubelet renews; read anew for each call */
     public HandoverClient(URI address, Sha256 pin, Path token) {
+        this(address, pin, token, Sleeper.REAL);
+    }
+
+    HandoverClient(URI address, Sha256 pin, Path token, Sleeper sleeper) {
+        this.sleeper = sleeper;
         this.address = address;
         this.token = token;
         this.http = HttpClient.newBuilder()
@@ -163,7 +170,7 @@ public final class HandoverClient implements RunLine {
     }
 
     /** Trying again is harmless: reading changes nothing, and the same product twice is stored once. */
-    private static <T> T patiently(Call<T> call) {
+    private <T> T patiently(Call<T> call) {
         for (int attempt = 0; ; attempt++) {
             try {
                 return call.make();
@@ -188,9 +195,9 @@ public final class HandoverClient implements RunLine {
         return false;
     }
 
-    private static void rest(Duration pause) {
+    private void rest(Duration pause) {
         try {
-            Thread.sleep(pause);
+            sleeper.sleep(pause);
         } catch (InterruptedException e) {
             throw interrupted(e);
         }

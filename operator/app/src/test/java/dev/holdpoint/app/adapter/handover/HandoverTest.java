@@ -9,6 +9,7 @@ import dev.holdpoint.app.port.RunDesk;
 import dev.holdpoint.app.port.RunKind;
 import dev.holdpoint.app.port.Stalled;
 import dev.holdpoint.app.port.Unavailable;
+import dev.holdpoint.app.shop.InstantSleeper;
 import dev.holdpoint.app.shop.MemoryDesk;
 import dev.holdpoint.core.digest.Sha256;
 import java.io.IOException;
@@ -104,7 +105,7 @@ class HandoverTest {
     }
 
     private HandoverClient client() {
-        return new HandoverClient(desk.address(), desk.pin(), token);
+        return new HandoverClient(desk.address(), desk.pin(), token, new InstantSleeper());
     }
 
     /** More often than an answer that failed is asked for again. */
