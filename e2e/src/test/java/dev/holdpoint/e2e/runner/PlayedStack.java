@@ -2,6 +2,7 @@ package dev.holdpoint.e2e.runner;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdpoint.api.ChangeSource;
 import dev.holdpoint.api.ChangeSpec;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.InfrastructurePlan;
@@ -11,6 +12,7 @@ import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.app.adapter.catalog.CatalogFiles;
 import dev.holdpoint.app.adapter.cel.CelRules;
 import dev.holdpoint.app.adapter.engine.EngineFormats;
+import dev.holdpoint.app.derive.CloudEnvironment;
 import dev.holdpoint.app.derive.GuardLifts;
 import dev.holdpoint.app.derive.PlanDerivation;
 import dev.holdpoint.app.derive.Preview;
@@ -123,6 +125,7 @@ final class PlayedStack {
         Map<String, byte[]> given = new HashMap<>();
         StackVariables.tree(tree(), spec).files().forEach((path, bytes) -> given.put(path.text(), bytes));
         return engine.assignment(given, lock(), state, plan)
+                .in(CloudEnvironment.of(Shop.STACK, kind, spec))
                 .with(StackVariables.inputs(spec, StackSecretValues.read(secrets, Shop.STACK, spec, kind)));
     }
 
@@ -144,6 +147,7 @@ final class PlayedStack {
         change.getMetadata().setUid(UID);
         change.getMetadata().setCreationTimestamp(Shop.NOW.toString());
         change.setSpec(new ChangeSpec());
+        change.getSpec().source = new ChangeSource();
         change.getSpec().title = "A change";
         change.getSpec().reasoning = "A test needs it.";
         change.getSpec().requester = Shop.AGENT;

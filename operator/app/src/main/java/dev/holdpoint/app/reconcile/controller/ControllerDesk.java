@@ -99,7 +99,7 @@ final class ControllerDesk implements RunDesk {
         StackSpec stack = scene.settings().stack().getSpec();
         SecretValues values = StackSecretValues.read(ports.secrets(), scene.stack(), stack, pod.kind());
         // What the engine says of this tree comes when the branch may be another one.
-        StaticScan.sensitive(standing.tree()).ifPresent(texts -> secrets.put(pod.job(), values.and(texts)));
+        StaticScan.sensitive(standing.tree(), stack).ifPresent(texts -> secrets.put(pod.job(), values.and(texts)));
         return withoutSecrets(pod, scene, standing)
                 .map(it -> values.isEmpty() ? it : it.with(StackVariables.inputs(stack, values)));
     }
