@@ -6,10 +6,12 @@ import dev.holdpoint.e2e.cluster.Command;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The last lines of `./holdpoint test` say why it failed to somebody who sees nothing else. */
+@Tag("slow")
 class TestSummaryTest {
     private static final Path SOURCE = Path.of(System.getProperty("holdpoint.root", "."))
             .resolve("e2e/src/main/java/dev/holdpoint/e2e/dev/TestSummary.java");

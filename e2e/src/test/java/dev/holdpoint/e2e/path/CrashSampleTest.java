@@ -9,13 +9,13 @@ import org.junit.jupiter.api.Test;
 /** What a run that is not a full one plays of all kills. */
 class CrashSampleTest {
     @Test
-    void every_sample_has_an_evicted_plan_pod_an_evicted_apply_pod_and_two_others() {
+    void every_sample_has_an_evicted_apply_pod_and_one_other() {
         Set<String> drawn = new HashSet<>();
         for (long seed = 0; seed < 1000; seed++) {
             Set<Kills.Kill> sample = Kills.sample(seed);
             assertThat(sample)
-                    .hasSize(4)
-                    .contains(new Kills.Kill(Moment.PLAN_POD, Victim.EVICTED_POD))
+                    .hasSize(2)
+                    .contains(new Kills.Kill(Moment.ENGINE_AT_WORK, Victim.EVICTED_POD))
                     .anyMatch(kill ->
                             kill.victim() == Victim.EVICTED_POD && kill.moment().isApply());
             sample.forEach(kill -> drawn.add(kill.toString()));

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 @AtThePlace
 final class EndsTest {
     @Test
+    @OnlyInFull
     void a_newer_change_of_the_same_agent_takes_the_place_of_an_older_one(Place place) {
         place.first();
         place.ask(Asks.thing("older"));

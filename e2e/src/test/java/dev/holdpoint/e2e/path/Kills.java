@@ -29,17 +29,16 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * A crash at any instant neither applies twice, nor loses state, nor leaves a lock that nobody can explain. Every victim at
- * every step, in {@link CrashTest}, {@link OrderCrashTest} and {@link ManyDeathsTest}, with {@code -Dholdpoint.full=true}; otherwise an evicted plan pod, an evicted apply pod, and a sample of the
- * others, drawn by a seed that is printed ({@code -Dholdpoint.seed=N} draws the same again, {@code -Dholdpoint.kills=REGEX} runs those whose name it finds).
+ * every step, in {@link CrashTest}, {@link OrderCrashTest} and {@link ManyDeathsTest}, with {@code -Dholdpoint.full=true}; otherwise an evicted apply pod and one
+ * other, drawn by a seed that is printed ({@code -Dholdpoint.seed=N} draws the same again, {@code -Dholdpoint.kills=REGEX} runs those whose name it finds).
  */
 abstract class Kills {
     private static final boolean FULL = Boolean.getBoolean("holdpoint.full");
     private static final long SEED = Seeds.ofCommit();
-    private static final int SAMPLE = 2;
+    private static final int SAMPLE = 1;
 
-    /** What nodes do every day; of an apply pod's moments the one that takes the least time. */
-    private static final List<Kill> ALWAYS =
-            List.of(new Kill(Moment.PLAN_POD, Victim.EVICTED_POD), new Kill(Moment.ENGINE_AT_WORK, Victim.EVICTED_POD));
+    /** Draining a node is routine, and an apply has the most to lose from it. */
+    private static final List<Kill> ALWAYS = List.of(new Kill(Moment.ENGINE_AT_WORK, Victim.EVICTED_POD));
 
     private static final Optional<Pattern> WANTED =
             Optional.ofNullable(System.getProperty("holdpoint.kills")).map(Pattern::compile);

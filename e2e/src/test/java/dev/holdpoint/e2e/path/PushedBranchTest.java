@@ -55,6 +55,7 @@ final class PushedBranchTest {
     }
 
     @Test
+    @OnlyInFull
     void who_wrote_the_commits_has_no_vote_on_them(Place place) {
         place.first();
         place.voter("ben").pushAsAgentBranch(place, "bens", "stacks/shop/bens.tf", thing("bens", "x"));

@@ -6,12 +6,14 @@ import dev.holdpoint.api.ChangeStatus;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.StackStateStatus;
 import dev.holdpoint.app.port.RunKind;
+import dev.holdpoint.e2e.cluster.OnlyInFull;
 import org.junit.jupiter.api.Test;
 
 /** Two approved changes on one stack. */
 @AtThePlace
 final class QueueTest {
     @Test
+    @OnlyInFull
     void the_second_of_two_approved_changes_is_planned_and_approved_again_on_the_state_that_the_first_left(
             Place place) {
         place.first();

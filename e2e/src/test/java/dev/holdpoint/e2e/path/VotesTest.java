@@ -16,6 +16,7 @@ final class VotesTest {
     private static final Duration LOOKS = Duration.ofSeconds(8);
 
     @Test
+    @OnlyInFull
     void one_sound_vote_stays_one_whatever_else_is_signed_and_a_reject_is_sticky(Place place) {
         place.first();
         place.ask(Asks.thing("contested"));

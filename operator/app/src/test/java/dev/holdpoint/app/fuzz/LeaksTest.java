@@ -9,6 +9,7 @@ import dev.holdpoint.app.cli.ReviewCommand;
 import dev.holdpoint.app.cli.Sarif;
 import dev.holdpoint.app.review.Corpus;
 import dev.holdpoint.app.review.PlanSummary;
+import dev.holdpoint.core.testing.FuzzBudget;
 import dev.holdpoint.core.testing.Seeds;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -31,7 +32,7 @@ class LeaksTest {
 
     /** The last one put its secret where the protocol of a firewall's rule stands. */
     static LongStream seeds() {
-        return LongStream.concat(LongStream.rangeClosed(1, 12), LongStream.of(5_021_734_509_373L));
+        return LongStream.concat(LongStream.rangeClosed(1, FuzzBudget.tries(12)), LongStream.of(5_021_734_509_373L));
     }
 
     @ParameterizedTest

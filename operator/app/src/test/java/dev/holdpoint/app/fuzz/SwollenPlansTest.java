@@ -12,12 +12,14 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Verdict and review take time by the length of a plan, whichever place of it is the long one. */
+@Tag("slow")
 class SwollenPlansTest {
     /** What compares each with each takes many seconds at this size, and nothing else does. */
     private static final int BYTES = 200_000;

@@ -18,6 +18,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -25,6 +26,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Each rule is asked about a request with everything in it, and again without each thing that it may lack: a label of the old
  * object, the caller's groups, a name. An expression that stumbles over it denies as well, but with words that nobody understands.
  */
+@Tag("slow")
 class AbsentFieldsTest {
     private static final YAMLMapper YAML = new YAMLMapper();
 

@@ -14,10 +14,12 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A role that fetches for weeks must not slow down, neither by thousands of packs nor by putting them together. */
+@Tag("slow")
 class TidyingTest {
     private static final int PACKS = 55;
 

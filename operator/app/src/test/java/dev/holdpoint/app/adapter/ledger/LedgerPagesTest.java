@@ -20,10 +20,12 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** An agent in a loop makes a ledger that is larger than a role's memory, and has more files than one comparison tells. */
+@Tag("slow")
 class LedgerPagesTest {
     private static final int REFUSALS = 300;
     private static final int REVIEW = 4096;
