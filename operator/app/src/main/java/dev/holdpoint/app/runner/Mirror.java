@@ -23,6 +23,7 @@ final class Mirror {
     private final Path links;
     private final Path packages;
     private final Path downloads;
+    private final Path file;
     private final ProviderLock lock;
 
     /** @param folder the engine's working directory, with its dependency lock in it; without one it gets no provider */
@@ -30,7 +31,7 @@ final class Mirror {
         this.links = of(paths);
         this.packages = paths.providers();
         this.downloads = paths.downloads();
-        Path file = folder.resolve(Workplace.LOCK);
+        this.file = folder.resolve(Workplace.LOCK);
         this.lock = Files.exists(file) && ProviderLock.read(Files.readString(file)) instanceof Sound(var read)
                 ? read
                 : ProviderLock.NONE;
@@ -55,6 +56,19 @@ final class Mirror {
     Optional<String> install(Path data) throws IOException {
         Optional<String> missing = lay();
         return missing.isPresent() ? missing : link(data.resolve("providers"));
+    }
+
+    /**
+     * Undoes the pruning of an {@code init} that saw no state. A plan that destroys a provider's last resource needs that
+     * provider, although the configuration no longer names it.
+     *
+     * @return which package is missing, or nothing
+     */
+    Optional<String> restore(Path data) throws IOException {
+        if (!lock.entries().isEmpty()) {
+            Files.writeString(file, lock.text());
+        }
+        return install(data);
     }
 
     private Optional<String> link(Path root) throws IOException {
