@@ -23,7 +23,7 @@ final class AttributeDiff {
 
     private static final int LONGEST_VALUE = 500;
     private static final int LONGEST_KEY = 120;
-    private static final int LONGEST_INLINE_LIST = 80;
+    private static final int LONGEST_INLINE = 80;
 
     /** A list with more elements shows only those that change. */
     private static final int SHORT_LIST = 8;
@@ -126,7 +126,14 @@ final class AttributeDiff {
         char sign = sign(before, after);
         String shown = sign == CHANGED ? show(before) + " -> " + show(after) : show(sign == ADDED ? after : before);
         boolean cause = causes.stream().anyMatch(path -> (path + ".").startsWith(at.path() + "."));
-        add(sign, at, shown + comma(at) + (cause ? " # forces replacement" : ""));
+        String end = comma(at) + (cause ? " # forces replacement" : "");
+        if (sign == CHANGED && shown.length() > LONGEST_INLINE) {
+            // On one line the new value would be scrolled out of sight.
+            add(REMOVED, at, show(before) + comma(at));
+            add(ADDED, at, show(after) + end);
+        } else {
+            add(sign, at, shown + end);
+        }
     }
 
     private String show(Value value) {
@@ -215,7 +222,7 @@ final class AttributeDiff {
         return list instanceof Value.Many(var items)
                 && items.size() <= SHORT_LIST
                 && items.stream().allMatch(AttributeDiff::isOneLine)
-                && items.stream().mapToInt(item -> show(item).length() + 2).sum() <= LONGEST_INLINE_LIST;
+                && items.stream().mapToInt(item -> show(item).length() + 2).sum() <= LONGEST_INLINE;
     }
 
     /** A text of several lines, by the document in it or by its lines; false if neither may be shown. */

@@ -41,7 +41,7 @@ record HowToApprove(Subject subject, Quorum quorum, boolean forgeReviews, List<S
     private String signedTag() {
         String id = subject.namespace() + "/" + subject.name();
         String tag = "holdpoint/" + id + "/r" + subject.round() + "/<you>/1";
-        return "Sign in a clone of this repository, with your roster name for `<you>`."
+        return "To approve with a signed tag, run this in a clone, with your roster name for `<you>`."
                 + " A new plan discards all approvals.\n\n"
                 + "```sh\nholdpoint approve " + id + " --as <you>   # or: holdpoint reject\n```\n"
                 + Page.details(

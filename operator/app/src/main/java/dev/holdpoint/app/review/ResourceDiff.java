@@ -174,10 +174,11 @@ record ResourceDiff(String shown, String collapsed) {
             }
         }
 
-        /** The old values of a destroyed resource would stay in Git for good, so only its name and access are shown. */
+        /** The old values of a destroyed resource would stay in Git for good, so only its name is shown, and the
+         * access that ends with a rule, route or role. */
         private void destroyed(List<String> names) {
             for (String name : names) {
-                if (isName(name) || keys.isAccess(name)) {
+                if (isName(name) || (keys.isAccess(name) && !one.facts().holds().stateful())) {
                     put(visible, name, render(name));
                 } else {
                     unchanged++;

@@ -23,6 +23,7 @@ public final class Review {
     /** Characters that each section gets, however long the sections before it are. */
     private static final int LEAST = 6_000;
 
+    private static final int SHORT_LIST = 5;
     private static final int ADVICE = 3_000;
     private static final int REMARKS = 4_000;
 
@@ -127,7 +128,9 @@ public final class Review {
                 FindingList.lines(refusals),
                 FindingList.names(refusals),
                 advice(refusals)));
-        sections.add(resources("Destroyed or replaced", lost.destroyed()));
+        if (!areAllRefused(lost.destroyed(), refusals)) {
+            sections.add(resources("Destroyed or replaced", lost.destroyed()));
+        }
         if (!shownAbove) {
             sections.add(section("Data or settings removed by an update", findings(Severity.ASK, CONTENT::contains)));
             sections.add(section("Weaker protection", findings(Severity.ASK, WEAKER::contains)));
@@ -144,6 +147,16 @@ public final class Review {
         return sections;
     }
 
+    /** Whether a short list of refusals already says what happens to each of these resources. */
+    private boolean areAllRefused(List<Weighed> destroyed, List<Finding> refusals) {
+        return refusals.size() <= SHORT_LIST
+                && destroyed.stream()
+                        .map(one -> dossier.redactor().address(one.action().address()))
+                        .allMatch(address -> refusals.stream()
+                                .anyMatch(finding -> finding.rule().equals("stateful-destroy")
+                                        && finding.address().equals(address)));
+    }
+
     private static boolean isOther(String rule) {
         return !CONTENT.contains(rule) && !WEAKER.contains(rule) && !EXPOSURE.contains(rule) && !LOSSES.contains(rule);
     }
@@ -151,6 +164,7 @@ public final class Review {
     private List<Finding> findings(Severity severity, Predicate<String> rules) {
         return dossier.verdict().findings().stream()
                 .filter(finding -> finding.severity() == severity && rules.test(finding.rule()))
+                .distinct()
                 .toList();
     }
 

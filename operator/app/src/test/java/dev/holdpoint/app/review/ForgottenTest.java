@@ -37,9 +37,7 @@ class ForgottenTest {
         assertThat(review("forget", "delete"))
                 .containsSubsequence("Destroys data", "`aws_db_instance.delete`.", BACK, WATCH)
                 .containsSubsequence(
-                        "### Destroyed or replaced",
-                        "`aws_db_instance.delete`",
-                        "### Removed from the state, not destroyed",
+                        "`aws_db_instance.delete`**: Will be destroyed", "### Removed from the state, not destroyed",
                         "`aws_db_instance.forget`");
         assertThat(review("delete")).contains(BACK).doesNotContain("keep running", "Stops managing");
     }

@@ -40,7 +40,7 @@ final class ProviderRetargeted implements Check {
             found.add(RULE.note(Tier.NONE)
                     .saw(
                             Finding.NOT_CHECKED
-                                    + "edits to provider settings, `prevent_destroy`, `removed` blocks and expressions over computed names (needs `--base` and `--head`).")
+                                    + "provider settings, `prevent_destroy` and other edits that no plan shows (needs `--base` and `--head`).")
                     .because("Only the configuration shows this.")
                     .requester(
                             "Give the configuration before and after the change as well (`--base DIR --head DIR`)."));

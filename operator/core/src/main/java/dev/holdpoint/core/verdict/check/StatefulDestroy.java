@@ -153,7 +153,7 @@ final class StatefulDestroy implements Check {
 
     private static String wayBack(String restore) {
         if (restore.startsWith(NOTHING)) {
-            return " It cannot be restored" + restore.substring(NOTHING.length()) + ".";
+            return " Recovery: none" + restore.substring(NOTHING.length()) + ".";
         }
         return restore.isEmpty() ? "" : " Recovery: " + restore + ".";
     }
