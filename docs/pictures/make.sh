@@ -16,6 +16,6 @@ picture() { # PLAN NAME HEIGHT
   node "$here/page.mjs" "$2"
   chromium "${flags[@]}" --window-size="964,$3" --screenshot="$here/$2.png" "file://$work/$2.html"
 }
-picture 17-delete-db-block refused 1130
-picture 13-sg-open-world exposed 850
-picture 08-deletion-protection-off unprotected 650
+picture 17-delete-db-block refused 880
+picture 13-sg-open-world exposed 800
+picture 08-deletion-protection-off unprotected 600

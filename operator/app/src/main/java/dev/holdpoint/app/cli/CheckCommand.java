@@ -21,8 +21,8 @@ import picocli.CommandLine.Spec;
 @Command(
         mixinStandardHelpOptions = true,
         description = {
-            "Checks a plan; needs no cluster. Exit code 0: no approval needed, 3: approval required,",
-            "4: refused, 2: bad input."
+            "Checks a plan without a cluster.",
+            "Exit 0: no approval needed; 3: approval required; 4: refused; 2: bad input."
         })
 public final class CheckCommand implements Callable<Integer> {
     /** How results are printed. */

@@ -22,7 +22,8 @@ import picocli.CommandLine.Spec;
 /** {@code policies}: the admission rules as YAML on standard output, ready for {@code kubectl apply --server-side -f -}. */
 @Command(
         mixinStandardHelpOptions = true,
-        description = "The admission policies as YAML. Without --values they hold placeholders and let nobody install.")
+        description =
+                "Prints the admission policies as YAML. Without --values they contain placeholders and let nobody install.")
 public final class PoliciesCommand implements Callable<Integer> {
     private static final YAMLMapper YAML = YAMLMapper.builder()
             .enable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
@@ -45,7 +46,7 @@ public final class PoliciesCommand implements Callable<Integer> {
             description =
                     "YAML with installers: [USER, …] and agents: [USER, …], exactly as the API server knows them;"
                             + " images: [NAME@sha256:…] of Holdpoint; rosterPin; joiners: [USER, …] besides Kubernetes that let nodes join; mutators: [NAME, NAME=USER, …], the mutating webhooks that may"
-                            + " touch Holdpoint's pods, which the installer writes, or that USER; keys: secrets, or aws-kms where none lies in the cluster; statesKey: the public half of the key that closes states")
+                            + " touch Holdpoint's pods, which the installer writes, or that USER; keys: secrets, or aws-kms if no key is stored in the cluster; statesKey: the public half of the key that encrypts states")
     private Path values;
 
     /** The values file. */

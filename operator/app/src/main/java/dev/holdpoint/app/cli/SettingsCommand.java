@@ -9,7 +9,7 @@ import picocli.CommandLine.Spec;
 @Command(
         mixinStandardHelpOptions = true,
         description =
-                "Signatures on settings: what decides what an approval means is in force only when people signed it.",
+                "Signs and verifies settings. Rosters, repositories, stacks, policies and guards take effect only when signed.",
         subcommands = {SettingsSignCommand.class, SettingsVerifyCommand.class, SettingsReleaseCommand.class})
 public final class SettingsCommand implements Runnable {
     @Spec

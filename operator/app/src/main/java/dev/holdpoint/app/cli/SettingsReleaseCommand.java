@@ -22,8 +22,7 @@ import picocli.CommandLine.Spec;
         name = "release",
         mixinStandardHelpOptions = true,
         description = {
-            "Prints what an installation of Holdpoint will be, for spec.releases of a ChangePolicy: its image, and one digest"
-                    + " over its rules and kinds with the values that were chosen.",
+            "Prints the spec.releases entry of a ChangePolicy for an installation: its image, and a digest of its admission policies and CRDs.",
             "Exit 0; 2 for bad input, as when the rules are not those of this release."
         })
 public final class SettingsReleaseCommand implements Callable<Integer> {

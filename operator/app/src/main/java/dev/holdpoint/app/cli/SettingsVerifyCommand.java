@@ -23,7 +23,7 @@ import picocli.CommandLine.Spec;
         name = "verify",
         mixinStandardHelpOptions = true,
         description = {
-            "Says of every document in the file whether it has the signatures that it needs, and whose are missing.",
+            "Checks that every document in the file has enough signatures, and lists whose are missing.",
             "Exit 0 when all have, 4 when not, 2 for bad input."
         })
 public final class SettingsVerifyCommand implements Callable<Integer> {
@@ -36,10 +36,10 @@ public final class SettingsVerifyCommand implements Callable<Integer> {
     @Option(
             names = "--roster",
             paramLabel = "FILE",
-            description = "the roster in force; without it a roster in the file is judged as the first one")
+            description = "the roster in force; without it a roster in the file is treated as the first one")
     private Path rosterFile;
 
-    @Option(names = "--root", paramLabel = "FINGERPRINT", description = "what was pinned for the first roster")
+    @Option(names = "--root", paramLabel = "FINGERPRINT", description = "the pinned fingerprint of the first roster")
     private String root;
 
     private final CanonicalSettings texts = new CanonicalSettings();

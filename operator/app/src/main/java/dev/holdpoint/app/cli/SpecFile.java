@@ -43,7 +43,10 @@ record SpecFile<T>(String namespace, String name, T spec) {
         }
         if (objects.stream().noneMatch(object -> is(object, kind))) {
             return new Parsed.Bad<>(
-                    objects.isEmpty() ? "the file is empty" : "it contains no " + kind + " of " + VERSION);
+                    objects.isEmpty()
+                            ? "the file is empty"
+                            : "it contains no " + kind + " of " + VERSION + "; its first document has "
+                                    + typeOf(objects.getFirst()));
         }
         List<SpecFile<T>> found = new ArrayList<>();
         for (int i = 0; i < objects.size(); i++) {
@@ -57,12 +60,15 @@ record SpecFile<T>(String namespace, String name, T spec) {
                     }
                 }
             } else if (isMisspelt(object)) {
-                return new Parsed.Bad<>(
-                        where + "unknown kind '" + object.path("kind").asText() + "' of apiVersion '"
-                                + object.path("apiVersion").asText() + "'; expected " + kind + " of " + VERSION);
+                return new Parsed.Bad<>(where + "unknown " + typeOf(object) + "; expected " + kind + " of " + VERSION);
             }
         }
         return new Parsed.Ok<>(found);
+    }
+
+    private static String typeOf(JsonNode object) {
+        return "kind '" + object.path("kind").asText() + "' of apiVersion '"
+                + object.path("apiVersion").asText() + "'";
     }
 
     private static boolean is(JsonNode object, String kind) {

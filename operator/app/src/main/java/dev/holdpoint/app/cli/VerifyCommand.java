@@ -22,7 +22,7 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true,
         description = {
             "Verifies the ledger in a clone and every decision in it, without a cluster: links, signatures, settings,",
-            "votes, quorums. Exit 0 when all holds, 4 when something does not, 6 when nothing anchors it."
+            "votes, quorums. Exit 0 if all are valid, 4 if not, 6 if no pinned fingerprint anchors the ledger."
         })
 public final class VerifyCommand implements Callable<Integer> {
     @Spec
@@ -31,13 +31,13 @@ public final class VerifyCommand implements Callable<Integer> {
     @Option(names = "--repo", paramLabel = "DIR", description = "a clone (default: this folder)")
     private Path folder = Path.of(".");
 
-    @Option(names = "--remote", description = "whose branch to look at (default: ${DEFAULT-VALUE})")
+    @Option(names = "--remote", description = "the remote whose ledger branch is read (default: ${DEFAULT-VALUE})")
     private String remote = "origin";
 
     @Option(
             names = "--root",
             paramLabel = "FINGERPRINT",
-            description = "of the first roster, as it was pinned at installation")
+            description = "the first roster's fingerprint, as pinned at installation")
     private String root;
 
     @Option(names = "--head", paramLabel = "DIGEST", description = "an entry that the ledger must contain")

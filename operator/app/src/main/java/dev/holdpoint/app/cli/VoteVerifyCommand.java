@@ -27,7 +27,7 @@ import picocli.CommandLine.Spec;
         name = "verify",
         mixinStandardHelpOptions = true,
         description = {
-            "Takes one signed vote through all steps, each named; what only a cluster knows is not judged.",
+            "Verifies one signed vote step by step. Steps that need the cluster are skipped.",
             "Exit 0 when no step fails, 4 when one does, 2 for bad input."
         })
 public final class VoteVerifyCommand implements Callable<Integer> {
@@ -40,7 +40,7 @@ public final class VoteVerifyCommand implements Callable<Integer> {
     @Option(names = "--template", required = true, paramLabel = "FILE", description = "APPROVE.txt, not filled in")
     private Path templateFile;
 
-    @Option(names = "--at", paramLabel = "INSTANT", description = "judge as of then (default: now)")
+    @Option(names = "--at", paramLabel = "INSTANT", description = "verify as of this time (default: now)")
     private String at;
 
     @Parameters(index = "0", paramLabel = "REPO", description = "a clone with the tag")

@@ -24,8 +24,7 @@ import picocli.CommandLine.Spec;
 /** {@code why}: what a change is waiting for, from a clone, in one screen. */
 @Command(
         mixinStandardHelpOptions = true,
-        description =
-                "Says what a change is waiting for: satisfied, unsatisfied, who is next. From a clone, without a cluster.")
+        description = "Shows what a change is waiting for, and who acts next. Needs a clone, but no cluster.")
 public final class WhyCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec;
@@ -42,10 +41,10 @@ public final class WhyCommand implements Callable<Integer> {
     @Option(names = "--remote", description = "the remote (default: ${DEFAULT-VALUE})")
     private String remote = "origin";
 
-    @Option(names = "--offline", description = "look at what was fetched before, and fetch nothing")
+    @Option(names = "--offline", description = "do not fetch")
     private boolean offline;
 
-    @Option(names = "--root", paramLabel = "FINGERPRINT", description = "of the first roster, as it was pinned")
+    @Option(names = "--root", paramLabel = "FINGERPRINT", description = "the pinned fingerprint of the first roster")
     private String root;
 
     @Mixin

@@ -107,6 +107,8 @@ public final class YamlDocuments {
                 .orElse("this is not YAML");
         if (cause.contains("(TAB)") || line.matches(" *\t.*")) {
             cause = "a tab is not allowed here; indent YAML with spaces";
+        } else if (text.contains(":\u00a0")) {
+            cause += "; the file has a non-breaking space after a colon, where YAML needs a plain one";
         } else if (message.contains("flow sequence") && line.matches(".*\\w\\[.*")) {
             cause = "an address with an index must be quoted in a [...] list, as in ['aws_db_instance.orders[0]']";
         } else if (message.contains("alias")) {

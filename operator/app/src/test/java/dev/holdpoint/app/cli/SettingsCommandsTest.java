@@ -15,6 +15,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -112,6 +114,25 @@ class SettingsCommandsTest {
                     signature.toString());
             assertThat(said).contains("Good \"holdpoint-settings\" signature for ada");
         }
+    }
+
+    @Test
+    void a_list_saved_by_powershell_is_signed_in_place() throws IOException {
+        String items = Stream.of(shop.roster(1), shop.policy(1))
+                .map(object -> "- "
+                        + Serialization.asYaml(object)
+                                .replace("---\n", "")
+                                .indent(2)
+                                .stripLeading())
+                .collect(Collectors.joining());
+        String list = "\uFEFF# 🔒 who may decide\napiVersion: v1\nkind: List\nitems:\n" + items;
+        Files.writeString(file, list.replace("\n", "\r\n"), StandardCharsets.UTF_16LE);
+
+        assertThat(sign("ada").exit()).isEqualTo(Exit.DONE);
+        assertThat(sign("ben").exit()).isEqualTo(Exit.DONE);
+
+        assertThat(verify("--root", shop.root().hex()).exit()).isEqualTo(Exit.DONE);
+        assertThat(Files.readString(file)).startsWith("# 🔒 who may decide\r\n").doesNotContainPattern("[^\r]\n");
     }
 
     @Test

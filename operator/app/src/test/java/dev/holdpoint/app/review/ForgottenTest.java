@@ -37,7 +37,8 @@ class ForgottenTest {
         assertThat(review("forget", "delete"))
                 .containsSubsequence("Destroys data", "`aws_db_instance.delete`.", BACK, WATCH)
                 .containsSubsequence(
-                        "`aws_db_instance.delete`**: Will be destroyed", "### Removed from the state, not destroyed",
+                        "`aws_db_instance.delete`**: Will be destroyed",
+                        "### Removed from the state, not destroyed",
                         "`aws_db_instance.forget`");
         assertThat(review("delete")).contains(BACK).doesNotContain("keep running", "Stops managing");
     }

@@ -16,6 +16,7 @@ import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -24,6 +25,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Thousands of statements, rules or words in one thing, and thousands of things with one name. Compared each with each, most of
  * these take from minutes to hours; so no test looks at a clock.
  */
+@Tag("slow")
 class ManyInOneTest {
     private static final int STATEMENTS = 10_000;
     private static final int WORDS = 60_000;

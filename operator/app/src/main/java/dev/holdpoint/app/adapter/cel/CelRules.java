@@ -125,8 +125,7 @@ public final class CelRules implements OwnRules {
                     : Optional.of(" (It depends on what is known only after apply, so it counts as true.)");
         } catch (CelEvaluationException e) {
             return Optional.of(
-                    " (The rule fails on this thing, so it counts as true: ask for an attribute with `has(…)` before"
-                            + " you read it.)");
+                    " (The rule fails on this resource, so it counts as true: test an attribute with `has(…)` before you read it.)");
         }
     }
 
