@@ -1,5 +1,6 @@
 package dev.holdpoint.app.reconcile;
 
+import dev.holdpoint.app.port.Forges;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdpoint.api.InfrastructureChange;
@@ -61,6 +62,11 @@ public final class ShopAtWork {
 
     /** Both roles as if they were started at this moment, where it stands still. */
     public ShopAtWork(ShopWorld world, Instant when) {
+        this(world, when, Forges.NONE, Forges.NONE);
+    }
+
+    /** The same with each role's own access to a forge. */
+    public ShopAtWork(ShopWorld world, Instant when, Forges ofOperator, Forges ofAttestor) {
         this.world = world;
         RoleParts parts = new RoleParts(
                 world.kube.client(),
@@ -68,9 +74,9 @@ public final class ShopAtWork {
                 OperatorSignatures::good,
                 Duration.ofMinutes(1),
                 Runnable::run);
-        controller = new ControllerAssembly(parts, world.shop.key("ada"));
+        controller = new ControllerAssembly(parts.with(ofOperator), world.shop.key("ada"));
         attestor = new AttestorAssembly(
-                parts, any -> ledger(), new SettingsDocket(new CanonicalSettings(), world.shop.root()));
+                parts.with(ofAttestor), any -> ledger(), new SettingsDocket(new CanonicalSettings(), world.shop.root()));
     }
 
     private Ledger ledger() {
@@ -101,6 +107,17 @@ public final class ShopAtWork {
     /** Plans the change; the controller publishes what follows from this rendering. */
     public void plan(byte[] rendered) {
         world.change(Phase.Pending);
+        planRound(rendered);
+    }
+
+    /** Plans the current round of a change that exists, and has the attestor render it. */
+    public void publishRound() {
+        planRound(rendered(plan));
+        render();
+        readTemplate();
+    }
+
+    private void planRound(byte[] rendered) {
         control();
         hand(controller.desk(), RunKind.PLAN, new RunDesk.Delivery.Plan(ShopPlanFile.of(world.git, BRANCH, plan), ""));
         hand(controller.desk(), RunKind.RENDER, new RunDesk.Delivery.Rendered(rendered));
@@ -123,9 +140,8 @@ public final class ShopAtWork {
 
     /** Plans the change and puts it before the reviewers. */
     public void publish() {
-        plan(rendered(plan));
-        render();
-        readTemplate();
+        world.change(Phase.Pending);
+        publishRound();
     }
 
     /** The controller's plan and render runs, played by a real engine: each turns its assignment into its product. */
@@ -144,7 +160,7 @@ public final class ShopAtWork {
         readTemplate();
     }
 
-    private static void play(RunDesk desk, RunKind kind, Function<RunDesk.Assignment, RunDesk.Delivery> run) {
+    private void play(RunDesk desk, RunKind kind, Function<RunDesk.Assignment, RunDesk.Delivery> run) {
         hand(desk, kind, run.apply(desk.assignment(pod(kind)).orElseThrow()));
     }
 
@@ -159,7 +175,7 @@ public final class ShopAtWork {
 
     /** A person's own git signs what was published, on what the branch points at now, and pushes it. */
     public void vote(String person, int number, String decision) {
-        String tag = BRANCH + "/r1/" + person + "/" + number;
+        String tag = BRANCH + "/r" + change().getStatus().round + "/" + person + "/" + number;
         Processes.must(world.clone, "git", "fetch", "-q", "origin");
         Processes.must(
                 world.clone,
@@ -186,6 +202,11 @@ public final class ShopAtWork {
     /** The controller does all that there is to do. */
     public void control() {
         passes(controller.reconciler());
+    }
+
+    /** The operator brings the pull request up to date. */
+    public void syncPullRequest() {
+        passes(controller.pullRequests());
     }
 
     /** The attestor does all that there is to do. */
@@ -316,14 +337,15 @@ public final class ShopAtWork {
     }
 
     /** A run asks for its assignment and hands its product over. */
-    private static void hand(RunDesk desk, RunKind kind, RunDesk.Delivery product) {
+    private void hand(RunDesk desk, RunKind kind, RunDesk.Delivery product) {
         if (desk.assignment(pod(kind)).isEmpty() || desk.deliver(pod(kind), product) != RunDesk.Receipt.STORED) {
             throw new IllegalStateException("no " + kind.word() + " run is wanted");
         }
     }
 
-    private static RunPod pod(RunKind kind) {
-        return new RunPod(kind, "a-namespace", "a-pod", "a-pod-uid", kind.word() + "-1", ShopWorld.UID, 1);
+    private RunPod pod(RunKind kind) {
+int round = change().getStatus().round;
+        return new RunPod(kind, "a-namespace", "a-pod", "a-pod-uid", kind.word() + (round == 1 ? "" : "-r" + round) + "-1", ShopWorld.UID, round);
     }
 
     /** As often as a role wants to look again at once. */

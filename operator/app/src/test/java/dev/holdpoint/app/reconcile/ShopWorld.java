@@ -91,12 +91,21 @@ public final class ShopWorld implements AutoCloseable {
 
     /** @param folder empty */
     public ShopWorld(Path folder) {
-        this(folder, new PlanDerivation(new EngineFormats(), CatalogFiles.load(), new CelRules()));
+        this(new GitShop(folder));
+    }
+
+    /** @param git with an empty repository */
+    public ShopWorld(GitShop git) {
+        this(git, new PlanDerivation(new EngineFormats(), CatalogFiles.load(), new CelRules()));
     }
 
     /** @param derivation what the roles make of a plan */
     public ShopWorld(Path folder, Derivation derivation) {
-        git = new GitShop(folder);
+        this(new GitShop(folder), derivation);
+    }
+
+    private ShopWorld(GitShop git, Derivation derivation) {
+        this.git = git;
         shop = git.shop;
         clone = git.clone("people");
         Processes.must(

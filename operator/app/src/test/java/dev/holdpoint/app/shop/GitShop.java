@@ -21,18 +21,36 @@ public final class GitShop {
     public final Shop shop;
     public final Path server;
     private final Path folder;
-    private int clones;
+    private final Optional<Hosted> hosted;
+private int clones;
+
+    /**
+     * A repository on a Git server.
+     *
+     * @param disk the bare repository on the server's disk, to be read only
+     * @param remote as the roles reach it
+     * @param cloning the arguments with which a person clones it
+     */
+    public record Hosted(Path disk, GitRemote remote, List<String> cloning) {}
 
     /** @param folder empty */
     public GitShop(Path folder) {
+        this(folder, Optional.empty());
+    }
+
+    /** @param hosted without one, the repository is made in the folder */
+    public GitShop(Path folder, Optional<Hosted> hosted) {
+        this.hosted = hosted;
         try {
             this.folder = folder;
             // JGit probes the file system once, in the background; not while JUnit clears the folder away.
             FS.FileStoreAttributes.setBackground(false);
             FS.FileStoreAttributes.get(folder);
             shop = new Shop(Files.createDirectory(folder.resolve("keys")));
-            server = folder.resolve("infra.git");
-            Processes.must(folder, "git", "init", "-q", "--bare", "-b", "main", server.toString());
+            server = hosted.map(Hosted::disk).orElse(folder.resolve("infra.git"));
+if (hosted.isEmpty()) {
+Processes.must(folder, "git", "init", "-q", "--bare", "-b", "main", server.toString());
+}
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -40,7 +58,7 @@ public final class GitShop {
 
     /** The operator's own git on this repository. */
     public JGitRepository repository() {
-        return open(server);
+        return hosted.map(it -> new JGitRepository(folder.resolve("objects" + clones++), it.remote())).orElseGet(() -> open(server));
     }
 
     /** The same on a second repository of the shop, empty. */
@@ -92,7 +110,10 @@ public final class GitShop {
     /** A person's clone. */
     public Path clone(String name) {
         Path clone = folder.resolve(name);
-        Processes.must(folder, "git", "clone", "-q", server.toString(), clone.toString());
+        List<String> command = new ArrayList<>(List.of("git", "clone", "-q"));
+command.addAll(hosted.map(Hosted::cloning).orElse(List.of(server.toString())));
+command.add(clone.toString());
+Processes.must(folder, command.toArray(String[]::new));
         return clone;
     }
 }

@@ -1,5 +1,6 @@
 package dev.holdpoint.app.shop;
 
+import java.util.function.Consumer;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.holdpoint.api.AccountsSpec;
@@ -81,6 +82,9 @@ public final class Shop {
     /** Made once per process: hundreds of shops open in it, and nobody compares the keys of two. */
     private static final Map<String, KeyFiles> MADE = new ConcurrentHashMap<>();
 
+    /** Edits each roster, repository, policy and stack before it is signed. */
+    public Consumer<HasMetadata> adjust = settings -> {};
+
     private final Path folder;
     private final Map<String, SshPrivateKey> keys = new HashMap<>();
 
@@ -145,6 +149,7 @@ public final class Shop {
         ApproverRoster roster = new ApproverRoster();
         roster.getMetadata().setName("people");
         roster.setSpec(spec);
+adjust.accept(roster);
         return roster;
     }
 
@@ -170,6 +175,7 @@ public final class Shop {
         ChangeRepository repository = new ChangeRepository();
         repository.getMetadata().setName("infra");
         repository.setSpec(spec);
+adjust.accept(repository);
         return repository;
     }
 
@@ -190,6 +196,7 @@ public final class Shop {
         ChangePolicy policy = new ChangePolicy();
         policy.getMetadata().setName("default");
         policy.setSpec(spec);
+adjust.accept(policy);
         return policy;
     }
 
@@ -229,6 +236,7 @@ public final class Shop {
         InfrastructureStack stack = new InfrastructureStack();
         stack.getMetadata().setName(STACK);
         stack.setSpec(spec);
+adjust.accept(stack);
         return stack;
     }
 

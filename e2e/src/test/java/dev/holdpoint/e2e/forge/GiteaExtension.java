@@ -1,0 +1,74 @@
+package dev.holdpoint.e2e.forge;
+
+import dev.holdpoint.e2e.cluster.Authority;
+import dev.holdpoint.e2e.cluster.Cache;
+import dev.holdpoint.e2e.cluster.Daemons;
+import org.junit.jupiter.api.extension.ExtensionContext;
+import dev.holdpoint.e2e.cluster.FileTree;
+import java.nio.file.Files;
+import dev.holdpoint.e2e.cluster.GoTool;
+import dev.holdpoint.e2e.cluster.GoTools;
+import java.io.IOException;
+import java.net.InetAddress;
+import org.junit.jupiter.api.extension.ParameterContext;
+import java.nio.file.Path;
+import dev.holdpoint.e2e.cluster.Progress;
+import java.net.ServerSocket;
+import java.io.UncheckedIOException;
+import org.junit.jupiter.api.extension.ConditionEvaluationResult;
+import org.junit.jupiter.api.extension.ExecutionCondition;
+import org.junit.jupiter.api.extension.ParameterResolver;
+
+/** Gives tests a real Gitea on loopback: one for the JVM, stopped at its end. */
+final class GiteaExtension implements ExecutionCondition, ParameterResolver {
+    private static final Cache CACHE = Cache.ofThisMachine();
+    private static final GoTools TOOLS = new GoTools(Path.of(System.getProperty("holdpoint.root", ".")), CACHE, new Progress(System.err, CACHE));
+
+    record Running(GiteaServer server, Authority authority, Daemons daemons, Path folder) implements AutoCloseable {
+        @Override
+        public void close() {
+            server.stop(daemons);
+            FileTree.delete(folder);
+        }
+    }
+
+    @Override
+    public ConditionEvaluationResult evaluateExecutionCondition(ExtensionContext context) {
+        return TOOLS.unavailable(GoTool.GITEA)
+                .filter(why -> context.getTestMethod().isPresent())
+                .map(ConditionEvaluationResult::disabled)
+                .orElseGet(() -> ConditionEvaluationResult.enabled("Gitea is available"));
+    }
+
+    @Override
+    public boolean supportsParameter(ParameterContext parameter, ExtensionContext context) {
+        return parameter.getParameter().getType() == Running.class;
+    }
+
+    @Override
+    public Object resolveParameter(ParameterContext parameter, ExtensionContext context) {
+        return context.getRoot()
+                .getStore(ExtensionContext.Namespace.create(GiteaExtension.class))
+                .computeIfAbsent(Running.class, key -> start(), Running.class);
+    }
+
+    private static Running start() {
+        try {
+            Path folder = Files.createTempDirectory("holdpoint-gitea");
+            int port;
+            try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+                port = free.getLocalPort();
+            }
+            Authority authority = new Authority(Files.createDirectory(folder.resolve("tls")));
+            Running running = new Running(
+                    new GiteaServer(folder.resolve("gitea"), authority, "127.0.0.1", port),
+                    authority,
+                    new Daemons(Files.createDirectory(folder.resolve("daemons"))),
+                    folder);
+            running.server().start(TOOLS.binary(GoTool.GITEA), running.daemons());
+            return running;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

@@ -1,0 +1,41 @@
+package dev.holdpoint.e2e.forge;
+
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.extension.ExtendWith;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The set-up of a test that works on one {@link GiteaShop}. */
+@ExtendWith(GiteaExtension.class)
+abstract class OnGitea {
+    @TempDir
+    private Path folder;
+
+    private GiteaExtension.Running gitea;
+    GiteaShop shop;
+
+    @BeforeEach
+    void gitea(GiteaExtension.Running running) {
+        gitea = running;
+    }
+
+    GiteaShop shop(Consumer<HasMetadata> adjust) throws IOException {
+        shop = new GiteaShop(gitea, folder, adjust);
+        return shop;
+    }
+
+    GiteaShop shop() throws IOException {
+        return shop(settings -> {});
+    }
+
+    @AfterEach
+    void close() {
+        if (shop != null) {
+            shop.close();
+        }
+    }
+}
