@@ -92,17 +92,26 @@ if (!admin.isAnswered()) {
         return user(ADMIN);
     }
 
-    /** An ordinary account, created when it is first asked for. Its token has the scopes that Holdpoint's roles need. */
+    /** An ordinary account, created when it is first asked for.  */
     public synchronized GiteaUser user(String name) {
         if (!Files.exists(tokenFile(name))) {
             admin().post("/admin/users", Map.of(
                     "username", name, "email", name + "@shop.example", "password", password(name), "must_change_password", false));
             String basic = Base64.getEncoder().encodeToString((name + ":" + password(name)).getBytes(StandardCharsets.UTF_8));
             JsonNode token = new GiteaUser(http, url(), name, "Basic " + basic)
-                    .post("/users/" + name + "/tokens", Map.of("name", "holdpoint", "scopes", List.of("write:repository", "write:issue", "read:user")));
+                    .post("/users/" + name + "/tokens", Map.of("name", "holdpoint", "scopes", scopes(name)));
             TextFile.write(tokenFile(name), token.path("sha1").asText());
         }
         return new GiteaUser(http, url(), name, "token " + token(name));
+    }
+
+    /** The least that docs/pull-requests.md names for each role; people get the operator's. */
+    private static List<String> scopes(String name) {
+        return switch (name) {
+            case "reader" -> List.of("read:repository");
+            case "attestor" -> List.of("write:repository", "read:issue", "read:user");
+            default -> List.of("write:repository", "write:issue", "read:user");
+        };
     }
 
     /** The file with the token of an account that {@link #user} has created. */

@@ -10,6 +10,7 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
 import java.net.http.HttpClient;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 

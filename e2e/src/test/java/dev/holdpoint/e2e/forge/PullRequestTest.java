@@ -46,7 +46,7 @@ class PullRequestTest extends OnGitea {
         assertThat(gate.open(ShopAtWork.RENDERED)).isInstanceOf(ApplyGate.Opening.Go.class);
         shop.roles.syncPullRequest();
         assertThat(shop.commitStatus(shop.status().plan.head)).isEqualTo("pending");
-        gate.finish(new ApplyOutcome.Applied());
+        gate.finish(new ApplyOutcome.Applied(0, 0));
         shop.world.runs.pods.clear();
         shop.world.runs.sights.clear();
         settle();

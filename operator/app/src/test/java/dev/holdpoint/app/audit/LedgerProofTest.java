@@ -1,8 +1,19 @@
 package dev.holdpoint.app.audit;
 
+import dev.holdpoint.api.ApproverRoster;
+import dev.holdpoint.core.record.Enclosed;
+import dev.holdpoint.core.approval.ForgeAccount;
+import dev.holdpoint.api.ForgeAccountSpec;
+import dev.holdpoint.core.approval.ForgeReview;
+import dev.holdpoint.api.ForgeReviews;
+import dev.holdpoint.api.InfrastructureStack;
+import dev.holdpoint.api.PersonSpec;
+import dev.holdpoint.core.approval.Quorum;
+import dev.holdpoint.core.record.ReviewWitnessed;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdpoint.app.shop.Shop;
+import dev.holdpoint.core.approval.Decision;
 import dev.holdpoint.core.approval.SshPrivateKey;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.record.Entry;
@@ -222,5 +233,71 @@ class LedgerProofTest {
         assertThat(before.recorded(uid, 1).rejected()).isEmpty();
         assertThat(after.number()).isEqualTo(number + 1);
         assertThat(after.recorded(uid, 1).rejected()).containsExactly("ada");
+    }
+
+    /** Ada has the forge account 1 and Ben, who owns the agent, the account 2. */
+    private void foundWithReviews(ForgeReviews counting) {
+        shop.adjust = settings -> {
+            if (settings instanceof ApproverRoster roster) {
+                for (PersonSpec person : roster.getSpec().people) {
+                    ForgeAccountSpec account = new ForgeAccountSpec();
+                    account.forge = "git.shop.example";
+                    account.id = roster.getSpec().people.indexOf(person) + 1L;
+                    person.forgeAccounts = List.of(account);
+                }
+            } else if (settings instanceof InfrastructureStack stack) {
+                stack.getSpec().forgeReviews = counting;
+            }
+        };
+        add("attestor", shop.founding().toArray(Fact[]::new));
+    }
+
+    private ReviewWitnessed review(String person, long account, Decision decision) {
+        ForgeReview review = new ForgeReview(
+                new ForgeAccount("git.shop.example", account), 1, entries.size(), decision, Shop.PREVIEW, Shop.NOW, false);
+        return new ReviewWitnessed(shop.poll(1), person, review, Shop.NOW);
+    }
+
+    private String verdictAfter(Fact... reviews) {
+        add("attestor", reviews);
+        add("attestor", new PlanApproved(
+                shop.template(1),
+                Shop.PREVIEW,
+                new PlanApproved.Place(Shop.STACK, 1),
+                new PlanApproved.Tally(new Quorum(1, 0, false), List.of("ada")),
+                Enclosed.of(Shop.REVIEW)));
+        return verdict(entries);
+    }
+
+    @Test
+    void a_witnessed_review_is_an_approval_on_a_stack_that_counts_reviews() {
+        foundWithReviews(ForgeReviews.Count);
+        assertThat(verdictAfter(review("ada", 1, Decision.APPROVE))).isEqualTo("sound");
+    }
+
+    @Test
+    void the_attestor_cannot_witness_an_approval_on_a_stack_that_did_not_opt_in() {
+        foundWithReviews(null);
+        assertThat(verdictAfter(review("ada", 1, Decision.APPROVE))).contains("its quorum is not there");
+    }
+
+    @Test
+    void the_attestor_cannot_put_a_name_on_the_review_of_another_account() {
+        foundWithReviews(ForgeReviews.Count);
+        assertThat(verdictAfter(review("ada", 2, Decision.APPROVE))).startsWith("5: the review does not count: ben");
+    }
+
+    @Test
+    void a_dismissed_review_is_no_approval() {
+        foundWithReviews(ForgeReviews.Count);
+        ReviewWitnessed approval = review("ada", 1, Decision.APPROVE);
+        assertThat(verdictAfter(approval, approval.dismissal())).contains("00000007-approved.txt", "[ada]");
+    }
+
+    @Test
+    void no_approval_follows_a_rejection_by_review() {
+        foundWithReviews(ForgeReviews.Count);
+        add("attestor", review("ada", 1, Decision.REJECT));
+        assertThat(verdictAfter(review("ada", 1, Decision.APPROVE))).contains("rejected by ada");
     }
 }

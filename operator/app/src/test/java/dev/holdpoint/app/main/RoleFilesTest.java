@@ -144,4 +144,18 @@ class RoleFilesTest {
                 .isInstanceOf(Stalled.class)
                 .hasMessageContainingAll("HOLDPOINT_KEYS", "aws-kms");
     }
+
+    @Test
+    void the_forge_token_is_the_git_password_unless_there_is_a_token_and_an_ssh_key_is_never_sent() throws IOException {
+        Files.writeString(folder.resolve("url"), "https://git.example/shop/infra.git\n");
+        Files.writeString(folder.resolve("username"), "operator");
+        Files.writeString(folder.resolve("password"), "first\r\n");
+        assertThat(RoleFiles.plain().forgeToken(folder)).isEqualTo("first");
+
+        Files.writeString(folder.resolve("url"), "ssh://git.example/shop/infra.git");
+        assertThatThrownBy(() -> RoleFiles.plain().forgeToken(folder)).isInstanceOf(Stalled.class).hasMessageContaining("add the key token");
+
+        Files.writeString(folder.resolve("token"), "second\n");
+        assertThat(RoleFiles.plain().forgeToken(folder)).isEqualTo("second");
+    }
 }

@@ -1,5 +1,6 @@
 package dev.holdpoint.core.approval;
 
+import java.util.stream.Collectors;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -273,5 +274,38 @@ class SettingsLawTest {
     void a_roster_of_the_same_version_with_another_text_is_not_in_force() {
         assertThat(next(roster(1, Profile.STANDARD, people.subList(0, 2)), alice, bob))
                 .isInstanceOf(Standing.NotInForce.class);
+    }
+
+    private static Person reviewer(String name, Long... ids) {
+        Set<ForgeAccount> accounts = Stream.of(ids).map(id -> new ForgeAccount("git.example.com", id)).collect(Collectors.toSet());
+        return new Person(name, Set.of(), Set.of(), List.of(), Optional.empty(), Tier.CRITICAL, accounts);
+    }
+
+    private Roster with(long version, Person reviewer) {
+        return roster(version, Profile.STANDARD, Stream.concat(people.stream(), Stream.of(reviewer)).toList());
+    }
+
+    @Test
+    void a_person_who_only_reviews_does_not_sign_the_first_roster() {
+        assertThat(SettingsLaw.firstRoster(firstDocument, with(1, reviewer("dora", 7L)), firstDocument.fingerprint()))
+                .isEqualTo(new Standing.InForce(Set.of("alice", "bob", "carol")));
+    }
+
+    @Test
+    void one_signature_can_remove_a_forge_account_but_not_add_or_replace_one() {
+        SettingsDocument byOne = document("ApproverRoster", 2, "second", alice);
+        Roster before = with(1, reviewer("dora", 7L, 8L));
+        assertThat(reasons(SettingsLaw.nextRoster(byOne, with(2, reviewer("dora", 7L)), firstDocument, before))).isEmpty();
+        for (Person more : List.of(reviewer("dora", 7L, 8L, 9L), reviewer("dora", 9L))) {
+            assertThat(reasons(SettingsLaw.nextRoster(byOne, with(2, more), firstDocument, before)))
+                    .containsExactly("1 more signature is needed, by any of bob");
+        }
+    }
+
+    @Test
+    void two_people_cannot_share_a_forge_account() {
+        List<Person> sharing = List.of(people.getFirst(), reviewer("dora", 7L), reviewer("eve", 7L));
+        assertThat(Roster.of(new RosterContent(1, Profile.STANDARD, sharing, List.of(), Set.of("alice"), Map.of())))
+                .isEqualTo(new Parsed.Bad<>("one forge account under two people, dora and eve: account 7 on git.example.com"));
     }
 }

@@ -47,8 +47,8 @@ public final class GiteaForge implements Forge {
                 address.root() + "/api/v1",
                 "token " + token,
                 trust,
-                "check that the role's token is valid, has the scopes write:repository, write:issue and read:user, and that its"
-                        + " account can write to " + address.path(),
+                "check that the role's token is valid, has the scopes in docs/pull-requests.md, and that its account can"
++ " write to " + address.path(),
                 clock);
     }
 

@@ -1,0 +1,12 @@
+apiVersion: holdpoint.dev/v1alpha1
+kind: ChangeRepository
+metadata:
+  name: infra
+spec:
+  version: 1
+  url: ${gitUrl}
+  caBundle: ${ca}
+  baseBranch: main
+  forge: {type: Gitea}
+  operatorKey: ${operatorKey}
+  attestorKey: ${attestorKey}

@@ -1,0 +1,24 @@
+apiVersion: holdpoint.dev/v1alpha1
+kind: InfrastructureStack
+metadata:
+  name: prod
+spec:
+  version: 1
+  repository: infra
+  path: live/prod
+  sharedPaths: [modules]
+  stage: Production
+  engine: {name: OpenTofu}
+  providers:
+    - {source: hashicorp/random, version: "~> 3.0"}
+  providerDownloads:
+    registry: ${registry}
+    caBundle: ${ca}
+  varFiles: [prod.tfvars]
+  secrets:
+    variables:
+      - {name: db_password, secret: prod-database, key: password}
+  requesters: [system:serviceaccount:holdpoint-agents:claude, cleo]
+  accounts: {plan: prod, apply: prod}
+  policies: [shop]
+  forgeReviews: Count
