@@ -4,7 +4,12 @@ import dev.holdpoint.e2e.cluster.TextFile;
 import java.nio.file.Path;
 
 /** An {@code InfrastructureChange} as an agent writes it: one file replaced, inline. */
-record ChangeFile(String name, String title, String reasoning, String intent, String path, String content) {
+record ChangeFile(String name, String stack, String title, String reasoning, String intent, String path, String content) {
+    /** For the stack shop. */
+    ChangeFile(String name, String title, String reasoning, String intent, String path, String content) {
+        this(name, "shop", title, reasoning, intent, path, content);
+    }
+
     Path write(Path folder, String requester) {
         return TextFile.write(folder.resolve(name + ".yaml"), yaml(requester));
     }
@@ -19,7 +24,7 @@ record ChangeFile(String name, String title, String reasoning, String intent, St
                 spec:
                   title: %s
                   reasoning: %s
-                  stacks: [shop]
+                  stacks: [%s]
                   requester: %s
                 %s  source:
                     files:
@@ -27,7 +32,7 @@ record ChangeFile(String name, String title, String reasoning, String intent, St
                         operation: Replace
                         content: |
                 %s""".formatted(
-                        name, quoted(title), quoted(reasoning), requester, intent.indent(2), path, content.indent(10));
+                        name, quoted(title), quoted(reasoning), stack, requester, intent.indent(2), path, content.indent(10));
     }
 
     private static String quoted(String text) {

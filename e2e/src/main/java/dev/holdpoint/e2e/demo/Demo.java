@@ -10,15 +10,13 @@ import java.time.Instant;
  * it happened: in Git, in the API server, in the state.
  */
 public final class Demo {
-    /** A fake AWS takes 80 s for a database alone. */
-    private static final Duration PATIENCE = Duration.ofMinutes(10);
-
     private final Site site;
     private final Show show;
     private final Agent agent;
     private final Kube admin;
     private final Reviewers reviewers;
     private final Script script;
+    private final ChangeWatch changes;
 
     public Demo(Site site, Show show) {
         this.site = site;
@@ -27,6 +25,7 @@ public final class Demo {
         this.agent = Agent.of(site, admin);
         this.reviewers = new Reviewers(site, show);
         this.script = Script.of(admin);
+ this.changes = new ChangeWatch(admin, show);
     }
 
     /**
@@ -60,24 +59,24 @@ public final class Demo {
                 "An agent (service account `claude`, bound to cluster-admin on purpose) asks for the estate as it lies in"
                         + " Git. Nothing is applied until two people sign for that very plan.");
         agent.open(show, Estate.first(script.first(), reviewers.main()));
-        awaitPhase(script.first(), "AwaitingApproval");
+        changes.awaitPhase(script.first(), "AwaitingApproval");
         reviewers.approve("ada", script.first());
         reviewers.approve("ben", script.first());
-        awaitEnd(script.first());
-        show.check("the estate is applied", phase(script.first()).equals("Applied"));
+        changes.awaitEnd(script.first());
+        show.check("the estate is applied", changes.phase(script.first()).equals("Applied"));
     }
 
     private void sensibleChange() {
         show.act("(a) The agent opens a sensible change");
         Instant start = Instant.now();
         agent.open(show, Estate.scale(script.scale(), reviewers.main()));
-        awaitPhase(script.scale(), "AwaitingApproval");
+        changes.awaitPhase(script.scale(), "AwaitingApproval");
         show.say("From `kubectl create` to the review in Git: "
                 + Duration.between(start, Instant.now()).toMillis() + " ms, with real pods.");
         Command.Result list = agent.kubectl().attempt("get", "ichg", "-n", "holdpoint-agents");
         show.typed("agent", "kubectl get ichg", list.output());
         show.page("REVIEW.md, as everybody with a clone reads it", reviewers.review("ada", script.scale()));
-        show.check("the plan waits for people", phase(script.scale()).equals("AwaitingApproval"));
+        show.check("the plan waits for people", changes.phase(script.scale()).equals("AwaitingApproval"));
     }
 
     private void votes() {
@@ -87,7 +86,7 @@ public final class Demo {
         String wrongRound = reviewers.wrongRound("ben", script.scale());
         reviewers.approve("cleo", script.scale());
         Polling.until(
-                PATIENCE,
+                ChangeWatch.PATIENCE,
                 () -> !finding(forged).isEmpty()
                         && !finding(wrongRound).isEmpty()
                         && findings().contains("cleo")
@@ -102,7 +101,7 @@ public final class Demo {
                 "the vote for another round does not count",
                 !finding(wrongRound).isEmpty());
         show.check("the vote of the agent's owner does not count", findings().contains("cleo"));
-        show.check("one approval is not enough", phase(script.scale()).equals("AwaitingApproval"));
+        show.check("one approval is not enough", changes.phase(script.scale()).equals("AwaitingApproval"));
         reviewers.approve("ben", script.scale());
     }
 
@@ -134,56 +133,20 @@ public final class Demo {
     private void end() {
         show.act("(e) Exactly that plan is applied, merged and recorded");
         String before = serial();
-        awaitEnd(script.scale());
+        changes.awaitEnd(script.scale());
         show.typed(
                 "anybody",
                 "kubectl get ichg,sstate -A",
                 admin.attempt("get", "ichg,sstate", "-A").output());
-        show.check("the change is applied", phase(script.scale()).equals("Applied"));
+        show.check("the change is applied", changes.phase(script.scale()).equals("Applied"));
         show.check(
                 "the state moved from serial " + before + " to " + serial(),
                 !before.equals(serial()) && !serial().isEmpty());
         reviewers.merged(script.scale());
-        reviewers.verifyLedger(ledgerHead());
-    }
-
-    /** The newest head that the cluster has seen: an anchor outside Git. */
-    private String ledgerHead() {
-        return admin.run("get", "sstate", "-n", "holdpoint-state", "shop", "-o", "jsonpath={.status.ledger.head}")
-                .strip();
+        reviewers.verifyLedger(changes.state("shop", ".ledger.head"));
     }
 
     private String serial() {
-        return admin.attempt(
-                        "get", "sstate", "-n", "holdpoint-state", "shop", "-o", "jsonpath={.status.current.serial}")
-                .output()
-                .strip();
-    }
-
-    private String phase(String change) {
-        return admin.status(change, ".phase");
-    }
-
-    private void awaitPhase(String change, String phase) {
-        if (!Polling.until(PATIENCE, () -> phase(change).equals(phase) || isStuck(change))
-                || !phase(change).equals(phase)) {
-            show.typed(
-                    "anybody",
-                    "kubectl describe ichg " + change,
-                    admin.attempt("get", "ichg", change, "-n", "holdpoint-agents", "-o", "yaml")
-                            .output());
-            throw new IllegalStateException(
-                    "the change " + change + " did not come to " + phase + ": " + admin.status(change, ".message"));
-        }
-    }
-
-    private boolean isStuck(String change) {
-        return phase(change).equals("Refused") || phase(change).equals("Failed");
-    }
-
-    /** Until it is applied, merged, in the ledger and cleaned up. */
-    private void awaitEnd(String change) {
-        awaitPhase(change, "Applied");
-        Polling.until(PATIENCE, () -> admin.status(change, ".message").equals("applied and merged"));
+        return changes.state("shop", ".current.serial");
     }
 }

@@ -1,5 +1,8 @@
 package dev.holdpoint.e2e.demo;
 
+import dev.holdpoint.e2e.install.ExampleShop;
+import dev.holdpoint.e2e.cluster.GoTool;
+import java.util.stream.Stream;
 import dev.holdpoint.e2e.aws.FakeAws;
 import dev.holdpoint.e2e.cluster.Cache;
 import dev.holdpoint.e2e.cluster.ClusterTrouble;
@@ -39,9 +42,9 @@ public final class DemoCommand implements Callable<Integer> {
             names = "--estate",
             defaultValue = "auto",
             description =
-                    "What the estate is made of: aws (the real AWS provider, where this machine has it unpacked, against"
-                            + " a fake AWS; some minutes longer), plain (resources built into the engine), or auto (aws"
-                            + " where it is possible; the default).")
+                    "What to show: example (examples/shop, with pull requests on Gitea), plain (signed tags and denied attacks,"
++ " without a forge), aws (the same with the real AWS provider against a fake AWS, where this machine"
++ " has it unpacked), or auto (the first of example, aws and plain that is possible; the default).")
     private Material estate;
 
     @Option(names = "--record", description = "Writes what is shown to docs/demo.md.")
@@ -65,23 +68,28 @@ public final class DemoCommand implements Callable<Integer> {
         if (fast) {
             estate = estate.on(TextFile.readIfThere(kept).map(String::strip));
         }
-        Optional<FakeAws> aws = aws(progress);
-        LocalInstallation installation = new LocalInstallation(root, cache, name, progress, aws);
+        GoTools tools = new GoTools(root, cache, progress);
+        Optional<ExampleShop> example = example(tools, progress);
+        Optional<FakeAws> aws = example.isPresent() ? Optional.empty() : aws(progress);
+        LocalInstallation plain = new LocalInstallation(root, cache, name, progress, aws);
+        LocalInstallation installation = example.map(plain::with).orElse(plain);
         if (!fast) {
             providers.cluster(name, null).down();
             installation.forget();
         }
-        TextFile.write(kept, (aws.isPresent() ? Material.AWS : Material.PLAIN).toString());
+        TextFile.write(kept, (example.isPresent() ? Material.EXAMPLE : aws.isPresent() ? Material.AWS : Material.PLAIN).toString());
         // A stopped cluster gives its place up; the next one takes whichever is free.
         LocalCluster cluster = providers.cluster(name, null);
         cluster.up(installation);
         installation.install(cluster);
         Show show = new Show(out);
-        GoTools tools = new GoTools(root, cache, progress);
         Path folder = cache.folder("clusters", name, "demo");
         Site site = Site.of(cluster, installation, tools, root.resolve("holdpoint"), folder, aws);
-        int failures = new Demo(site, show).play();
+        int failures = example.map(shop -> new ExampleDemo(site, shop, new ExistingState(root, cache, progress), show).play())
+                .orElseGet(() -> new Demo(site, show).play());
         summary(out, cluster, site.kubectl(), failures);
+        example.map(shop -> shop.gitea(cluster))
+                .ifPresent(gitea -> out.println("To review a change yourself, log in at " + gitea.url() + " as ben, password " + gitea.password("ben") + "."));
         if (record) {
             TextFile.write(root.resolve("docs/demo.md"), "# The demo, recorded\n" + show.transcript());
         }
@@ -91,7 +99,8 @@ public final class DemoCommand implements Callable<Integer> {
     /** What the estate may be made of. */
     enum Material {
         AUTO("auto"),
-        AWS("aws"),
+        EXAMPLE("example"),
+AWS("aws"),
         PLAIN("plain");
 
         private final String word;
@@ -115,13 +124,28 @@ public final class DemoCommand implements Callable<Integer> {
                         "the demo's cluster has the estate " + there.get() + ", and --fast keeps it",
                         "Leave out --estate, or leave out --fast for a new cluster.");
             }
-            return there.get().equals(AWS.word) ? AWS : PLAIN;
+            return Stream.of(EXAMPLE, AWS).filter(it -> it.word.equals(there.get())).findFirst().orElse(PLAIN);
         }
 
         @Override
         public String toString() {
             return word;
         }
+    }
+
+    private Optional<ExampleShop> example(GoTools tools, Progress progress) {
+        if (estate != Material.AUTO && estate != Material.EXAMPLE) {
+            return Optional.empty();
+        }
+        Optional<String> missing = tools.unavailable(GoTool.GITEA);
+        if (missing.isEmpty()) {
+            return Optional.of(new ExampleShop(root, cache, name, progress));
+        }
+        if (estate == Material.EXAMPLE) {
+            throw new ClusterTrouble("--estate=example is not possible here: " + missing.get(), "Install micromamba, or use --estate=plain.");
+        }
+        progress.say("The demo runs without pull requests, because " + missing.get() + ".");
+        return Optional.empty();
     }
 
     private Optional<FakeAws> aws(Progress progress) {
@@ -148,7 +172,7 @@ public final class DemoCommand implements Callable<Integer> {
         out.println();
         out.println(
                 failures == 0
-                        ? "Every step was seen to hold."
+                        ? "Every check passed."
                         : failures + " step" + (failures == 1 ? " was" : "s were")
                                 + " not as it should be; see ✗ above.");
         out.println("The cluster stays up. Look around:");

@@ -20,7 +20,7 @@ final class Reviewers {
         return clones.computeIfAbsent(
                 person,
                 name -> Clone.of(
-                        "https://" + name + ":" + site.password(name) + "@" + site.gitHost() + "/infra.git",
+                        site.gitUrl().replace("https://", "https://" + name + ":" + site.password(name) + "@"),
                         site.cluster().authority().certificateFile(),
                         site.folder().resolve("clone-" + name),
                         site.person(name)));
@@ -36,9 +36,14 @@ final class Reviewers {
 
     /** The shop's configuration as it is on the base branch now. */
     String main() {
+        return onMain(Estate.PATH);
+    }
+
+    /** A file as it is on the base branch now. */
+    String onMain(String path) {
         Clone clone = clone("ada");
         clone.git("fetch", "-q", "origin");
-        return clone.show("refs/remotes/origin/main", Estate.PATH);
+        return clone.show("refs/remotes/origin/main", path);
     }
 
     String review(String person, String change) {

@@ -15,7 +15,7 @@ import java.util.Optional;
  * @param kubectl the program
  * @param people folder with the people's keys
  * @param passwords folder with the Git server's passwords, one file per user
- * @param gitHost address and port of the Git server
+ * @param gitUrl of the repository
  * @param rosterRoot fingerprint of the first roster, as the installation pins it
  * @param engine the engine's binary, for the agent's own laptop
  * @param holdpoint how to start the command on this machine
@@ -26,7 +26,7 @@ public record Site(
         Path kubectl,
         Path people,
         Path passwords,
-        String gitHost,
+        String gitUrl,
         String rosterRoot,
         Path engine,
         Path holdpoint,
@@ -49,8 +49,7 @@ public record Site(
                 cluster,
                 tools.binary(GoTool.KUBECTL),
                 installation.people(),
-                installation.passwords(),
-                LocalInstallation.gitHost(cluster),
+                installation.passwords(cluster), installation.repositoryUrl(cluster),
                 installation.rosterPin(),
                 tools.binary(GoTool.TOFU),
                 holdpoint,

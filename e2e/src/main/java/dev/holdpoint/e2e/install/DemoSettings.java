@@ -42,15 +42,15 @@ final class DemoSettings {
     private final Kubectl installer;
     private final Path people;
     private final Map<String, String> values;
-    private final String estate;
+    private final List<String> templates;
 
     /**
      * @param people folder with the people's keys
      * @param values for the placeholders of the settings files, each as YAML
-     * @param estate folder of the resources with settings that go before the usual ones
+     * @param templates one YAML document each, the roster first
      */
-    DemoSettings(Kubectl installer, Path people, Map<String, String> values, String estate) {
-        this.estate = estate;
+    DemoSettings(Kubectl installer, Path people, Map<String, String> values, List<String> templates) {
+this.templates = List.copyOf(templates);
         this.installer = installer;
         this.people = people;
         this.values = Map.copyOf(values);
@@ -60,15 +60,16 @@ final class DemoSettings {
 
     /** Fingerprint of the first roster: what an installation pins. */
     Sha256 rosterFingerprint() {
-        return texts.document(read(KINDS.getFirst())).fingerprint();
+        return texts.document(read(templates.getFirst())).fingerprint();
     }
 
     void apply() {
         JsonNode there = there();
         List<String> fresh = new ArrayList<>();
         List<String> changed = new ArrayList<>();
-        for (Kind kind : KINDS) {
-            Optional<CustomResource<?, ?>> wanted = changed(kind, there);
+        for (String template : templates) {
+Kind kind = kind(template);
+Optional<CustomResource<?, ?>> wanted = changed(kind, read(template), there);
             wanted.ifPresent(object ->
                     (existing(kind, object, there).isPresent() ? changed : fresh).add(Serialization.asYaml(object)));
         }
@@ -82,8 +83,7 @@ final class DemoSettings {
     }
 
     /** What must be written; empty when the cluster has it already. */
-    private Optional<CustomResource<?, ?>> changed(Kind kind, JsonNode items) {
-        CustomResource<?, ?> wanted = read(kind);
+    private Optional<CustomResource<?, ?>> changed(Kind kind, CustomResource<?, ?> wanted, JsonNode items) {
         Optional<CustomResource<?, ?>> there = existing(kind, wanted, items);
         if (there.isPresent()) {
             SettingsDocument old = texts.document(there.get());
@@ -97,11 +97,14 @@ final class DemoSettings {
         return Optional.of(wanted);
     }
 
-    /** The first roster is signed by all its members; everything else by as many as the evaluation profile asks. */
+    /** The first roster is signed by all its members who have a key; everything else by as many as the evaluation profile asks. */
     private void sign(CustomResource<?, ?> object, boolean genesis) {
         byte[] canonical = texts.document(object).canonical();
         List<String> signatures = new ArrayList<>();
-        for (String name : genesis ? List.of("ada", "ben", "cleo") : List.of("ada")) {
+        List<String> signers = genesis && object instanceof ApproverRoster roster
+                ? roster.getSpec().people.stream().filter(person -> person.keys != null).map(person -> person.name).toList()
+                : List.of("ada");
+        for (String name : signers) {
             signatures.add(signature(Person.in(people, name), canonical));
         }
         set(object, "signatures", signatures);
@@ -159,14 +162,28 @@ final class DemoSettings {
         return Optional.empty();
     }
 
-    private CustomResource<?, ?> read(Kind kind) {
-        String text = resource(estate + "/settings/" + kind.file())
-                .or(() -> resource("/demo/settings/" + kind.file()))
-                .orElseThrow(() -> new IllegalStateException(kind.file() + " is part of this jar"));
+    /** @param estate folder of the resources with settings that go before the usual ones */
+    static List<String> bundled(String estate) {
+        return KINDS.stream()
+                .map(kind -> resource(estate + "/settings/" + kind.file())
+                        .or(() -> resource("/demo/settings/" + kind.file()))
+                        .orElseThrow(() -> new IllegalStateException(kind.file() + " is part of this jar")))
+                .toList();
+    }
+
+    private static Kind kind(String template) {
+        return KINDS.stream()
+                .filter(kind -> template.contains("\nkind: " + kind.type().getSimpleName() + "\n"))
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException("not a settings document: " + template));
+    }
+
+    private CustomResource<?, ?> read(String template) {
+        String text = template;
         for (Map.Entry<String, String> value : values.entrySet()) {
             text = text.replace("${" + value.getKey() + "}", value.getValue());
         }
-        return Serialization.unmarshal(text, kind.type());
+        return Serialization.unmarshal(text, kind(template).type());
     }
 
     private static Optional<String> resource(String name) {

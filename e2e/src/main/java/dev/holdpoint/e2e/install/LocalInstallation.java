@@ -55,7 +55,8 @@ public final class LocalInstallation implements Installation {
     private final Optional<FakeAws> aws;
     private final Optional<Moto> kms;
     private Optional<EngineProgram> engine = Optional.empty();
-    private volatile Optional<Images.Imported> images = Optional.empty();
+    private Optional<ExampleShop> example = Optional.empty();
+private volatile Optional<Images.Imported> images = Optional.empty();
 
     /** What the rules were installed with. */
     private volatile PolicyValues values = Release.values(List.of(), "", "secrets", "");
@@ -96,13 +97,20 @@ public final class LocalInstallation implements Installation {
         return same;
     }
 
+    /** The same with the example's repository on Gitea, and its two stacks; before anything is installed. */
+    public LocalInstallation with(ExampleShop shop) {
+        LocalInstallation same = new LocalInstallation(root, cache, name, progress, aws, kms);
+        same.example = Optional.of(shop);
+        return same;
+    }
+
     private EngineProgram engine() {
         return engine.orElseGet(() -> EngineProgram.openTofu(new GoTools(root, cache, progress)));
     }
 
     /** Forgets people, their keys, the Git server's repositories and the pinned roster: the next one begins anew. */
     public void forget() {
-        for (String part : List.of("people", "git", "demo", "estate", "roster-pin")) {
+        for (String part : List.of("people", "git", "gitea", "demo", "estate", "roster-pin")) {
             FileTree.delete(cache.folder("clusters", name).resolve(part));
         }
     }
@@ -113,6 +121,16 @@ public final class LocalInstallation implements Installation {
     }
 
     /** The Git server's passwords, one file per user. */
+    public Path passwords(LocalCluster cluster) {
+        return example.map(shop -> shop.gitea(cluster).tokens()).orElseGet(this::passwords);
+    }
+
+    /** The repository's URL. */
+    public String repositoryUrl(LocalCluster cluster) {
+        return example.map(shop -> shop.gitUrl(cluster)).orElseGet(() -> gitUrl(cluster));
+    }
+
+    /** The passwords of the plain Git server. */
     public Path passwords() {
         return gitFolder().resolve("passwords");
     }
@@ -156,7 +174,7 @@ public final class LocalInstallation implements Installation {
     @Override
     public void surround(LocalCluster cluster) {
         if (cluster.pods() instanceof Pods.Run) {
-            git(cluster);
+            example.ifPresentOrElse(shop -> progress.step("starting Gitea", () -> shop.start(cluster)), () -> git(cluster));
         }
     }
 
@@ -213,7 +231,7 @@ public final class LocalInstallation implements Installation {
                 TextFile.readIfThere(pinFile()).map(String::strip).orElse(""),
                 keys(cluster),
                 cluster.pods() instanceof Pods.Run ? StatesKey.publicHalf(people()) : "");
-        new Release(root, kubectl(), cluster, values).install(STACK);
+        new Release(root, kubectl(), cluster, values).install(example.map(shop -> ExampleShop.STACKS).orElse(List.of(STACK)).toArray(String[]::new));
     }
 
     private Path imageFile() {
@@ -245,8 +263,10 @@ public final class LocalInstallation implements Installation {
         Kubectl installer = new Kubectl(kubectl(), cluster.kubeconfig(Release.INSTALLER));
         Map<String, String> texts = texts(cluster, images);
         texts.putAll(cloud);
+example.ifPresent(shop -> texts.putAll(shop.values(cluster)));
+List<String> settings = example.map(ExampleShop::settings).orElseGet(() -> DemoSettings.bundled(estate()));
         if (!Files.exists(pinFile())) {
-            Sha256 genesis = new DemoSettings(installer, people(), texts, estate()).rosterFingerprint();
+            Sha256 genesis = new DemoSettings(installer, people(), texts, settings).rosterFingerprint();
             TextFile.write(pinFile(), genesis.hex() + "\n");
         }
         Sha256 pin = Sha256.parse(rosterPin());
@@ -273,7 +293,7 @@ public final class LocalInstallation implements Installation {
         String rules = Release.rulesThatDiffer(values, chosen);
         installer.applyText(rules + "\n---\n" + deployments + "\n---\n" + manifest("samples/agent"));
         TextFile.write(imageFile(), images.holdpoint() + "\n");
-        new DemoSettings(installer, people(), texts, estate()).apply();
+        new DemoSettings(installer, people(), texts, settings).apply();
         for (String role : List.of("operator", "attestor")) {
             installer.run(
                     "rollout",
@@ -292,8 +312,8 @@ public final class LocalInstallation implements Installation {
 
     private void secrets(LocalCluster cluster) {
         Kubectl admin = new Kubectl(kubectl(), cluster.adminKubeconfig());
-        if (kms.isEmpty()) {
-            new RoleSecrets(people(), passwords(), gitUrl(cluster), Optional.empty()).applyAs(admin);
+        example.ifPresent(shop -> shop.applyAs(admin));
+if (kms.isEmpty()) { new RoleSecrets(people(), passwords(cluster), repositoryUrl(cluster), Optional.empty()).applyAs(admin);
             return;
         }
         try (FakeKms key = new FakeKms(FakeAws.endpoint(cluster.nodeAddress()))) {
@@ -316,7 +336,7 @@ public final class LocalInstallation implements Installation {
                 "attestorKey",
                 DemoSettings.scalar(Person.in(people(), "attestor").publicKey()));
         values.put("added", DemoSettings.scalar(keysAdded()));
-        values.put("gitUrl", DemoSettings.scalar(gitUrl(cluster)));
+        values.put("gitUrl", DemoSettings.scalar(repositoryUrl(cluster)));
         values.put("ca", DemoSettings.scalar(cluster.authority().certificateFile()));
         EngineProgram program = engine();
         values.put("engineName", DemoSettings.scalar(program.name().name()));

@@ -1,5 +1,6 @@
 package dev.holdpoint.e2e.cluster;
 
+import dev.holdpoint.e2e.install.ExampleShop;
 import dev.holdpoint.e2e.aws.FakeAws;
 import dev.holdpoint.e2e.image.EngineProgram;
 import dev.holdpoint.e2e.install.LocalInstallation;
@@ -32,12 +33,24 @@ public record InstalledCluster(
         return start("aws", Optional.of(aws), EngineProgram.terraform());
     }
 
+    /** One with the repository of {@code examples/shop} on Gitea. */
+    public static InstalledCluster withExample() {
+        Cache cache = Cache.ofThisMachine();
+        Progress progress = new Progress(System.err, cache);
+        String name = OwnClusters.name("example");
+        ExampleShop shop = new ExampleShop(ROOT, cache, name, progress);
+        return start(name, cache, progress, new LocalInstallation(ROOT, cache, name, progress).with(shop));
+    }
+
     private static InstalledCluster start(String kind, Optional<FakeAws> aws, Optional<EngineProgram> engine) {
         Cache cache = Cache.ofThisMachine();
         Progress progress = new Progress(System.err, cache);
         String name = OwnClusters.name(kind);
         LocalInstallation usual = new LocalInstallation(ROOT, cache, name, progress, aws);
-        LocalInstallation installation = engine.map(usual::withEngine).orElse(usual);
+        return start(name, cache, progress, engine.map(usual::withEngine).orElse(usual));
+    }
+
+    private static InstalledCluster start(String name, Cache cache, Progress progress, LocalInstallation installation) {
         NativeCluster cluster = ClusterExtension.alone(cache, () -> {
             ClusterExtension.stopAbandoned(cache, progress);
             NativeCluster one = ClusterExtension.named(name, cache, progress);

@@ -1,5 +1,6 @@
 package dev.holdpoint.e2e.path;
 
+import dev.holdpoint.e2e.cluster.InstalledCluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdpoint.e2e.cluster.GoTools;
@@ -18,7 +19,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** What {@code ./holdpoint demo} shows to newcomers, on the cluster of the other scenarios. */
+/** What {@code ./holdpoint demo --estate=plain} shows to newcomers, on the cluster of the other scenarios. */
 @AtThePlace
 final class DemoTest {
     @Test
@@ -26,7 +27,7 @@ final class DemoTest {
         place.first();
         ByteArrayOutputStream shown = new ByteArrayOutputStream();
         try {
-            int failures = new Demo(site(place), new Show(new PrintStream(shown, true, StandardCharsets.UTF_8))).play();
+            int failures = new Demo(site(place.installed()), new Show(new PrintStream(shown, true, StandardCharsets.UTF_8))).play();
             assertThat(failures)
                     .as(() -> shown.toString(StandardCharsets.UTF_8))
                     .isZero();
@@ -38,17 +39,17 @@ final class DemoTest {
         }
     }
 
-    private static Site site(Place place) throws IOException {
+    static Site site(InstalledCluster installed) throws IOException {
         Path folder =
-                place.installed().cache().folder("clusters", place.installed().name(), "demo");
-        Path root = place.installed().root();
+                installed.cache().folder("clusters", installed.name(), "demo");
+        Path root = installed.root();
         GoTools tools = new GoTools(
                 root,
-                place.installed().cache(),
-                new Progress(System.err, place.installed().cache()));
+                installed.cache(),
+                new Progress(System.err, installed.cache()));
         return Site.of(
-                place.cluster(),
-                place.installed().installed(),
+                installed.cluster(),
+                installed.installed(),
                 tools,
                 command(folder, Images.jar(root)),
                 folder,

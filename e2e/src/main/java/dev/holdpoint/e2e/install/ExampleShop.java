@@ -1,0 +1,143 @@
+package dev.holdpoint.e2e.install;
+
+import dev.holdpoint.e2e.cluster.Cache;
+import java.util.stream.Collectors;
+import dev.holdpoint.e2e.cluster.Daemons;
+import dev.holdpoint.e2e.cluster.FileTree;
+import java.nio.file.Files;
+import dev.holdpoint.e2e.forge.GiteaServer;
+import dev.holdpoint.e2e.cluster.GoTool;
+import dev.holdpoint.e2e.cluster.GoTools;
+import java.util.HashMap;
+import java.io.IOException;
+import java.util.List;
+import dev.holdpoint.e2e.cluster.LocalCluster;
+import java.util.Map;
+import java.nio.file.Path;
+import dev.holdpoint.e2e.cluster.Progress;
+import java.util.stream.Stream;
+import dev.holdpoint.e2e.cluster.TextFile;
+import java.io.UncheckedIOException;
+import dev.holdpoint.e2e.cluster.Command;
+import dev.holdpoint.e2e.demo.Person;
+import dev.holdpoint.e2e.registry.CondaProvider;
+import dev.holdpoint.e2e.registry.LocalRegistry;
+
+/** What a team has before it installs Holdpoint: the repository of {@code examples/shop} on a Gitea, and a provider registry. */
+public final class ExampleShop {
+    public static final List<String> STACKS = List.of("prod", "staging");
+    public static final String REPOSITORY = "shop/infra";
+
+    private static final int PORT = 3000;
+    private static final List<String> PEOPLE = List.of("ada", "ben", "cleo");
+
+    private final Path examples;
+    private final Cache cache;
+    private final String name;
+    private final Progress progress;
+    private final GoTools tools;
+
+    /** @param name of the cluster */
+    public ExampleShop(Path root, Cache cache, String name, Progress progress) {
+        this.examples = root.resolve("examples");
+        this.cache = cache;
+        this.name = name;
+        this.progress = progress;
+        this.tools = new GoTools(root, cache, progress);
+    }
+
+    public GiteaServer gitea(LocalCluster cluster) {
+        return new GiteaServer(cache.folder("clusters", name, "gitea"), cluster.authority(), cluster.nodeAddress(), PORT);
+    }
+
+    String gitUrl(LocalCluster cluster) {
+        return gitea(cluster).url() + "/" + REPOSITORY + ".git";
+    }
+
+    /** The database password of a stack, made when it is first asked for. */
+    public String databasePassword(String stack) {
+        Path file = cache.folder("clusters", name, "people").resolve(stack + "-database");
+        return TextFile.readIfThere(file).orElseGet(() -> {
+            String password = UUID.randomUUID().toString();
+            TextFile.write(file, password);
+            return password;
+        });
+    }
+
+    /** Starts Gitea and the registry, and creates the repository unless it exists. */
+    void start(LocalCluster cluster) {
+        new LocalRegistry(cache, progress).with(CondaProvider.RANDOM).start(cluster, name);
+        GiteaServer gitea = gitea(cluster);
+        gitea.start(tools.binary(GoTool.GITEA), new Daemons(cache.folder("clusters", name, "guests")));
+        if (Files.exists(gitea.repositoryFolder("shop", "infra"))) {
+            return;
+        }
+        gitea.createRepository("shop", "infra", Stream.concat(Stream.of("operator", "attestor"), PEOPLE.stream()).toList());
+        String repository = "/repos/" + REPOSITORY;
+        gitea.admin().send("PUT", repository + "/collaborators/" + gitea.user("reader").name(), Map.of("permission", "read"));
+        push(cluster, gitea);
+        gitea.admin().post(repository + "/branch_protections", Map.of(
+                "rule_name", "main",
+                "enable_push", true,
+                "enable_push_whitelist", true,
+                "push_whitelist_usernames", List.of("operator"),
+                "enable_status_check", true,
+                "status_check_contexts", List.of("holdpoint")));
+        gitea.admin().post(repository + "/branch_protections", Map.of(
+                "rule_name", "holdpoint-ledger",
+                "enable_push", true,
+                "enable_push_whitelist", true,
+                "push_whitelist_usernames", List.of("attestor")));
+    }
+
+    private void push(LocalCluster cluster, GiteaServer gitea) {
+        Path work = cache.folder("clusters", name).resolve("first-commit");
+        FileTree.delete(work);
+        Command.of("cp", "-R", examples.resolve("shop").toString(), work.toString()).run();
+        String url = "https://ada:" + gitea.token("ada") + "@" + gitea.host() + "/" + REPOSITORY + ".git";
+        for (List<String> words : List.of(
+                List.of("init", "-q", "-b", "main"),
+                List.of("add", "-A"),
+                List.of("-c", "user.name=ada", "-c", "user.email=ada@shop.example", "-c", "commit.gpgsign=false", "commit", "-q", "-m", "Add the shop's infrastructure"),
+                List.of("push", "-q", url, "main"))) {
+            Command.of(Stream.concat(Stream.of("git"), words.stream()).toList())
+                    .in(work)
+                    .with("GIT_SSL_CAINFO", cluster.authority().certificateFile().toString())
+                    .run();
+        }
+        FileTree.delete(work);
+    }
+
+    /** The settings of {@code examples/settings}, in the order in which they are applied. */
+    List<String> settings() {
+        try (Stream<Path> files = Files.list(examples.resolve("settings"))) {
+            return files.sorted().map(file -> TextFile.readIfThere(file).orElseThrow()).toList();
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot list " + examples.resolve("settings"), e);
+        }
+    }
+
+    /** The values of the placeholders that only these settings have. */
+    Map<String, String> values(LocalCluster cluster) {
+        GiteaServer gitea = gitea(cluster);
+        Map<String, String> values = new HashMap<>();
+        values.put("forge", DemoSettings.scalar(gitea.host()));
+        values.put("registry", DemoSettings.scalar(LocalRegistry.url(cluster)));
+        PEOPLE.forEach(person -> values.put(person + "Id", Long.toString(gitea.user(person).id())));
+        return values;
+    }
+
+    /** The Secrets that the stacks name, and the permissions to import a state. */
+    void applyAs(Kubectl admin) {
+        String secrets = STACKS.stream()
+                .map(stack -> """
+                        ---
+                        apiVersion: v1
+                        kind: Secret
+                        metadata: {name: %s-database, namespace: holdpoint-secrets}
+                        stringData: {password: %s}
+                        """.formatted(stack, DemoSettings.scalar(databasePassword(stack))))
+                .collect(Collectors.joining());
+        admin.applyText(TextFile.readIfThere(examples.resolve("import-rbac.yaml")).orElseThrow() + secrets);
+    }
+}
