@@ -190,13 +190,8 @@
             <configuration>
               <skip>false</skip>
               <includes>
-                <include>dev/holdpoint/app/shop/**</include>
-                <include>dev/holdpoint/app/reconcile/**/Shop*.class</include>
-                <include>dev/holdpoint/app/reconcile/runs/ScriptedRuns.class</include>
-                <include>dev/holdpoint/app/adapter/kube/CanaryWords.class</include>
+                <include>dev/holdpoint/app/**</include>
                 <include>engine/**</include>
-                <include>dev/holdpoint/app/review/Corpus.class</include>
-                <include>dev/holdpoint/app/adapter/git/SshGit*.class</include>
               </includes>
             </configuration>
           </execution>

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The set-up of a test that works on one {@link GiteaShop}. */
+@Tag("slow")
 @ExtendWith(GiteaExtension.class)
 abstract class OnGitea {
     @TempDir

@@ -19,6 +19,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.abort;
 
 /** What {@code ./holdpoint demo} shows: the main job on a real cluster and a real Gitea. */
+@Tag("slow")
 final class ExampleDemoTest {
     @Test
     void an_ordinary_repository_goes_from_import_to_a_merged_pull_request_and_a_refusal() throws IOException {
