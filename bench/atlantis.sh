@@ -1,5 +1,5 @@
-# Sourced by path.sh: Atlantis on Gitea, both on this machine and as they come, with our engine and our estate.
-# Needs `here`, `cache`, `work`, `tofu`, `gitea`, and the functions `now` and `content`.
+# Sourced by path.sh: Atlantis on Gitea, both on this machine and as they come, with our engine and our example.
+# Needs `here`, `cache`, `work`, `tofu`, `gitea`, and the functions `now`, `example` and `content`.
 . "$here/bench/tool.sh"
 atlantis="$cache/tools/atlantis-0.35.0/atlantis"
 peer="$work/peer"
@@ -52,7 +52,7 @@ INI
 
 atlantis_up() {
   go_tool atlantis github.com/runatlantis/atlantis "$atlantis"
-  mkdir -p "$peer"/{gitea,bin,clone/stacks/shop}
+  mkdir -p "$peer"/{gitea,bin,clone}
   gitea_up
   local port
   port="$(free_port)"
@@ -60,7 +60,7 @@ atlantis_up() {
   # It listens on every interface and cannot be told otherwise: without this secret it takes no webhook.
   local secret
   secret="$(od -An -N16 -tx1 /dev/urandom | tr -d ' \n')"
-  env -u TF_CLI_CONFIG_FILE "HOME=$peer" "PATH=$peer/bin:$PATH" "ATLANTIS_GITEA_TOKEN=$forge_token" \
+  env "HOME=$peer" "PATH=$peer/bin:$PATH" "ATLANTIS_GITEA_TOKEN=$forge_token" \
     "ATLANTIS_GITEA_WEBHOOK_SECRET=$secret" "$atlantis" server --port "$port" --data-dir "$peer/atlantis" \
     --gitea-base-url "$forge_url" --gitea-user bench --repo-allowlist '127.0.0.1*' \
     --default-tf-distribution opentofu --tf-download=false --disable-repo-locking >"$peer/atlantis.log" 2>&1 &
@@ -68,11 +68,11 @@ atlantis_up() {
   answers "http://127.0.0.1:$port/healthz" "$peer/atlantis.log"
   forge repos/bench/infra/hooks "{\"type\": \"gitea\", \"active\": true, \"events\": [\"pull_request_only\"],
     \"config\": {\"url\": \"http://127.0.0.1:$port/events\", \"content_type\": \"json\", \"secret\": \"$secret\"}}"
-  cp "$here"/e2e/src/main/resources/demo/estate/stacks/shop/*.tf "$peer/clone/stacks/shop"
+  example "$peer/clone"
   clone init -q -b main
   clone remote add origin "http://bench:$forge_token@${forge_url#http://}/bench/infra.git"
   clone add -A
-  clone commit -qm estate
+  clone commit -qm example
   push main
 }
 
@@ -83,7 +83,7 @@ atlantis_path() { # COUNT
   local branch start end log
   branch="bench-$(now)"
   clone checkout -q -b "$branch" main
-  content "$1" >"$peer/clone/stacks/shop/bench.tf"
+  content "$1" >"$peer/clone/live/staging/bench.tf"
   clone add -A
   clone commit -qm "$branch"
   push "$branch"

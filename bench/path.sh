@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
-# From `kubectl create` to the review in Git, beside the bare engine and beside Atlantis on the same tree, in turn; and where the
-# time goes. Atlantis needs a `gitea` on the PATH (conda-forge has one), curl and python3; without Gitea its column stays empty.
-# Needs the cluster that `./holdpoint demo --estate=plain` leaves up. Only opens changes, and withdraws them again.
+# From `kubectl create` to the plan's comment on the pull request, beside Atlantis and the bare engine, in turn and on the same root
+# module: live/staging of examples/shop. Needs the cluster that `./holdpoint demo` leaves up, curl and python3. Only opens changes,
+# and withdraws them again.
 # usage: bench/path.sh [ROUNDS] [RESOURCES…]
 set -euo pipefail
 here="$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)"
@@ -14,20 +14,33 @@ counts=("${@:-10}")
 admin="$cluster/kubeconfigs/client-holdpoint-admin"
 installer="$cluster/kubeconfigs/client-holdpoint-installer"
 agents=holdpoint-agents
-[ -e "$admin" ] || { echo "no cluster is up; run ./holdpoint demo --estate=plain first" >&2; exit 2; }
-newest() { ls -t "$cache"/tools/$1 2>/dev/null | head -1; }
-kubectl="$(newest 'kubernetes-*/kubectl')"
-tofu="$(newest 'opentofu-*/tofu')"
+[ -e "$admin" ] || { echo "no cluster is up; run ./holdpoint demo first" >&2; exit 2; }
+[ "$(cat "$cluster/estate")" = example ] || { echo "the cluster has no Gitea; run ./holdpoint demo --estate=example first" >&2; exit 2; }
+newest() { ls -dt "$cache"/tools/conda/$1 | head -1; }
+kubectl="$(newest 'kubernetes-client-*/bin/kubectl')"
+tofu="$(newest 'opentofu-*/bin/tofu')"
+gitea="$(newest 'gitea-*/bin/gitea')"
 work="$(mktemp -d)"
-gitea="$(command -v gitea || true)"
 . "$here/bench/atlantis.sh"
 trap 'atlantis_down; rm -rf "$work"' EXIT
 export KUBECONFIG="$work/agent"
-# A provider and its fake cloud would be measured along, and the bare engine has neither.
-if [ -n "$("$kubectl" --kubeconfig "$admin" get infrastructurestack shop -o 'jsonpath={.spec.providers}')" ]; then
-  echo "the cluster that is up has the estate of AWS; run ./holdpoint demo --estate=plain first" >&2
-  exit 2
-fi
+
+# Atlantis and the bare engine get the provider from a folder, the variables from the environment, and a local backend.
+mkdir -p "$work/mirror/registry.opentofu.org"
+cp -RL "$(newest 'terraform-provider-random-*/plugins/registry.terraform.io/hashicorp')" "$work/mirror/registry.opentofu.org/"
+printf 'provider_installation {
+  filesystem_mirror { path = "%s" }
+}
+' "$work/mirror" >"$work/tofurc"
+export TF_CLI_CONFIG_FILE="$work/tofurc" TF_VAR_db_password=not-a-secret TF_CLI_ARGS_plan=-var-file=staging.tfvars
+example() { # FOLDER
+  cp -R "$here/examples/shop/." "$1"
+  printf 'terraform {
+  backend "local" {}
+}
+' >"$1/live/staging/backend_override.tf"
+  (cd "$1/live/staging" && "$tofu" init >/dev/null && rm -r .terraform) # adds the provider's hash to the lock file
+}
 
 # The agent's own token, which only the installer may hand out, and nothing of the administrator's.
 token="$("$kubectl" --kubeconfig "$installer" create token claude -n "$agents" --duration 1h)"
@@ -40,7 +53,7 @@ server="$("$kubectl" --kubeconfig "$admin" config view --minify -o 'jsonpath={.c
 now() { date +%s%3N; }
 content() { printf 'resource "terraform_data" "bench" {\n  count = %s\n  input = count.index\n}\n' "$1"; }
 median() { sort -n | awk '{a[NR]=$1} END {print a[int((NR + 1) / 2)]}'; }
-spread() { sort -n | awk '{a[NR]=$1} END {print NR ? a[int((NR + 1) / 2)] " (" a[1] " to " a[NR] ")" : "no Gitea"}'; }
+spread() { sort -n | awk '{a[NR]=$1} END {print a[int((NR + 1) / 2)] " (" a[1] " to " a[NR] ")"}'; }
 
 ask() { # NAME COUNT
   cat <<EOF
@@ -50,12 +63,12 @@ metadata: {name: $1, namespace: $agents}
 spec:
   title: Bench
   reasoning: Measures how long a review takes.
-  stacks: [shop]
+  stacks: [staging]
   requester: system:serviceaccount:$agents:claude
   intent: {effects: [{effect: Create, atMost: 2000}]}
   source:
     files:
-      - path: stacks/shop/bench.tf
+      - path: live/staging/bench.tf
         operation: Create
         content: |
 $(content "$2" | sed 's/^/          /')
@@ -74,16 +87,24 @@ since() {
 }
 
 path() { # NAME COUNT -> one line of milliseconds
-  local start end
+  local start end follower line comment
   ask "$1" "$2" >"$work/$1.yaml"
+  : >"$work/comments"
+  # As for Atlantis, Gitea's log tells when it has stored a comment.
+  tail -n 0 -f "$cluster/guests/logs/gitea.log" > >(grep --line-buffered -oE 'completed (POST|PATCH) [^ ]*/comments[^ ]*' |
+    while IFS= read -r line; do echo "$(now) $line"; done >>"$work/comments") &
+  follower=$!
   start="$(now)"
   "$kubectl" create -f "$work/$1.yaml" >/dev/null
-  "$kubectl" wait -n "$agents" "ichg/$1" --for=jsonpath='{.status.phase}'=AwaitingApproval --timeout=180s >/dev/null
-  end="$(now)"
-  # The preview is the last that was pushed to the branch.
+  "$kubectl" wait -n "$agents" "ichg/$1" --for=jsonpath='{.status.pullRequest.reviewersRound}'=1 --timeout=180s >/dev/null
+  kill "$follower"
+  # The comment is created while the change is planned, and its first update brings the plan.
+  end="$({ grep -m 1 PATCH "$work/comments" || head -n 1 "$work/comments"; } | cut -d' ' -f1)"
+  comment="$("$kubectl" get -n "$agents" "ichg/$1" -o 'jsonpath={.status.pullRequest.url} {.status.pullRequest.comment}')"
+  curl -fsS --cacert "$cluster/pki/ca.crt" "${comment%%/shop/*}/api/v1/repos/shop/infra/issues/comments/${comment#* }" |
+    grep -F 'terraform_data.bench' >/dev/null || { echo "Holdpoint posted no plan for $1" >&2; exit 1; }
   echo "$((end - start)) $(since "$start" '/namespaces/holdpoint-runs-plan/jobs[^"]*","verb":"create"')" \
-    "$(since "$start" '/infrastructureplans[^"]*","verb":"create"')" \
-    "$(($(date -r "$cluster/git/infra.git/refs/heads/holdpoint/$agents/$1" +%s%3N) - start))"
+    "$(since "$start" '/infrastructureplans[^"]*","verb":"create"')"
   "$kubectl" patch -n "$agents" "ichg/$1" --type=merge -p '{"spec":{"withdrawal":{"reason":"The measurement is over."}}}' >/dev/null
   sleep 5 # what the attestor started for it ends
 }
@@ -105,22 +126,20 @@ ready() { # STACKS
 bare() { # COUNT
   local folder="$work/bare-$RANDOM" start
   mkdir "$folder"
-  cp "$here"/e2e/src/main/resources/demo/estate/stacks/shop/*.tf "$folder"
-  content "$1" >"$folder/bench.tf"
+  example "$folder"
+  content "$1" >"$folder/live/staging/bench.tf"
   start="$(now)"
-  (cd "$folder" && unset TF_CLI_CONFIG_FILE && "$tofu" init -backend=false && "$tofu" plan -out plan.tfplan && "$tofu" show -json plan.tfplan) >/dev/null
+  (cd "$folder/live/staging" && "$tofu" init && "$tofu" plan -out plan.tfplan && "$tofu" show -json plan.tfplan) >/dev/null
   echo $(($(now) - start))
 }
 
-if [ -n "$gitea" ]; then
-  atlantis_up
-  atlantis_path 10 >/dev/null # as ours, it has worked before
-fi
+atlantis_up
+atlantis_path 10 >/dev/null # as ours, it has worked before
 
 echo "load average $(cut -d' ' -f1-3 /proc/loadavg), $(nproc) processors, $rounds rounds, medians (and least to most) in ms since the client was started"
 echo
-echo "| resources | bare init + plan + show | Atlantis: comment | runs | plan Job made | plan stored | preview in Git | kubectl sees AwaitingApproval |"
-echo "|---|---|---|---|---|---|---|---|"
+echo "| resources | bare init + plan + show | Atlantis: comment | pods | plan Job made | plan stored | Holdpoint: comment |"
+echo "|---|---|---|---|---|---|---|"
 column() { awk -v n="$1" '{print $n}' "$work/path" | "${2:-median}"; }
 for stacks in 0 2; do
   standby "$stacks"
@@ -131,16 +150,14 @@ for stacks in 0 2; do
     for ((i = 1; i <= rounds; i++)); do
       ready "$stacks"
       bare "$count" >>"$work/bare"
-      if [ -n "$gitea" ]; then
-        atlantis_path "$count" >>"$work/atlantis"
-        sleep 2
-      fi
+      atlantis_path "$count" >>"$work/atlantis"
+      sleep 2
       path "bench-$count-$(now)" "$count" >>"$work/path"
     done
-    runs=$([ "$stacks" = 0 ] && echo "start when asked" || echo "stood by")
+    runs=$([ "$stacks" = 0 ] && echo "on demand" || echo "warm pool")
     made=$([ "$stacks" = 0 ] && column 2 || echo "before")
     echo "| $count | $(median <"$work/bare") | $(spread <"$work/atlantis") | $runs | $made | $(column 3) |" \
-      "$(column 4 spread) | $(column 1) |"
+      "$(column 1 spread) |"
   done
 done
 

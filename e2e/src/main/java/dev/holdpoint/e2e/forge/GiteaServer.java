@@ -190,8 +190,6 @@ if (!admin.isAnswered()) {
                 ENABLED = false
                 [cron.update_checker]
                 ENABLED = false
-                [log]
-                LEVEL = Warn
                 """.formatted(System.getProperty("user.name"), folder, address, port, tls.certificate(), tls.key());
     }
 }
