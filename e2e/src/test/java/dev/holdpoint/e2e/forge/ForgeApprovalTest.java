@@ -1,5 +1,6 @@
 package dev.holdpoint.e2e.forge;
 
+import dev.holdpoint.app.reconcile.ShopWorld;
 import dev.holdpoint.app.runner.ApplyGate;
 import dev.holdpoint.api.ApproverRoster;
 import java.util.ArrayList;
@@ -84,11 +85,7 @@ class ForgeApprovalTest extends OnGitea {
 
     @Test
     void a_stack_that_does_not_opt_in_ignores_reviews() throws IOException {
-        shop(settings -> {
-            if (settings instanceof InfrastructureStack stack) {
-                stack.getSpec().forgeReviews = null;
-            }
-        }).published();
+        shop(GiteaShop::tagsOnly).published();
         shop.approve("carl");
         shop.review("dora", "REQUEST_CHANGES", shop.status().plan.head);
 
@@ -168,6 +165,9 @@ class ForgeApprovalTest extends OnGitea {
 
         assertThat(afterCounting()).isEqualTo(Phase.AwaitingApproval);
         assertThat(shop.votes()).isEqualTo(Map.of("carl", "vote-too-early"));
+
+        shop.review("dora", "REQUEST_CHANGES", shop.status().plan.head);
+        assertThat(afterCounting()).as("a rejection counts whatever its time").isEqualTo(Phase.Rejected);
     }
 
     @Test
@@ -260,6 +260,30 @@ class ForgeApprovalTest extends OnGitea {
 
         shop.forgeTime = shop.forgeTime.plusSeconds(121);
         assertThat(shop.release()).isEqualTo(GO);
+    }
+
+    @Test
+    void the_attestor_releases_no_apply_without_an_open_pull_request_whatever_the_operator_says() throws IOException {
+        shop().roles.publish();
+        shop.roles.vote("ada", 1, "approve");
+        assertThat(afterCounting()).isEqualTo(Phase.AwaitingApproval);
+        shop.roles.syncPullRequest();
+        assertThat(afterCounting()).isEqualTo(Phase.Approved);
+
+        shop.review("dora", "REQUEST_CHANGES", shop.status().plan.head);
+        shop.gitea.user("dora").send("PATCH", shop.pull(), Map.of("state", "closed"));
+        shop.roles.name(ShopAtWork.POD);
+
+        assertThat(intent()).isEmpty();
+        assertThat(shop.world.scene(shop.roles.change()).history().recorded(ShopWorld.UID, 1).rejected()).containsExactly("dora");
+    }
+
+    @Test
+    void a_signed_rejection_is_recorded_while_the_forge_is_down() throws IOException {
+        shop().published().proxy.failWith = 503;
+        shop.roles.vote("ada", 1, "reject");
+
+        assertThat(afterCounting()).isEqualTo(Phase.Rejected);
     }
 
     private Optional<String> intent() {

@@ -115,6 +115,13 @@ final class GiteaShop implements AutoCloseable {
         }
     }
 
+    /** Takes the stack's opt-in to forge reviews back. */
+    static void tagsOnly(HasMetadata settings) {
+        if (settings instanceof InfrastructureStack stack) {
+            stack.getSpec().forgeReviews = null;
+        }
+    }
+
     /** The agent's change, planned and on its pull request. */
     GiteaShop published() {
         roles.publish();

@@ -184,7 +184,7 @@ class PullRequestTest extends OnGitea {
 
         assertThat(shop.status().phase).isEqualTo(Phase.Withdrawn);
         assertThat(shop.status().message).contains("merged by hand before the apply", revert);
-        assertThat(shop.comment().replace('\n', ' ')).contains(revert);
+        assertThat(shop.comment().replaceAll("\\s+", " ")).contains(revert);
         assertThat(shop.world.kube.client().v1().events().inNamespace("agents").list().getItems())
                 .filteredOn(event -> event.getReason().equals("Alarm"))
                 .extracting(Event::getMessage)
@@ -195,7 +195,7 @@ class PullRequestTest extends OnGitea {
 
     @Test
     void planning_goes_on_while_the_forge_is_down_and_lost_answers_duplicate_nothing() throws IOException {
-        shop().proxy.failWith = 502;
+        shop(GiteaShop::tagsOnly).proxy.failWith = 502;
         shop.published().roles.attest();
         assertThat(shop.status().phase).isEqualTo(Phase.AwaitingApproval);
         assertThat(shop.status().message).contains("pull request: ", "HTTP 502; Holdpoint retries");

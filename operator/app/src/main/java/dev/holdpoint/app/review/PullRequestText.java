@@ -16,12 +16,11 @@ import java.util.stream.Stream;
 
 /**
  * The title, description and comment of a change's pull request. Text from the requester, the engine or the repository appears only
- * in code spans and fences, indented where a line could otherwise start with a slash command.
+ * in code spans and fences.
  */
 public final class PullRequestText {
     private static final String REVIEW_MARKER = "<!-- holdpoint review -->\n";
     private static final int MAX_TITLE = 160;
-    private static final int LINE_WIDTH = 100;
     private static final int MAX_FINDINGS = 20;
     private static final int MAX_IGNORED = 10;
 
@@ -198,17 +197,7 @@ public final class PullRequestText {
         return out + (more > 0 ? "\n" + more + " more findings are in the change's status.\n" : "");
     }
 
-    /** Forges do not wrap code blocks, so long lines are wrapped here. */
     private static String block(String text) {
-        String wrapped = SafeText.lines(Objects.requireNonNullElse(text, ""))
-                .lines()
-                .map(line -> line.length() <= LINE_WIDTH
-                        ? line
-                        : line.replaceAll("(.{1," + LINE_WIDTH + "})(?: +|$)", "$1\n")
-                                .stripTrailing())
-                .flatMap(String::lines)
-                .map(line -> line.startsWith("/") ? " " + line : line)
-                .collect(Collectors.joining("\n"));
-        return SafeText.fenced(wrapped);
+        return SafeText.fenced(Objects.requireNonNullElse(text, ""));
     }
 }

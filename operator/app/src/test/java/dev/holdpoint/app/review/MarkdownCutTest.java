@@ -4,8 +4,7 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 class MarkdownCutTest {
-    private static final String REVIEW = "## Verdict\n\n### Destroyed\n\n<details><summary>More</summary>\n\n````diff\n"
-            + "- ```\n</details>\n" + "+ line\n".repeat(40) + "````\n\n</details>\n\n### Notes\n" + "Harmless.\n".repeat(9);
+    private static final String REVIEW = "## Verdict\n\n### Destroyed\n\n<details><summary>More</summary>\n\n  ````diff\n" + "- ```\n</details>\n" + "+ line\n".repeat(40) + "  ````\n\n</details>\n\n### Notes\n" + "Harmless.\n".repeat(9);
 
     @Test
     void a_review_that_fits_is_unchanged() {

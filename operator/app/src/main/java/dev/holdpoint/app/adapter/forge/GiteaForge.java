@@ -252,6 +252,7 @@ public final class GiteaForge implements Forge {
     private List<JsonNode> all(String path) {
         List<JsonNode> rows = new ArrayList<>();
         long largest = 0;
+long before = -1;
         for (int page = 1; page <= MAX_PAGES; page++) {
             RestClient.Response response =
                     api.get(path + (path.contains("?") ? "&" : "?") + "limit=" + PAGE_SIZE + "&page=" + page);
@@ -259,6 +260,11 @@ public final class GiteaForge implements Forge {
             list.forEach(rows::add);
             largest = Math.max(largest, list.size());
             long total = response.headers().firstValueAsLong("X-Total-Count").orElse(-1);
+            if (page > 1 && total != before) {
+                // Rows have moved between pages, so one may have been skipped.
+                throw new Unavailable("the forge's list changed while it was read; Holdpoint retries");
+            }
+            before = total;
             long covered = page * (largest == 0 ? PAGE_SIZE : largest);
             if (total < 0 ? list.isEmpty() : covered >= total && (rows.size() >= total || list.isEmpty())) {
                 return rows;

@@ -167,18 +167,22 @@ final class AttestObserver {
     }
 
     private Optional<RoundJudge.Counted> late(Scene scene, InfrastructurePlan plan, Facts facts) {
+        boolean release = isRelease(facts);
+        ReviewReader.Reading reading = release ? reviews.now(scene, plan) : reviews.ifUpdated(scene, plan);
         Optional<RoundJudge.Counted> late = facts.order
                 .flatMap(order -> scene.history().approval(new PlanApproved.Place(scene.stack(), order)))
                 .map(approved -> parts.judge()
                         .late(
                                 scene,
                                 approved,
-                                isRelease(facts) ? reviews.now(scene, plan) : reviews.ifUpdated(scene, plan),
-                                scene.history().timeOfNext(ports.clock().instant())));
+                                reading.reviews(), scene.history().timeOfNext(ports.clock().instant())));
         facts.unrecorded = late.map(
                         counted -> counted.unrecorded(scene.history().recorded(scene.uid(), facts.round))
                                 .size())
                 .orElse(0);
+        if (release && facts.unrecorded == 0) {
+            reading.demandComplete();
+        }
         return late;
     }
 
@@ -224,13 +228,13 @@ final class AttestObserver {
         Optional<RoundJudge.Counted> votes = Optional.empty();
         if (preview.isPresent()) {
             facts.derived = parts.judge().compare(scene, standing.get(), plan.get(), preview.get());
-            RoundJudge.Counted count = parts.judge()
+            ReviewReader.Reading reading = reviews.now(scene, plan.get());
+RoundJudge.Counted count = parts.judge()
                     .count(
                             scene,
                             standing.get(),
                             sources.get(),
-                            preview.get(),
-                            reviews.now(scene, plan.get()),
+                            preview.get(), reading.reviews(),
                             scene.history().timeOfNext(ports.clock().instant()));
             facts.unrecorded = count.unrecorded(scene.history().recorded(scene.uid(), facts.round))
                     .size();
@@ -240,6 +244,9 @@ final class AttestObserver {
                     .<BallotView>map(cover -> new BallotView.Covered(cover.words()))
                     .orElseGet(() -> view(count.votes().ballot(), required));
             facts.heldBack = isGiven(facts.ballot) ? heldBack(scene, preview.get()) : Optional.empty();
+            if (facts.unrecorded == 0 && facts.derived instanceof Derived.Same && !(facts.ballot instanceof BallotView.Denied)) {
+                reading.demandComplete();
+            }
             votes = Optional.of(count);
         }
         return new AttestSeen(facts.snapshot(), scene.change(), Optional.of(scene), standing, plan, preview, votes);

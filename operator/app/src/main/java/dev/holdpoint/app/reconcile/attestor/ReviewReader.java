@@ -22,8 +22,6 @@ import org.slf4j.LoggerFactory;
 
 /** Reads the reviews of a change's pull request with the attestor's own token. */
 final class ReviewReader {
-    private static final Logger LOG = LoggerFactory.getLogger(ReviewReader.class);
-
     private final Forges forges;
     private final ForgePoller poller;
 
@@ -51,45 +49,62 @@ final class ReviewReader {
     }
 
     /**
-     * The reviews as they are now. The number in the status is the controller's word, so the pull request must prove to be the open
-     * one of this change's branch.
+     * The reviews to count.
      *
-     * @throws Unavailable if the forge does not answer: an unread review may be a rejection
+     * @param obstacle why nothing may be approved or released on them: an unread review may be a rejection. Votes can still be
+     *     recorded, so that a rejection by signed tag is kept during an outage.
      */
-    RoundReviews now(Scene scene, InfrastructurePlan plan) {
-        PullRequestStatus status = scene.change().getStatus().pullRequest;
-        if (!scene.settings().countsReviews() || status == null || status.number == null) {
-            return RoundReviews.live(List.of(), plan);
+    record Reading(RoundReviews reviews, Optional<RuntimeException> obstacle) {
+        void demandComplete() {
+            obstacle.ifPresent(why -> {
+                throw why;
+            });
         }
-        Forge forge = forges.of(scene.settings().repository());
-        poller.watch(scene.change(), forge, status.number);
-        updated.forget(scene.uid());
-        Optional<Forge.PullRequest> open =
-                forge.get(status.number).filter(found -> found.state() == PullRequestState.Open);
-        if (open.isEmpty()) {
-            return RoundReviews.live(List.of(), plan);
-        }
-        String head = RoundDerivation.branch(scene.change());
-        String base = scene.settings().repository().getSpec().baseBranch;
-        if (!open.get().head().equals(head) || !open.get().base().equals(base)) {
-            throw new Stalled("pull request " + status.number + " does not merge " + head + " into " + base
-                    + ", so its reviews are not counted; change its target branch back, or withdraw the change");
-        }
-        return RoundReviews.live(forge.reviews(status.number), plan);
     }
 
-    /** For an approved change that waits: the forge is asked only after an update, and its outage stops nothing yet. */
-    RoundReviews ifUpdated(Scene scene, InfrastructurePlan plan) {
-        if (updated.get(scene.uid()).isPresent()) {
-            try {
-                return now(scene, plan);
-            } catch (Unavailable | Stalled e) {
-                LOG.warn(
-                        "change={} reviews not read: {}",
-                        scene.change().getMetadata().getName(),
-                        e.getMessage());
-            }
+    /** The reviews as the forge has them now or, if it cannot tell, as the ledger has them. */
+    Reading now(Scene scene, InfrastructurePlan plan) {
+        if (!scene.settings().countsReviews()) {
+            return new Reading(RoundReviews.live(List.of(), plan), Optional.empty());
         }
-        return RoundReviews.recorded(scene, plan);
+        updated.forget(scene.uid());
+        try {
+            return read(scene, plan);
+        } catch (Unavailable | Stalled e) {
+            updated.put(scene.uid(), true);
+            return new Reading(RoundReviews.recorded(scene, plan), Optional.of(e));
+        }
+    }
+
+    /** The number in the status is the controller's word, so the pull request must prove to be that of this change's branch. */
+    private Reading read(Scene scene, InfrastructurePlan plan) {
+        long number = watch(scene).orElseThrow(() -> new Unavailable("reviews are counted once the pull request is open"));
+        Forge forge = forges.of(scene.settings().repository());
+        String head = RoundDerivation.branch(scene.change());
+        String base = scene.settings().repository().getSpec().baseBranch;
+        Forge.PullRequest pull = forge.get(number).orElseThrow(() -> ended(number));
+        if (!pull.head().equals(head) || !pull.base().equals(base)) {
+            throw new Stalled("pull request " + number + " does not merge " + head + " into " + base
+                    + ", so its reviews are not counted; change its target branch back, or withdraw the change");
+        }
+        return new Reading(
+                RoundReviews.live(forge.reviews(number), plan),
+                pull.state() == PullRequestState.Open ? Optional.empty() : Optional.of(ended(number)));
+    }
+
+    private static Unavailable ended(long number) {
+        return new Unavailable("pull request " + number + " is no longer open; the operator withdraws the change");
+    }
+
+    private Optional<Long> watch(Scene scene) {
+        Optional<Long> number = Optional.ofNullable(scene.change().getStatus().pullRequest).map(pull -> pull.number);
+        number.ifPresent(it -> poller.watch(scene.change(), forges.of(scene.settings().repository()), it));
+        return number;
+    }
+
+    /** For an approved change that is reconciled twice a second: the forge is asked only after an update. */
+    Reading ifUpdated(Scene scene, InfrastructurePlan plan) {
+        boolean unchanged = scene.settings().countsReviews() && updated.get(scene.uid()).isEmpty() && poller.renew(scene.change());
+        return unchanged ? new Reading(RoundReviews.recorded(scene, plan), Optional.empty()) : now(scene, plan);
     }
 }

@@ -17,16 +17,16 @@ final class PullRequestWait {
     /** The decision to wait instead; empty if the step may be taken. */
     static Optional<Decision<Step>> before(Decision<Step> decision, Snapshot seen, Scene scene) {
         PullRequestStatus pull = scene.change().getStatus().pullRequest;
-        if (pull == null || !scene.settings().hasForge()) {
+        if (!scene.settings().hasForge()) {
             return Optional.empty();
         }
         // Somebody may have closed it to stop the apply.
-        if (decision.step() instanceof Step.StartApply && pull.problem != null) {
+        if (decision.step() instanceof Step.StartApply && (pull == null || pull.problem != null)) {
             return Optional.of(new Decision<>(
                     new Step.Wait(), "approved; the apply waits until the pull request can be read", Actor.HOLDPOINT));
         }
         // Deleting the branch closes the pull request, which can then no longer be marked as merged.
-        if (decision.step() instanceof Step.CleanUp && pull.state == PullRequestState.Open) {
+        if (decision.step() instanceof Step.CleanUp && pull != null && pull.state == PullRequestState.Open) {
             Actor next = decision.next() == Actor.NOBODY ? Actor.HOLDPOINT : decision.next();
             return Optional.of(new Decision<>(new Step.Wait(), Flow.outcome(seen), next));
         }

@@ -1,5 +1,6 @@
 package dev.holdpoint.app.reconcile.gate;
 
+import dev.holdpoint.app.reconcile.Withdrawals;
 import dev.holdpoint.api.ChangePolicy;
 import dev.holdpoint.api.ChangeStatus;
 import dev.holdpoint.api.OrderStatus;
@@ -216,6 +217,10 @@ final class OrderGate implements ApplyGate {
                                     Optional.of(intent.get().pod()),
                                     subject.podUid())
                             .orElse(null);
+                }
+                if (readsForge && Withdrawals.reason(sight.change()).isPresent()) {
+                    // The attestor names no pod once the pull request is closed.
+                    return null;
                 }
             } catch (Unavailable e) {
                 // Asked again, as long as the attestor may take.

@@ -48,6 +48,12 @@ public final class ForgePoller implements Runnable {
                 new Watched(Outlines.of(change), forge, number, clock.instant().plus(WATCHED_FOR)));
     }
 
+    /** Keeps watching a change; returns false if it is not watched. */
+    public boolean renew(InfrastructureChange change) {
+        Instant until = clock.instant().plus(WATCHED_FOR);
+        return watched.computeIfPresent(change.getMetadata().getUid(), (uid, one) -> new Watched(one.change(), one.forge(), one.number(), until)) != null;
+    }
+
     public void forget(InfrastructureChange change) {
         watched.remove(change.getMetadata().getUid());
     }
