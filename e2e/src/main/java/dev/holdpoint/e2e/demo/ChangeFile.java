@@ -4,7 +4,8 @@ import dev.holdpoint.e2e.cluster.TextFile;
 import java.nio.file.Path;
 
 /** An {@code InfrastructureChange} as an agent writes it: one file replaced, inline. */
-record ChangeFile(String name, String stack, String title, String reasoning, String intent, String path, String content) {
+record ChangeFile(
+        String name, String stack, String title, String reasoning, String intent, String path, String content) {
     /** For the stack shop. */
     ChangeFile(String name, String title, String reasoning, String intent, String path, String content) {
         this(name, "shop", title, reasoning, intent, path, content);
@@ -32,7 +33,7 @@ record ChangeFile(String name, String stack, String title, String reasoning, Str
                         operation: Replace
                         content: |
                 %s""".formatted(
-                        name, quoted(title), quoted(reasoning), stack, requester, intent.indent(2), path, content.indent(10));
+                name, quoted(title), quoted(reasoning), stack, requester, intent.indent(2), path, content.indent(10));
     }
 
     private static String quoted(String text) {

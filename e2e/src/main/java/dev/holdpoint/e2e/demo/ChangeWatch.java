@@ -1,8 +1,8 @@
 package dev.holdpoint.e2e.demo;
 
-import java.util.function.BooleanSupplier;
 import java.time.Duration;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 
 /** Follows changes in the cluster, for a demo that must stop with an explanation when one does not go on. */
 record ChangeWatch(Kube admin, Show show) {
@@ -27,16 +27,16 @@ record ChangeWatch(Kube admin, Show show) {
     void await(String change, String what, BooleanSupplier done, Set<String> hopeless) {
         Polling.until(PATIENCE, () -> done.getAsBoolean() || hopeless.contains(phase(change)));
         if (!done.getAsBoolean()) {
-            show.typed(
-                    "anybody",
-                    "kubectl get ichg " + change + " -o jsonpath='{.status}'",
-                    admin.status(change, ""));
-            throw new IllegalStateException("the change " + change + " did not " + what + ": " + admin.status(change, ".message"));
+            show.typed("anybody", "kubectl get ichg " + change + " -o jsonpath='{.status}'", admin.status(change, ""));
+            throw new IllegalStateException(
+                    "the change " + change + " did not " + what + ": " + admin.status(change, ".message"));
         }
     }
 
     /** One value of a stack's StackState; empty when it is not there. */
     String state(String stack, String path) {
-        return admin.attempt("get", "sstate", "-n", "holdpoint-state", stack, "-o", "jsonpath={.status" + path + "}").output().strip();
+        return admin.attempt("get", "sstate", "-n", "holdpoint-state", stack, "-o", "jsonpath={.status" + path + "}")
+                .output()
+                .strip();
     }
 }

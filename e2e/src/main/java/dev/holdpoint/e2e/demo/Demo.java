@@ -25,7 +25,7 @@ public final class Demo {
         this.agent = Agent.of(site, admin);
         this.reviewers = new Reviewers(site, show);
         this.script = Script.of(admin);
- this.changes = new ChangeWatch(admin, show);
+        this.changes = new ChangeWatch(admin, show);
     }
 
     /**

@@ -1,23 +1,23 @@
 package dev.holdpoint.e2e.demo;
 
-import dev.holdpoint.e2e.install.ExampleShop;
-import dev.holdpoint.e2e.cluster.GoTool;
-import java.util.stream.Stream;
 import dev.holdpoint.e2e.aws.FakeAws;
 import dev.holdpoint.e2e.cluster.Cache;
 import dev.holdpoint.e2e.cluster.ClusterTrouble;
+import dev.holdpoint.e2e.cluster.GoTool;
 import dev.holdpoint.e2e.cluster.GoTools;
 import dev.holdpoint.e2e.cluster.LocalCluster;
 import dev.holdpoint.e2e.cluster.Pods;
 import dev.holdpoint.e2e.cluster.Progress;
 import dev.holdpoint.e2e.cluster.Providers;
 import dev.holdpoint.e2e.cluster.TextFile;
+import dev.holdpoint.e2e.install.ExampleShop;
 import dev.holdpoint.e2e.install.LocalInstallation;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -43,8 +43,8 @@ public final class DemoCommand implements Callable<Integer> {
             defaultValue = "auto",
             description =
                     "What to show: example (examples/shop, with pull requests on Gitea), plain (signed tags and denied attacks,"
-+ " without a forge), aws (the same with the real AWS provider against a fake AWS, where this machine"
-+ " has it unpacked), or auto (the first of example, aws and plain that is possible; the default).")
+                            + " without a forge), aws (the same with the real AWS provider against a fake AWS, where this machine"
+                            + " has it unpacked), or auto (the first of example, aws and plain that is possible; the default).")
     private Material estate;
 
     @Option(names = "--record", description = "Writes what is shown to docs/demo.md.")
@@ -77,7 +77,9 @@ public final class DemoCommand implements Callable<Integer> {
             providers.cluster(name, null).down();
             installation.forget();
         }
-        TextFile.write(kept, (example.isPresent() ? Material.EXAMPLE : aws.isPresent() ? Material.AWS : Material.PLAIN).toString());
+        TextFile.write(
+                kept,
+                (example.isPresent() ? Material.EXAMPLE : aws.isPresent() ? Material.AWS : Material.PLAIN).toString());
         // A stopped cluster gives its place up; the next one takes whichever is free.
         LocalCluster cluster = providers.cluster(name, null);
         cluster.up(installation);
@@ -85,11 +87,13 @@ public final class DemoCommand implements Callable<Integer> {
         Show show = new Show(out);
         Path folder = cache.folder("clusters", name, "demo");
         Site site = Site.of(cluster, installation, tools, root.resolve("holdpoint"), folder, aws);
-        int failures = example.map(shop -> new ExampleDemo(site, shop, new ExistingState(root, cache, progress), show).play())
+        int failures = example.map(
+                        shop -> new ExampleDemo(site, shop, new ExistingState(root, cache, progress), show).play())
                 .orElseGet(() -> new Demo(site, show).play());
         summary(out, cluster, site.kubectl(), failures);
         example.map(shop -> shop.gitea(cluster))
-                .ifPresent(gitea -> out.println("To review a change yourself, log in at " + gitea.url() + " as ben, password " + gitea.password("ben") + "."));
+                .ifPresent(gitea -> out.println("To review a change yourself, log in at " + gitea.url()
+                        + " as ben, password " + gitea.password("ben") + "."));
         if (record) {
             TextFile.write(root.resolve("docs/demo.md"), "# The demo, recorded\n" + show.transcript());
         }
@@ -100,7 +104,7 @@ public final class DemoCommand implements Callable<Integer> {
     enum Material {
         AUTO("auto"),
         EXAMPLE("example"),
-AWS("aws"),
+        AWS("aws"),
         PLAIN("plain");
 
         private final String word;
@@ -124,7 +128,10 @@ AWS("aws"),
                         "the demo's cluster has the estate " + there.get() + ", and --fast keeps it",
                         "Leave out --estate, or leave out --fast for a new cluster.");
             }
-            return Stream.of(EXAMPLE, AWS).filter(it -> it.word.equals(there.get())).findFirst().orElse(PLAIN);
+            return Stream.of(EXAMPLE, AWS)
+                    .filter(it -> it.word.equals(there.get()))
+                    .findFirst()
+                    .orElse(PLAIN);
         }
 
         @Override
@@ -142,7 +149,9 @@ AWS("aws"),
             return Optional.of(new ExampleShop(root, cache, name, progress));
         }
         if (estate == Material.EXAMPLE) {
-            throw new ClusterTrouble("--estate=example is not possible here: " + missing.get(), "Install micromamba, or use --estate=plain.");
+            throw new ClusterTrouble(
+                    "--estate=example is not possible here: " + missing.get(),
+                    "Install micromamba, or use --estate=plain.");
         }
         progress.say("The demo runs without pull requests, because " + missing.get() + ".");
         return Optional.empty();

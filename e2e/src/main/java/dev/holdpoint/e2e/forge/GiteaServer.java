@@ -1,23 +1,23 @@
 package dev.holdpoint.e2e.forge;
 
-import dev.holdpoint.e2e.cluster.Authority;
-import java.util.Base64;
-import dev.holdpoint.e2e.cluster.ClusterTrouble;
-import dev.holdpoint.e2e.cluster.Daemons;
-import java.time.Duration;
-import java.nio.file.Files;
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.holdpoint.app.adapter.git.Trust;
+import dev.holdpoint.e2e.cluster.Authority;
+import dev.holdpoint.e2e.cluster.ClusterTrouble;
+import dev.holdpoint.e2e.cluster.Command;
+import dev.holdpoint.e2e.cluster.Daemons;
+import dev.holdpoint.e2e.cluster.TextFile;
+import dev.holdpoint.e2e.cluster.Wait;
+import java.net.http.HttpClient;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.Base64;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
-import java.nio.file.Path;
-import java.nio.charset.StandardCharsets;
-import dev.holdpoint.e2e.cluster.TextFile;
-import dev.holdpoint.app.adapter.git.Trust;
-import dev.holdpoint.e2e.cluster.Wait;
-import dev.holdpoint.e2e.cluster.Command;
-import java.net.http.HttpClient;
-import java.security.SecureRandom;
-import java.util.HexFormat;
 
 /** A Gitea process with SQLite and TLS, all of it in one folder. Public repositories are readable without a login. */
 public final class GiteaServer {
@@ -39,7 +39,10 @@ public final class GiteaServer {
         this.authority = authority;
         this.address = address;
         this.port = port;
-        this.http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).sslContext(Trust.context(caBundle())).build();
+        this.http = HttpClient.newBuilder()
+                .version(HttpClient.Version.HTTP_1_1)
+                .sslContext(Trust.context(caBundle()))
+                .build();
     }
 
     /** Host and port, as a roster names the forge. */
@@ -63,12 +66,25 @@ public final class GiteaServer {
     /** Starts it, unless it runs already, and returns when it answers. */
     public void start(Path program, Daemons daemons) {
         if (daemons.alive(DAEMON).isEmpty()) {
-            String settings = TextFile.write(folder.resolve("app.ini"), settings()).toString();
+            String settings =
+                    TextFile.write(folder.resolve("app.ini"), settings()).toString();
             if (!Files.exists(tokenFile(ADMIN))) {
                 Command.of(program.toString(), "-c", settings, "migrate").run();
                 String created = Command.of(
-                                program.toString(), "-c", settings, "admin", "user", "create", "--admin", "--username", ADMIN,
-                                "--email", ADMIN + "@shop.example", "--password", password(ADMIN), "--must-change-password=false",
+                                program.toString(),
+                                "-c",
+                                settings,
+                                "admin",
+                                "user",
+                                "create",
+                                "--admin",
+                                "--username",
+                                ADMIN,
+                                "--email",
+                                ADMIN + "@shop.example",
+                                "--password",
+                                password(ADMIN),
+                                "--must-change-password=false",
                                 "--access-token")
                         .run()
                         .strip();
@@ -77,8 +93,11 @@ public final class GiteaServer {
             daemons.start(DAEMON, List.of(program.toString(), "-c", settings, "web"), Map.of());
         }
         GiteaUser admin = admin();
-        Wait.until("Gitea answers", READY_WITHIN, () -> admin.isAnswered() || daemons.alive(DAEMON).isEmpty());
-if (!admin.isAnswered()) {
+        Wait.until(
+                "Gitea answers",
+                READY_WITHIN,
+                () -> admin.isAnswered() || daemons.alive(DAEMON).isEmpty());
+        if (!admin.isAnswered()) {
             throw new ClusterTrouble("Gitea did not start on " + host(), "Its log is " + daemons.log(DAEMON) + ".");
         }
     }
@@ -95,9 +114,19 @@ if (!admin.isAnswered()) {
     /** An ordinary account, created when it is first asked for.  */
     public synchronized GiteaUser user(String name) {
         if (!Files.exists(tokenFile(name))) {
-            admin().post("/admin/users", Map.of(
-                    "username", name, "email", name + "@shop.example", "password", password(name), "must_change_password", false));
-            String basic = Base64.getEncoder().encodeToString((name + ":" + password(name)).getBytes(StandardCharsets.UTF_8));
+            admin().post(
+                            "/admin/users",
+                            Map.of(
+                                    "username",
+                                    name,
+                                    "email",
+                                    name + "@shop.example",
+                                    "password",
+                                    password(name),
+                                    "must_change_password",
+                                    false));
+            String basic =
+                    Base64.getEncoder().encodeToString((name + ":" + password(name)).getBytes(StandardCharsets.UTF_8));
             JsonNode token = new GiteaUser(http, url(), name, "Basic " + basic)
                     .post("/users/" + name + "/tokens", Map.of("name", "holdpoint", "scopes", scopes(name)));
             TextFile.write(tokenFile(name), token.path("sha1").asText());

@@ -1,15 +1,15 @@
 package dev.holdpoint.e2e.forge;
 
-import java.time.Duration;
-import java.io.IOException;
 import com.fasterxml.jackson.databind.JsonNode;
-import java.util.Map;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import java.net.URI;
+import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.time.Duration;
+import java.util.Map;
 
 /** One account that calls Gitea's API, as a person's clicks would. It shares no code with Holdpoint's own adapter. */
 public final class GiteaUser {
@@ -43,7 +43,9 @@ public final class GiteaUser {
      * @param event APPROVED, REQUEST_CHANGES or COMMENT
      */
     public long review(String pull, String event, String commit, String text) {
-        return post(pull + "/reviews", Map.of("event", event, "commit_id", commit, "body", text)).path("id").asLong();
+        return post(pull + "/reviews", Map.of("event", event, "commit_id", commit, "body", text))
+                .path("id")
+                .asLong();
     }
 
     public JsonNode get(String path) {
@@ -58,7 +60,8 @@ public final class GiteaUser {
     public JsonNode send(String method, String path, Map<String, ?> body) {
         HttpResponse<String> response = attempt(method, path, body);
         if (response.statusCode() / 100 != 2) {
-            throw new IllegalStateException(name + ": " + method + " " + path + " gave " + response.statusCode() + ": " + response.body());
+            throw new IllegalStateException(
+                    name + ": " + method + " " + path + " gave " + response.statusCode() + ": " + response.body());
         }
         try {
             return JSON.readTree(response.body());
@@ -72,7 +75,12 @@ public final class GiteaUser {
         return exchange(HttpRequest.newBuilder(URI.create(url + "/api/v1" + path))
                 .header("Authorization", authorization)
                 .header("Content-Type", "application/json")
-                .method(method, body == null ? HttpRequest.BodyPublishers.noBody() : HttpRequest.BodyPublishers.ofString(JSON.valueToTree(body).toString())));
+                .method(
+                        method,
+                        body == null
+                                ? HttpRequest.BodyPublishers.noBody()
+                                : HttpRequest.BodyPublishers.ofString(
+                                        JSON.valueToTree(body).toString())));
     }
 
     /** A web page as a visitor gets it who is not logged in. */

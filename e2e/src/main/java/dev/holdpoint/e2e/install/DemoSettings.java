@@ -50,7 +50,7 @@ final class DemoSettings {
      * @param templates one YAML document each, the roster first
      */
     DemoSettings(Kubectl installer, Path people, Map<String, String> values, List<String> templates) {
-this.templates = List.copyOf(templates);
+        this.templates = List.copyOf(templates);
         this.installer = installer;
         this.people = people;
         this.values = Map.copyOf(values);
@@ -68,8 +68,8 @@ this.templates = List.copyOf(templates);
         List<String> fresh = new ArrayList<>();
         List<String> changed = new ArrayList<>();
         for (String template : templates) {
-Kind kind = kind(template);
-Optional<CustomResource<?, ?>> wanted = changed(kind, read(template), there);
+            Kind kind = kind(template);
+            Optional<CustomResource<?, ?>> wanted = changed(kind, read(template), there);
             wanted.ifPresent(object ->
                     (existing(kind, object, there).isPresent() ? changed : fresh).add(Serialization.asYaml(object)));
         }
@@ -102,7 +102,10 @@ Optional<CustomResource<?, ?>> wanted = changed(kind, read(template), there);
         byte[] canonical = texts.document(object).canonical();
         List<String> signatures = new ArrayList<>();
         List<String> signers = genesis && object instanceof ApproverRoster roster
-                ? roster.getSpec().people.stream().filter(person -> person.keys != null).map(person -> person.name).toList()
+                ? roster.getSpec().people.stream()
+                        .filter(person -> person.keys != null)
+                        .map(person -> person.name)
+                        .toList()
                 : List.of("ada");
         for (String name : signers) {
             signatures.add(signature(Person.in(people, name), canonical));

@@ -1,27 +1,27 @@
 package dev.holdpoint.e2e.install;
 
 import dev.holdpoint.e2e.cluster.Cache;
-import java.util.stream.Collectors;
+import dev.holdpoint.e2e.cluster.Command;
 import dev.holdpoint.e2e.cluster.Daemons;
 import dev.holdpoint.e2e.cluster.FileTree;
-import java.nio.file.Files;
-import dev.holdpoint.e2e.forge.GiteaServer;
 import dev.holdpoint.e2e.cluster.GoTool;
 import dev.holdpoint.e2e.cluster.GoTools;
-import java.util.HashMap;
-import java.io.IOException;
-import java.util.List;
 import dev.holdpoint.e2e.cluster.LocalCluster;
-import java.util.Map;
-import java.nio.file.Path;
 import dev.holdpoint.e2e.cluster.Progress;
-import java.util.stream.Stream;
 import dev.holdpoint.e2e.cluster.TextFile;
-import java.io.UncheckedIOException;
-import dev.holdpoint.e2e.cluster.Command;
-import dev.holdpoint.e2e.demo.Person;
+import dev.holdpoint.e2e.forge.GiteaServer;
 import dev.holdpoint.e2e.registry.CondaProvider;
 import dev.holdpoint.e2e.registry.LocalRegistry;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** What a team has before it installs Holdpoint: the repository of {@code examples/shop} on a Gitea, and a provider registry. */
 public final class ExampleShop {
@@ -47,7 +47,8 @@ public final class ExampleShop {
     }
 
     public GiteaServer gitea(LocalCluster cluster) {
-        return new GiteaServer(cache.folder("clusters", name, "gitea"), cluster.authority(), cluster.nodeAddress(), PORT);
+        return new GiteaServer(
+                cache.folder("clusters", name, "gitea"), cluster.authority(), cluster.nodeAddress(), PORT);
     }
 
     String gitUrl(LocalCluster cluster) {
@@ -72,37 +73,74 @@ public final class ExampleShop {
         if (Files.exists(gitea.repositoryFolder("shop", "infra"))) {
             return;
         }
-        gitea.createRepository("shop", "infra", Stream.concat(Stream.of("operator", "attestor"), PEOPLE.stream()).toList());
+        gitea.createRepository(
+                "shop",
+                "infra",
+                Stream.concat(Stream.of("operator", "attestor"), PEOPLE.stream())
+                        .toList());
         String repository = "/repos/" + REPOSITORY;
-        gitea.admin().send("PUT", repository + "/collaborators/" + gitea.user("reader").name(), Map.of("permission", "read"));
+        gitea.admin()
+                .send(
+                        "PUT",
+                        repository + "/collaborators/" + gitea.user("reader").name(),
+                        Map.of("permission", "read"));
         push(cluster, gitea);
-        gitea.admin().post(repository + "/branch_protections", Map.of(
-                "rule_name", "main",
-                "enable_push", true,
-                "enable_push_whitelist", true,
-                "push_whitelist_usernames", List.of("operator"),
-                "enable_status_check", true,
-                "status_check_contexts", List.of("holdpoint")));
-        gitea.admin().post(repository + "/branch_protections", Map.of(
-                "rule_name", "holdpoint-ledger",
-                "enable_push", true,
-                "enable_push_whitelist", true,
-                "push_whitelist_usernames", List.of("attestor")));
+        gitea.admin()
+                .post(
+                        repository + "/branch_protections",
+                        Map.of(
+                                "rule_name",
+                                "main",
+                                "enable_push",
+                                true,
+                                "enable_push_whitelist",
+                                true,
+                                "push_whitelist_usernames",
+                                List.of("operator"),
+                                "enable_status_check",
+                                true,
+                                "status_check_contexts",
+                                List.of("holdpoint")));
+        gitea.admin()
+                .post(
+                        repository + "/branch_protections",
+                        Map.of(
+                                "rule_name",
+                                "holdpoint-ledger",
+                                "enable_push",
+                                true,
+                                "enable_push_whitelist",
+                                true,
+                                "push_whitelist_usernames",
+                                List.of("attestor")));
     }
 
     private void push(LocalCluster cluster, GiteaServer gitea) {
         Path work = cache.folder("clusters", name).resolve("first-commit");
         FileTree.delete(work);
-        Command.of("cp", "-R", examples.resolve("shop").toString(), work.toString()).run();
+        Command.of("cp", "-R", examples.resolve("shop").toString(), work.toString())
+                .run();
         String url = "https://ada:" + gitea.token("ada") + "@" + gitea.host() + "/" + REPOSITORY + ".git";
         for (List<String> words : List.of(
                 List.of("init", "-q", "-b", "main"),
                 List.of("add", "-A"),
-                List.of("-c", "user.name=ada", "-c", "user.email=ada@shop.example", "-c", "commit.gpgsign=false", "commit", "-q", "-m", "Add the shop's infrastructure"),
+                List.of(
+                        "-c",
+                        "user.name=ada",
+                        "-c",
+                        "user.email=ada@shop.example",
+                        "-c",
+                        "commit.gpgsign=false",
+                        "commit",
+                        "-q",
+                        "-m",
+                        "Add the shop's infrastructure"),
                 List.of("push", "-q", url, "main"))) {
             Command.of(Stream.concat(Stream.of("git"), words.stream()).toList())
                     .in(work)
-                    .with("GIT_SSL_CAINFO", cluster.authority().certificateFile().toString())
+                    .with(
+                            "GIT_SSL_CAINFO",
+                            cluster.authority().certificateFile().toString())
                     .run();
         }
         FileTree.delete(work);
@@ -111,7 +149,9 @@ public final class ExampleShop {
     /** The settings of {@code examples/settings}, in the order in which they are applied. */
     List<String> settings() {
         try (Stream<Path> files = Files.list(examples.resolve("settings"))) {
-            return files.sorted().map(file -> TextFile.readIfThere(file).orElseThrow()).toList();
+            return files.sorted()
+                    .map(file -> TextFile.readIfThere(file).orElseThrow())
+                    .toList();
         } catch (IOException e) {
             throw new UncheckedIOException("cannot list " + examples.resolve("settings"), e);
         }
@@ -123,7 +163,8 @@ public final class ExampleShop {
         Map<String, String> values = new HashMap<>();
         values.put("forge", DemoSettings.scalar(gitea.host()));
         values.put("registry", DemoSettings.scalar(LocalRegistry.url(cluster)));
-        PEOPLE.forEach(person -> values.put(person + "Id", Long.toString(gitea.user(person).id())));
+        PEOPLE.forEach(person ->
+                values.put(person + "Id", Long.toString(gitea.user(person).id())));
         return values;
     }
 
@@ -138,6 +179,7 @@ public final class ExampleShop {
                         stringData: {password: %s}
                         """.formatted(stack, DemoSettings.scalar(databasePassword(stack))))
                 .collect(Collectors.joining());
-        admin.applyText(TextFile.readIfThere(examples.resolve("import-rbac.yaml")).orElseThrow() + secrets);
+        admin.applyText(
+                TextFile.readIfThere(examples.resolve("import-rbac.yaml")).orElseThrow() + secrets);
     }
 }

@@ -56,7 +56,7 @@ public final class LocalInstallation implements Installation {
     private final Optional<Moto> kms;
     private Optional<EngineProgram> engine = Optional.empty();
     private Optional<ExampleShop> example = Optional.empty();
-private volatile Optional<Images.Imported> images = Optional.empty();
+    private volatile Optional<Images.Imported> images = Optional.empty();
 
     /** What the rules were installed with. */
     private volatile PolicyValues values = Release.values(List.of(), "", "secrets", "");
@@ -174,7 +174,8 @@ private volatile Optional<Images.Imported> images = Optional.empty();
     @Override
     public void surround(LocalCluster cluster) {
         if (cluster.pods() instanceof Pods.Run) {
-            example.ifPresentOrElse(shop -> progress.step("starting Gitea", () -> shop.start(cluster)), () -> git(cluster));
+            example.ifPresentOrElse(
+                    shop -> progress.step("starting Gitea", () -> shop.start(cluster)), () -> git(cluster));
         }
     }
 
@@ -231,7 +232,10 @@ private volatile Optional<Images.Imported> images = Optional.empty();
                 TextFile.readIfThere(pinFile()).map(String::strip).orElse(""),
                 keys(cluster),
                 cluster.pods() instanceof Pods.Run ? StatesKey.publicHalf(people()) : "");
-        new Release(root, kubectl(), cluster, values).install(example.map(shop -> ExampleShop.STACKS).orElse(List.of(STACK)).toArray(String[]::new));
+        new Release(root, kubectl(), cluster, values)
+                .install(example.map(shop -> ExampleShop.STACKS)
+                        .orElse(List.of(STACK))
+                        .toArray(String[]::new));
     }
 
     private Path imageFile() {
@@ -263,8 +267,8 @@ private volatile Optional<Images.Imported> images = Optional.empty();
         Kubectl installer = new Kubectl(kubectl(), cluster.kubeconfig(Release.INSTALLER));
         Map<String, String> texts = texts(cluster, images);
         texts.putAll(cloud);
-example.ifPresent(shop -> texts.putAll(shop.values(cluster)));
-List<String> settings = example.map(ExampleShop::settings).orElseGet(() -> DemoSettings.bundled(estate()));
+        example.ifPresent(shop -> texts.putAll(shop.values(cluster)));
+        List<String> settings = example.map(ExampleShop::settings).orElseGet(() -> DemoSettings.bundled(estate()));
         if (!Files.exists(pinFile())) {
             Sha256 genesis = new DemoSettings(installer, people(), texts, settings).rosterFingerprint();
             TextFile.write(pinFile(), genesis.hex() + "\n");
@@ -313,7 +317,8 @@ List<String> settings = example.map(ExampleShop::settings).orElseGet(() -> DemoS
     private void secrets(LocalCluster cluster) {
         Kubectl admin = new Kubectl(kubectl(), cluster.adminKubeconfig());
         example.ifPresent(shop -> shop.applyAs(admin));
-if (kms.isEmpty()) { new RoleSecrets(people(), passwords(cluster), repositoryUrl(cluster), Optional.empty()).applyAs(admin);
+        if (kms.isEmpty()) {
+            new RoleSecrets(people(), passwords(cluster), repositoryUrl(cluster), Optional.empty()).applyAs(admin);
             return;
         }
         try (FakeKms key = new FakeKms(FakeAws.endpoint(cluster.nodeAddress()))) {

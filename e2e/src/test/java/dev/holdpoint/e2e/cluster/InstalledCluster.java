@@ -1,8 +1,8 @@
 package dev.holdpoint.e2e.cluster;
 
-import dev.holdpoint.e2e.install.ExampleShop;
 import dev.holdpoint.e2e.aws.FakeAws;
 import dev.holdpoint.e2e.image.EngineProgram;
+import dev.holdpoint.e2e.install.ExampleShop;
 import dev.holdpoint.e2e.install.LocalInstallation;
 import java.nio.file.Path;
 import java.util.Optional;

@@ -1,18 +1,18 @@
 package dev.holdpoint.e2e.forge;
 
-import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.util.List;
-import dev.holdpoint.app.adapter.git.Trust;
-import java.net.URI;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
+import dev.holdpoint.app.adapter.git.Trust;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
 import java.net.http.HttpClient;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 
 /** Passes API requests to Gitea, or answers as a gateway in front of it does in an outage or under a rate limit. */
 final class FaultyProxy implements AutoCloseable {
@@ -29,9 +29,13 @@ final class FaultyProxy implements AutoCloseable {
 
     FaultyProxy(GiteaExtension.Running gitea) throws IOException {
         target = gitea.server().url();
-        http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).sslContext(Trust.context(gitea.server().caBundle())).build();
+        http = HttpClient.newBuilder()
+                .version(HttpClient.Version.HTTP_1_1)
+                .sslContext(Trust.context(gitea.server().caBundle()))
+                .build();
         server = HttpsServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-        server.setHttpsConfigurator(new HttpsConfigurator(gitea.authority().server("proxy", List.of("127.0.0.1")).tls()));
+        server.setHttpsConfigurator(new HttpsConfigurator(
+                gitea.authority().server("proxy", List.of("127.0.0.1")).tls()));
         server.createContext("/", this::answer);
         server.start();
     }
@@ -52,7 +56,9 @@ final class FaultyProxy implements AutoCloseable {
             }
             HttpResponse<byte[]> response = http.send(
                     HttpRequest.newBuilder(URI.create(target + exchange.getRequestURI()))
-                            .header("Authorization", exchange.getRequestHeaders().getFirst("Authorization"))
+                            .header(
+                                    "Authorization",
+                                    exchange.getRequestHeaders().getFirst("Authorization"))
                             .header("Content-Type", "application/json")
                             .method(exchange.getRequestMethod(), HttpRequest.BodyPublishers.ofByteArray(body))
                             .build(),
@@ -62,8 +68,11 @@ final class FaultyProxy implements AutoCloseable {
                 exchange.sendResponseHeaders(504, -1);
                 return;
             }
-            response.headers().firstValue("X-Total-Count").ifPresent(count -> exchange.getResponseHeaders().set("X-Total-Count", count));
-            exchange.sendResponseHeaders(response.statusCode(), response.body().length == 0 ? -1 : response.body().length);
+            response.headers()
+                    .firstValue("X-Total-Count")
+                    .ifPresent(count -> exchange.getResponseHeaders().set("X-Total-Count", count));
+            exchange.sendResponseHeaders(
+                    response.statusCode(), response.body().length == 0 ? -1 : response.body().length);
             exchange.getResponseBody().write(response.body());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

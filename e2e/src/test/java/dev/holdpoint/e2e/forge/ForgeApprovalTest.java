@@ -1,50 +1,53 @@
 package dev.holdpoint.e2e.forge;
 
-import dev.holdpoint.app.reconcile.ShopWorld;
-import dev.holdpoint.app.runner.ApplyGate;
-import dev.holdpoint.api.ApproverRoster;
-import java.util.ArrayList;
-import dev.holdpoint.api.ChangePolicy;
-import java.time.temporal.ChronoUnit;
-import picocli.CommandLine;
-import java.util.function.Consumer;
-import java.time.Duration;
-import io.fabric8.kubernetes.api.model.HasMetadata;
-import java.io.IOException;
-import dev.holdpoint.api.InfrastructureStack;
-import java.util.List;
-import java.util.Map;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import com.fasterxml.jackson.databind.ObjectMapper;
-import java.util.Optional;
+import dev.holdpoint.api.ApproverRoster;
+import dev.holdpoint.api.ChangePolicy;
 import dev.holdpoint.api.Phase;
-import java.io.PrintWriter;
-import dev.holdpoint.app.shop.Processes;
-import dev.holdpoint.app.reconcile.ShopAtWork;
-import java.util.stream.Stream;
-import java.io.StringWriter;
-import org.junit.jupiter.api.Test;
 import dev.holdpoint.api.TierName;
 import dev.holdpoint.api.TierRule;
 import dev.holdpoint.app.cli.VerifyCommand;
-import static org.assertj.core.api.Assertions.assertThat;
+import dev.holdpoint.app.reconcile.ShopAtWork;
+import dev.holdpoint.app.reconcile.ShopWorld;
+import dev.holdpoint.app.runner.ApplyGate;
+import dev.holdpoint.app.shop.Processes;
 import dev.holdpoint.app.shop.Shop;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import picocli.CommandLine;
 
 /** Which reviews on a real Gitea count, and which do not. */
 class ForgeApprovalTest extends OnGitea {
     private static final ApplyGate.Opening GO = new ApplyGate.Opening.Go(1, 1);
-    private static final ApplyGate.Opening NO_APPROVAL = new ApplyGate.Opening.Stop("the votes do not amount to an approval any more");
+    private static final ApplyGate.Opening NO_APPROVAL =
+            new ApplyGate.Opening.Stop("the votes do not amount to an approval any more");
 
     private static Consumer<HasMetadata> quorum(int approvals, int signedTags) {
         return settings -> {
             if (settings instanceof ChangePolicy policy) {
-                policy.getSpec().tiers = Stream.of(TierName.Low, TierName.Normal).map(tier -> {
-                    TierRule rule = new TierRule();
-                    rule.tier = tier;
-                    rule.approvals = approvals;
-                    rule.signedTags = signedTags;
-                    return rule;
-                }).toList();
+                policy.getSpec().tiers = Stream.of(TierName.Low, TierName.Normal)
+                        .map(tier -> {
+                            TierRule rule = new TierRule();
+                            rule.tier = tier;
+                            rule.approvals = approvals;
+                            rule.signedTags = signedTags;
+                            return rule;
+                        })
+                        .toList();
             }
         };
     }
@@ -61,15 +64,21 @@ class ForgeApprovalTest extends OnGitea {
     private String verify(String... more) {
         StringWriter out = new StringWriter();
         List<String> words = new ArrayList<>(List.of(
-                "--repo", shop.world.git.clone("audit" + more.length).toString(), "--root", shop.world.shop.root().hex()));
+                "--repo",
+                shop.world.git.clone("audit" + more.length).toString(),
+                "--root",
+                shop.world.shop.root().hex()));
         words.addAll(List.of(more));
-        int exit = new CommandLine(new VerifyCommand()).setOut(new PrintWriter(out)).execute(words.toArray(String[]::new));
+        int exit = new CommandLine(new VerifyCommand())
+                .setOut(new PrintWriter(out))
+                .execute(words.toArray(String[]::new));
         assertThat(exit).as(out.toString()).isZero();
         return out.toString();
     }
 
     @Test
-    void one_click_by_a_person_without_a_key_is_enough_by_default_and_the_ledger_says_who_witnessed_it() throws IOException {
+    void one_click_by_a_person_without_a_key_is_enough_by_default_and_the_ledger_says_who_witnessed_it()
+            throws IOException {
         shop().published();
         assertThat(afterCounting()).isEqualTo(Phase.AwaitingApproval);
 
@@ -110,17 +119,24 @@ class ForgeApprovalTest extends OnGitea {
         shop.world.pushed("refs/heads/agents/more", Phase.Pending);
         shop.roles.publishRound();
         shop.roles.syncPullRequest();
-        assertThat(shop.pullRequest().path("requested_reviewers").findValuesAsText("login")).containsExactly("ada");
+        assertThat(shop.pullRequest().path("requested_reviewers").findValuesAsText("login"))
+                .containsExactly("ada");
 
         List.of("ben", "carl", "dora", "mallory", "attestor").forEach(shop::approve);
 
         assertThat(afterCounting()).isEqualTo(Phase.AwaitingApproval);
-        assertThat(shop.votes()).isEqualTo(Map.of(
-                "ben", "voter-in-chain",
-                "carl", "voter-in-chain",
-                "unknown-" + shop.gitea.user("dora").id(), "voter-unknown",
-                "unknown-" + shop.gitea.user("mallory").id(), "voter-unknown",
-                "unknown-" + shop.gitea.user("attestor").id(), "voter-unknown"));
+        assertThat(shop.votes())
+                .isEqualTo(Map.of(
+                        "ben",
+                        "voter-in-chain",
+                        "carl",
+                        "voter-in-chain",
+                        "unknown-" + shop.gitea.user("dora").id(),
+                        "voter-unknown",
+                        "unknown-" + shop.gitea.user("mallory").id(),
+                        "voter-unknown",
+                        "unknown-" + shop.gitea.user("attestor").id(),
+                        "voter-unknown"));
         shop.roles.syncPullRequest();
         assertThat(shop.comment()).contains("Not counted:", "`ben`: `voter-in-chain: ");
     }
@@ -136,7 +152,8 @@ class ForgeApprovalTest extends OnGitea {
         shop.review("dora", "APPROVED", shop.status().branch.changeCommit);
 
         assertThat(afterCounting()).isEqualTo(Phase.AwaitingApproval);
-        assertThat(shop.votes()).isEqualTo(Map.of("ada", "vote-dismissed", "carl", "approve", "dora", "vote-elsewhere"));
+        assertThat(shop.votes())
+                .isEqualTo(Map.of("ada", "vote-dismissed", "carl", "approve", "dora", "vote-elsewhere"));
 
         shop.moveTheBase();
         shop.roles.publishRound();
@@ -148,13 +165,17 @@ class ForgeApprovalTest extends OnGitea {
         shop.approve("ada");
 
         assertThat(afterCounting()).isEqualTo(Phase.AwaitingApproval);
-        assertThat(shop.votes()).isEqualTo(Map.of("ada", "approve", "carl", "vote-elsewhere", "dora", "vote-elsewhere"));
+        assertThat(shop.votes())
+                .isEqualTo(Map.of("ada", "approve", "carl", "vote-elsewhere", "dora", "vote-elsewhere"));
     }
 
     @Test
     void a_review_from_before_the_plan_was_published_does_not_count() throws IOException {
         shop();
-        String later = Instant.now().plus(Duration.ofHours(1)).truncatedTo(ChronoUnit.SECONDS).toString();
+        String later = Instant.now()
+                .plus(Duration.ofHours(1))
+                .truncatedTo(ChronoUnit.SECONDS)
+                .toString();
         shop.world.kube.whenCreated(object -> {
             if (object.path("kind").asText().equals("InfrastructurePlan")) {
                 object.withObject("/metadata").put("creationTimestamp", later);
@@ -188,8 +209,12 @@ class ForgeApprovalTest extends OnGitea {
         shop.approve("dora");
         assertThat(afterCounting()).isEqualTo(Phase.Approved);
         assertThat(shop.release()).isEqualTo(GO);
-        assertThat(new ObjectMapper().readTree(verify("-o", "json")).path("approvals").valueStream()
-                        .map(it -> it.path("person").asText() + " " + it.path("proof").asText()))
+        assertThat(new ObjectMapper()
+                        .readTree(verify("-o", "json"))
+                        .path("approvals")
+                        .valueStream()
+                        .map(it -> it.path("person").asText() + " "
+                                + it.path("proof").asText()))
                 .containsExactly("ada signed", "dora witnessed");
         assertThat(verify()).contains("carl: approval dismissed", "(signed by ada)");
     }
@@ -256,7 +281,9 @@ class ForgeApprovalTest extends OnGitea {
         shop.proxy.failWith = 0;
         shop.proxy.requests.clear();
         shop.roles.attest();
-        assertThat(shop.proxy.requests).as("requests before Retry-After has passed").isEmpty();
+        assertThat(shop.proxy.requests)
+                .as("requests before Retry-After has passed")
+                .isEmpty();
 
         shop.forgeTime = shop.forgeTime.plusSeconds(121);
         assertThat(shop.release()).isEqualTo(GO);
@@ -275,7 +302,12 @@ class ForgeApprovalTest extends OnGitea {
         shop.roles.name(ShopAtWork.POD);
 
         assertThat(intent()).isEmpty();
-        assertThat(shop.world.scene(shop.roles.change()).history().recorded(ShopWorld.UID, 1).rejected()).containsExactly("dora");
+        assertThat(shop.world
+                        .scene(shop.roles.change())
+                        .history()
+                        .recorded(ShopWorld.UID, 1)
+                        .rejected())
+                .containsExactly("dora");
     }
 
     @Test

@@ -3,26 +3,27 @@ package dev.holdpoint.e2e.forge;
 import dev.holdpoint.e2e.cluster.Authority;
 import dev.holdpoint.e2e.cluster.Cache;
 import dev.holdpoint.e2e.cluster.Daemons;
-import org.junit.jupiter.api.extension.ExtensionContext;
 import dev.holdpoint.e2e.cluster.FileTree;
-import java.nio.file.Files;
 import dev.holdpoint.e2e.cluster.GoTool;
 import dev.holdpoint.e2e.cluster.GoTools;
-import java.io.IOException;
-import java.net.InetAddress;
-import org.junit.jupiter.api.extension.ParameterContext;
-import java.nio.file.Path;
 import dev.holdpoint.e2e.cluster.Progress;
-import java.net.ServerSocket;
+import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import org.junit.jupiter.api.extension.ConditionEvaluationResult;
 import org.junit.jupiter.api.extension.ExecutionCondition;
+import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
 
 /** Gives tests a real Gitea on loopback: one for the JVM, stopped at its end. */
 final class GiteaExtension implements ExecutionCondition, ParameterResolver {
     private static final Cache CACHE = Cache.ofThisMachine();
-    private static final GoTools TOOLS = new GoTools(Path.of(System.getProperty("holdpoint.root", ".")), CACHE, new Progress(System.err, CACHE));
+    private static final GoTools TOOLS =
+            new GoTools(Path.of(System.getProperty("holdpoint.root", ".")), CACHE, new Progress(System.err, CACHE));
 
     record Running(GiteaServer server, Authority authority, Daemons daemons, Path folder) implements AutoCloseable {
         @Override

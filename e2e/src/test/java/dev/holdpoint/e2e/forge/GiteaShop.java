@@ -1,42 +1,43 @@
 package dev.holdpoint.e2e.forge;
 
-import dev.holdpoint.app.runner.ApplyGate;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.holdpoint.api.ApproverRoster;
-import java.util.ArrayList;
-import java.util.concurrent.atomic.AtomicInteger;
 import dev.holdpoint.api.ChangeRepository;
 import dev.holdpoint.api.ChangeStatus;
-import java.util.stream.Collectors;
-import java.util.function.Consumer;
-import dev.holdpoint.app.port.Forge;
 import dev.holdpoint.api.ForgeAccountSpec;
-import dev.holdpoint.app.adapter.forge.ForgeAddress;
 import dev.holdpoint.api.ForgeReviews;
 import dev.holdpoint.api.ForgeSpec;
 import dev.holdpoint.api.ForgeType;
-import dev.holdpoint.app.adapter.git.GitRemote;
-import dev.holdpoint.app.shop.GitShop;
+import dev.holdpoint.api.InfrastructureStack;
+import dev.holdpoint.api.PersonSpec;
+import dev.holdpoint.api.VoteStatus;
+import dev.holdpoint.app.adapter.forge.ForgeAddress;
 import dev.holdpoint.app.adapter.forge.GiteaForge;
+import dev.holdpoint.app.adapter.git.GitRemote;
+import dev.holdpoint.app.adapter.git.Trust;
+import dev.holdpoint.app.port.Forge;
+import dev.holdpoint.app.reconcile.ShopAtWork;
+import dev.holdpoint.app.reconcile.ShopWorld;
+import dev.holdpoint.app.runner.ApplyGate;
+import dev.holdpoint.app.shop.GitShop;
+import dev.holdpoint.app.shop.Processes;
+import dev.holdpoint.app.shop.Shop;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.io.IOException;
-import dev.holdpoint.api.InfrastructureStack;
+import java.nio.file.Path;
 import java.time.Instant;
-import com.fasterxml.jackson.databind.JsonNode;
+import java.time.InstantSource;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.nio.file.Path;
-import dev.holdpoint.api.PersonSpec;
-import dev.holdpoint.app.shop.Processes;
-import dev.holdpoint.app.reconcile.ShopAtWork;
-import dev.holdpoint.app.reconcile.ShopWorld;
-import dev.holdpoint.app.adapter.git.Trust;
-import dev.holdpoint.api.VoteStatus;
-import java.time.ZoneOffset;
-import static org.assertj.core.api.Assertions.assertThat;
-import dev.holdpoint.app.shop.Shop;
-import java.time.InstantSource;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /**
  * The real controller, attestor and apply gate, in process, on a new repository of a real Gitea. Ada and Ben have keys, and Ben owns
@@ -68,11 +69,15 @@ final class GiteaShop implements AutoCloseable {
                 Optional.empty(),
                 Optional.of(new GitRemote.Credential("operator", gitea.token("operator"))),
                 GitRemote.Limits.USUAL);
-        GitShop git = new GitShop(folder, Optional.of(new GitShop.Hosted(
-                gitea.repositoryFolder("shop", name),
-                remote,
-                List.of("-c", "http.sslCAInfo=" + running.authority().certificateFile(),
-                        "https://ada:" + gitea.token("ada") + "@" + gitea.host() + "/shop/" + name + ".git"))));
+        GitShop git = new GitShop(
+                folder,
+                Optional.of(new GitShop.Hosted(
+                        gitea.repositoryFolder("shop", name),
+                        remote,
+                        List.of(
+                                "-c",
+                                "http.sslCAInfo=" + running.authority().certificateFile(),
+                                "https://ada:" + gitea.token("ada") + "@" + gitea.host() + "/shop/" + name + ".git"))));
         git.shop.adjust = settings -> {
             withForge(settings);
             adjust.accept(settings);
@@ -143,7 +148,10 @@ final class GiteaShop implements AutoCloseable {
     }
 
     List<JsonNode> comments() {
-        return gitea.admin().get(repo + "/issues/" + status().pullRequest.number + "/comments").valueStream().toList();
+        return gitea.admin()
+                .get(repo + "/issues/" + status().pullRequest.number + "/comments")
+                .valueStream()
+                .toList();
     }
 
     /** The text of the only comment. */
@@ -155,7 +163,8 @@ final class GiteaShop implements AutoCloseable {
 
     /** The state of Holdpoint's status on a commit. */
     String commitStatus(String commit) {
-        JsonNode status = gitea.admin().get(repo + "/commits/" + commit + "/status").at("/statuses/0");
+        JsonNode status =
+                gitea.admin().get(repo + "/commits/" + commit + "/status").at("/statuses/0");
         assertThat(status.path("context").asText()).isEqualTo("holdpoint");
         return status.path("status").asText();
     }

@@ -1,29 +1,30 @@
 package dev.holdpoint.e2e.forge;
 
-import dev.holdpoint.app.runner.ApplyGate;
-import dev.holdpoint.core.apply.ApplyOutcome;
-import dev.holdpoint.api.ChangeSpec;
-import java.time.Clock;
-import java.util.function.Consumer;
-import java.time.Duration;
-import dev.holdpoint.app.reconcile.watch.ForgePoller;
-import java.util.HashSet;
-import java.io.IOException;
-import dev.holdpoint.api.InfrastructureChange;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import com.fasterxml.jackson.databind.JsonNode;
-import java.util.List;
-import java.util.Locale;
-import java.util.Map;
+import dev.holdpoint.api.ChangeSpec;
+import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.PullRequestState;
 import dev.holdpoint.app.port.RunKind;
-import java.util.Set;
 import dev.holdpoint.app.reconcile.ShopAtWork;
 import dev.holdpoint.app.reconcile.ShopWorld;
-import org.junit.jupiter.api.Test;
+import dev.holdpoint.app.reconcile.watch.ForgePoller;
+import dev.holdpoint.app.runner.ApplyGate;
+import dev.holdpoint.core.apply.ApplyOutcome;
 import dev.holdpoint.e2e.cluster.Wait;
-import static org.assertj.core.api.Assertions.assertThat;
 import io.fabric8.kubernetes.api.model.Event;
+import java.io.IOException;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Test;
 
 /** What a change looks like on a real Gitea, from its opening to its end. */
 class PullRequestTest extends OnGitea {
@@ -42,7 +43,9 @@ class PullRequestTest extends OnGitea {
         shop.roles.attest();
         shop.roles.name(ShopAtWork.POD);
         ApplyGate gate = shop.roles.gate(
-                shop.roles.with(shop.world.ports().plans(), shop.world.ports().custody()), shop.roles.assignment(), () -> {});
+                shop.roles.with(shop.world.ports().plans(), shop.world.ports().custody()),
+                shop.roles.assignment(),
+                () -> {});
         assertThat(gate.open(ShopAtWork.RENDERED)).isInstanceOf(ApplyGate.Opening.Go.class);
         shop.roles.syncPullRequest();
         assertThat(shop.commitStatus(shop.status().plan.head)).isEqualTo("pending");
@@ -71,17 +74,26 @@ class PullRequestTest extends OnGitea {
         shop().published();
         String preview = shop.status().plan.head;
         String review = shop.world.git.atServer("show", preview + ":.holdpoint/changes/agents/more-memory/REVIEW.md");
-        assertThat(shop.status().reviewAt).isEqualTo(shop.pullRequest().path("html_url").asText()).isEqualTo(shop.status().pullRequest.url);
+        assertThat(shop.status().reviewAt)
+                .isEqualTo(shop.pullRequest().path("html_url").asText())
+                .isEqualTo(shop.status().pullRequest.url);
         assertThat(shop.comment()).contains("Waiting for approval (0 of 1)", review);
-        assertThat(labels()).containsExactly("holdpoint/tier-" + shop.status().tier.name().toLowerCase(Locale.ROOT));
-        assertThat(shop.pullRequest().path("requested_reviewers").findValuesAsText("login")).containsExactlyInAnyOrder("ada", "carl", "dora");
+        assertThat(labels())
+                .containsExactly("holdpoint/tier-" + shop.status().tier.name().toLowerCase(Locale.ROOT));
+        assertThat(shop.pullRequest().path("requested_reviewers").findValuesAsText("login"))
+                .containsExactlyInAnyOrder("ada", "carl", "dora");
         assertThat(shop.commitStatus(preview)).isEqualTo("pending");
 
         shop.proxy.requests.clear();
         shop.roles.syncPullRequest();
         assertThat(shop.proxy.requests).hasSize(2).allMatch(request -> request.startsWith("GET "));
 
-        shop.gitea.user("ben").send("PATCH", shop.repo + "/issues/comments/" + shop.status().pullRequest.comment, Map.of("body", "Harmless."));
+        shop.gitea
+                .user("ben")
+                .send(
+                        "PATCH",
+                        shop.repo + "/issues/comments/" + shop.status().pullRequest.comment,
+                        Map.of("body", "Harmless."));
         shop.roles.syncPullRequest();
         assertThat(shop.comment()).contains(review);
 
@@ -90,10 +102,13 @@ class PullRequestTest extends OnGitea {
         assertThat(shop.status().message).isEqualTo("applied and merged");
         assertThat(shop.status().pullRequest.state).isEqualTo(PullRequestState.Merged);
         assertThat(shop.pullRequest().path("merged").asBoolean()).isTrue();
-        assertThat(shop.pullRequest().path("merge_commit_sha").asText()).isEqualTo(shop.world.git.atServer("rev-parse", "main"));
+        assertThat(shop.pullRequest().path("merge_commit_sha").asText())
+                .isEqualTo(shop.world.git.atServer("rev-parse", "main"));
         assertThat(shop.comment()).contains("**Applied**", "approved by `carl`", review);
         assertThat(shop.commitStatus(shop.status().branch.changeCommit)).isEqualTo("success");
-        assertThat(shop.world.git.atServer("log", "--name-only", "--format=", "main")).contains("shop/more.tf").doesNotContain(".holdpoint");
+        assertThat(shop.world.git.atServer("log", "--name-only", "--format=", "main"))
+                .contains("shop/more.tf")
+                .doesNotContain(".holdpoint");
         assertThat(branches()).isEmpty();
     }
 
@@ -106,7 +121,8 @@ class PullRequestTest extends OnGitea {
 
         assertThat(shop.status().message).isEqualTo("applied and merged");
         assertThat(shop.pullRequest().path("state").asText()).isEqualTo("closed");
-        assertThat(shop.comment()).contains("merged as " + shop.world.git.atServer("rev-parse", "main"), "Manually merged");
+        assertThat(shop.comment())
+                .contains("merged as " + shop.world.git.atServer("rev-parse", "main"), "Manually merged");
     }
 
     @Test
@@ -121,10 +137,13 @@ class PullRequestTest extends OnGitea {
         settle();
 
         assertThat(shop.status().phase).isEqualTo(Phase.Refused);
-        assertThat(shop.comment()).contains("**Refused**", shop.status().findings.getFirst().rule, "What to do:");
+        assertThat(shop.comment())
+                .contains("**Refused**", shop.status().findings.getFirst().rule, "What to do:");
         assertThat(labels()).containsExactly("holdpoint/refused");
-        assertThat(shop.world.git.atServer("log", "--all", "--name-only", "--format=")).doesNotContain("more.tf");
-        assertThat(shop.commitStatus(shop.pullRequest().at("/head/sha").asText())).isEqualTo("failure");
+        assertThat(shop.world.git.atServer("log", "--all", "--name-only", "--format="))
+                .doesNotContain("more.tf");
+        assertThat(shop.commitStatus(shop.pullRequest().at("/head/sha").asText()))
+                .isEqualTo("failure");
 
         shop.roles.withdraw();
         InfrastructureChange change = shop.roles.change();
@@ -138,12 +157,18 @@ class PullRequestTest extends OnGitea {
         assertThat(shop.comment()).contains("**Withdrawn**", "closes #1");
         for (String markdown : List.of(pull.path("body").asText(), shop.comment())) {
             assertThat(markdown).doesNotContain("\n/");
-            assertThat(shop.gitea.admin().attempt("POST", shop.repo + "/markdown", Map.of("Text", markdown, "Mode", "comment")).body())
+            assertThat(shop.gitea
+                            .admin()
+                            .attempt("POST", shop.repo + "/markdown", Map.of("Text", markdown, "Mode", "comment"))
+                            .body())
                     .contains("closes #1")
                     .doesNotContain("<a ", "<img", "<h1");
         }
-        assertThat(shop.gitea.admin().get(shop.repo + "/issues/1/timeline")).as("references to the issue").isEmpty();
-        assertThat(shop.gitea.admin().get(shop.repo + "/issues?state=all&mentioned_by=dora")).isEmpty();
+        assertThat(shop.gitea.admin().get(shop.repo + "/issues/1/timeline"))
+                .as("references to the issue")
+                .isEmpty();
+        assertThat(shop.gitea.admin().get(shop.repo + "/issues?state=all&mentioned_by=dora"))
+                .isEmpty();
         assertThat(branches()).isEmpty();
     }
 
@@ -152,7 +177,8 @@ class PullRequestTest extends OnGitea {
         shop().published().approve("carl");
         shop.roles.attest();
         Set<String> woken = new HashSet<>();
-        ForgePoller poller = new ForgePoller(change -> woken.add(change.getMetadata().getName()), Clock.systemUTC());
+        ForgePoller poller =
+                new ForgePoller(change -> woken.add(change.getMetadata().getName()), Clock.systemUTC());
         poller.watch(shop.roles.change(), shop.forge("operator"), 1);
         Wait.until("the poller is quiet", Duration.ofSeconds(30), () -> {
             woken.clear();
@@ -175,8 +201,14 @@ class PullRequestTest extends OnGitea {
     @Test
     void a_merge_by_hand_raises_an_alarm_that_says_what_to_do() throws IOException {
         shop().published();
-        Wait.until("Gitea merges", Duration.ofSeconds(60),
-                () -> shop.gitea.user("ben").attempt("POST", shop.pull() + "/merge", Map.of("Do", "merge")).statusCode() == 200);
+        Wait.until(
+                "Gitea merges",
+                Duration.ofSeconds(60),
+                () -> shop.gitea
+                                .user("ben")
+                                .attempt("POST", shop.pull() + "/merge", Map.of("Do", "merge"))
+                                .statusCode()
+                        == 200);
         String revert = "Revert commit " + shop.world.git.atServer("rev-parse", "main");
 
         shop.roles.syncPullRequest();
@@ -185,7 +217,14 @@ class PullRequestTest extends OnGitea {
         assertThat(shop.status().phase).isEqualTo(Phase.Withdrawn);
         assertThat(shop.status().message).contains("merged by hand before the apply", revert);
         assertThat(shop.comment().replaceAll("\\s+", " ")).contains(revert);
-        assertThat(shop.world.kube.client().v1().events().inNamespace("agents").list().getItems())
+        assertThat(shop.world
+                        .kube
+                        .client()
+                        .v1()
+                        .events()
+                        .inNamespace("agents")
+                        .list()
+                        .getItems())
                 .filteredOn(event -> event.getReason().equals("Alarm"))
                 .extracting(Event::getMessage)
                 .singleElement()
@@ -226,12 +265,24 @@ class PullRequestTest extends OnGitea {
     @Test
     void a_pull_request_that_somebody_else_opened_from_our_branch_is_replaced() throws IOException {
         shop().roles.publish();
-        shop.gitea.user("ben").post(shop.repo + "/pulls", Map.of(
-                "head", GiteaShop.BRANCH, "base", "main", "title", "Harmless", "body", "<!-- holdpoint change " + ShopWorld.UID + " -->"));
+        shop.gitea
+                .user("ben")
+                .post(
+                        shop.repo + "/pulls",
+                        Map.of(
+                                "head",
+                                GiteaShop.BRANCH,
+                                "base",
+                                "main",
+                                "title",
+                                "Harmless",
+                                "body",
+                                "<!-- holdpoint change " + ShopWorld.UID + " -->"));
 
         settle();
 
-        assertThat(shop.gitea.admin().get(shop.repo + "/pulls/1").path("state").asText()).isEqualTo("closed");
+        assertThat(shop.gitea.admin().get(shop.repo + "/pulls/1").path("state").asText())
+                .isEqualTo("closed");
         assertThat(shop.status().pullRequest.number).isEqualTo(2);
         assertThat(shop.pullRequest().at("/user/login").asText()).isEqualTo("operator");
     }

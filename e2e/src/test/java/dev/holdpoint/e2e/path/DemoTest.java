@@ -1,9 +1,9 @@
 package dev.holdpoint.e2e.path;
 
-import dev.holdpoint.e2e.cluster.InstalledCluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdpoint.e2e.cluster.GoTools;
+import dev.holdpoint.e2e.cluster.InstalledCluster;
 import dev.holdpoint.e2e.cluster.Progress;
 import dev.holdpoint.e2e.demo.Demo;
 import dev.holdpoint.e2e.demo.Show;
@@ -27,7 +27,9 @@ final class DemoTest {
         place.first();
         ByteArrayOutputStream shown = new ByteArrayOutputStream();
         try {
-            int failures = new Demo(site(place.installed()), new Show(new PrintStream(shown, true, StandardCharsets.UTF_8))).play();
+            int failures = new Demo(
+                            site(place.installed()), new Show(new PrintStream(shown, true, StandardCharsets.UTF_8)))
+                    .play();
             assertThat(failures)
                     .as(() -> shown.toString(StandardCharsets.UTF_8))
                     .isZero();
@@ -40,13 +42,9 @@ final class DemoTest {
     }
 
     static Site site(InstalledCluster installed) throws IOException {
-        Path folder =
-                installed.cache().folder("clusters", installed.name(), "demo");
+        Path folder = installed.cache().folder("clusters", installed.name(), "demo");
         Path root = installed.root();
-        GoTools tools = new GoTools(
-                root,
-                installed.cache(),
-                new Progress(System.err, installed.cache()));
+        GoTools tools = new GoTools(root, installed.cache(), new Progress(System.err, installed.cache()));
         return Site.of(
                 installed.cluster(),
                 installed.installed(),

@@ -1,22 +1,24 @@
 package dev.holdpoint.e2e.path;
 
-import java.io.ByteArrayOutputStream;
-import dev.holdpoint.e2e.cluster.Cache;
-import dev.holdpoint.e2e.demo.ExampleDemo;
-import dev.holdpoint.e2e.install.ExampleShop;
-import dev.holdpoint.e2e.demo.ExistingState;
-import dev.holdpoint.e2e.cluster.GoTool;
-import dev.holdpoint.e2e.cluster.GoTools;
-import java.io.IOException;
-import dev.holdpoint.e2e.cluster.InstalledCluster;
-import java.nio.file.Path;
-import java.io.PrintStream;
-import dev.holdpoint.e2e.cluster.Progress;
-import dev.holdpoint.e2e.demo.Show;
-import java.nio.charset.StandardCharsets;
-import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.abort;
+
+import dev.holdpoint.e2e.cluster.Cache;
+import dev.holdpoint.e2e.cluster.GoTool;
+import dev.holdpoint.e2e.cluster.GoTools;
+import dev.holdpoint.e2e.cluster.InstalledCluster;
+import dev.holdpoint.e2e.cluster.Progress;
+import dev.holdpoint.e2e.demo.ExampleDemo;
+import dev.holdpoint.e2e.demo.ExistingState;
+import dev.holdpoint.e2e.demo.Show;
+import dev.holdpoint.e2e.install.ExampleShop;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 
 /** What {@code ./holdpoint demo} shows: the main job on a real cluster and a real Gitea. */
 @Tag("slow")
@@ -26,7 +28,9 @@ final class ExampleDemoTest {
         Cache cache = Cache.ofThisMachine();
         Progress progress = new Progress(System.err, cache);
         Path root = Path.of(System.getProperty("holdpoint.root", "."));
-        InstalledCluster.trouble().or(() -> new GoTools(root, cache, progress).unavailable(GoTool.GITEA)).ifPresent(why -> abort(why));
+        InstalledCluster.trouble()
+                .or(() -> new GoTools(root, cache, progress).unavailable(GoTool.GITEA))
+                .ifPresent(why -> abort(why));
         InstalledCluster installed = InstalledCluster.withExample();
         try {
             ByteArrayOutputStream shown = new ByteArrayOutputStream();
@@ -38,7 +42,11 @@ final class ExampleDemoTest {
                     .play();
             String transcript = shown.toString(StandardCharsets.UTF_8);
             assertThat(failures).as(transcript).isZero();
-            assertThat(transcript).contains("✓ the state is imported", "✓ the pull request shows as merged", "✓ the deletion guard refuses");
+            assertThat(transcript)
+                    .contains(
+                            "✓ the state is imported",
+                            "✓ the pull request shows as merged",
+                            "✓ the deletion guard refuses");
         } finally {
             installed.stop();
         }

@@ -25,7 +25,7 @@ final class MarkdownCut {
     /** @param fence the backticks of the open fence; empty outside of one */
     private record Nesting(String fence, int details) {
         Nesting after(String indented) {
-String line = indented.stripLeading();
+            String line = indented.stripLeading();
             if (!fence.isEmpty()) {
                 return line.startsWith(fence) && line.matches("`+") ? new Nesting("", details) : this;
             }

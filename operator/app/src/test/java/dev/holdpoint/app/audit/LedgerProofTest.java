@@ -1,27 +1,27 @@
 package dev.holdpoint.app.audit;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.holdpoint.api.ApproverRoster;
-import dev.holdpoint.core.record.Enclosed;
-import dev.holdpoint.core.approval.ForgeAccount;
 import dev.holdpoint.api.ForgeAccountSpec;
-import dev.holdpoint.core.approval.ForgeReview;
 import dev.holdpoint.api.ForgeReviews;
 import dev.holdpoint.api.InfrastructureStack;
 import dev.holdpoint.api.PersonSpec;
-import dev.holdpoint.core.approval.Quorum;
-import dev.holdpoint.core.record.ReviewWitnessed;
-import static org.assertj.core.api.Assertions.assertThat;
-
 import dev.holdpoint.app.shop.Shop;
 import dev.holdpoint.core.approval.Decision;
+import dev.holdpoint.core.approval.ForgeAccount;
+import dev.holdpoint.core.approval.ForgeReview;
+import dev.holdpoint.core.approval.Quorum;
 import dev.holdpoint.core.approval.SshPrivateKey;
 import dev.holdpoint.core.digest.Sha256;
+import dev.holdpoint.core.record.Enclosed;
 import dev.holdpoint.core.record.Entry;
 import dev.holdpoint.core.record.Fact;
 import dev.holdpoint.core.record.History;
 import dev.holdpoint.core.record.LedgerFolder;
 import dev.holdpoint.core.record.PlanApproved;
 import dev.holdpoint.core.record.PodIntended;
+import dev.holdpoint.core.record.ReviewWitnessed;
 import dev.holdpoint.core.record.SignedEntry;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -254,18 +254,26 @@ class LedgerProofTest {
 
     private ReviewWitnessed review(String person, long account, Decision decision) {
         ForgeReview review = new ForgeReview(
-                new ForgeAccount("git.shop.example", account), 1, entries.size(), decision, Shop.PREVIEW, Shop.NOW, false);
+                new ForgeAccount("git.shop.example", account),
+                1,
+                entries.size(),
+                decision,
+                Shop.PREVIEW,
+                Shop.NOW,
+                false);
         return new ReviewWitnessed(shop.poll(1), person, review, Shop.NOW);
     }
 
     private String verdictAfter(Fact... reviews) {
         add("attestor", reviews);
-        add("attestor", new PlanApproved(
-                shop.template(1),
-                Shop.PREVIEW,
-                new PlanApproved.Place(Shop.STACK, 1),
-                new PlanApproved.Tally(new Quorum(1, 0, false), List.of("ada")),
-                Enclosed.of(Shop.REVIEW)));
+        add(
+                "attestor",
+                new PlanApproved(
+                        shop.template(1),
+                        Shop.PREVIEW,
+                        new PlanApproved.Place(Shop.STACK, 1),
+                        new PlanApproved.Tally(new Quorum(1, 0, false), List.of("ada")),
+                        Enclosed.of(Shop.REVIEW)));
         return verdict(entries);
     }
 

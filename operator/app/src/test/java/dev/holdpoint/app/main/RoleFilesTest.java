@@ -153,7 +153,9 @@ class RoleFilesTest {
         assertThat(RoleFiles.plain().forgeToken(folder)).isEqualTo("first");
 
         Files.writeString(folder.resolve("url"), "ssh://git.example/shop/infra.git");
-        assertThatThrownBy(() -> RoleFiles.plain().forgeToken(folder)).isInstanceOf(Stalled.class).hasMessageContaining("add the key token");
+        assertThatThrownBy(() -> RoleFiles.plain().forgeToken(folder))
+                .isInstanceOf(Stalled.class)
+                .hasMessageContaining("add the key token");
 
         Files.writeString(folder.resolve("token"), "second\n");
         assertThat(RoleFiles.plain().forgeToken(folder)).isEqualTo("second");

@@ -1,12 +1,12 @@
 package dev.holdpoint.app.reconcile;
 
-import dev.holdpoint.app.port.Forges;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.Withdrawal;
 import dev.holdpoint.app.adapter.ledger.GitLedger;
+import dev.holdpoint.app.port.Forges;
 import dev.holdpoint.app.port.Ledger;
 import dev.holdpoint.app.port.Plans;
 import dev.holdpoint.app.port.Repository;
@@ -76,7 +76,9 @@ public final class ShopAtWork {
                 Runnable::run);
         controller = new ControllerAssembly(parts.with(ofOperator), world.shop.key("ada"));
         attestor = new AttestorAssembly(
-                parts.with(ofAttestor), any -> ledger(), new SettingsDocket(new CanonicalSettings(), world.shop.root()));
+                parts.with(ofAttestor),
+                any -> ledger(),
+                new SettingsDocket(new CanonicalSettings(), world.shop.root()));
     }
 
     private Ledger ledger() {
@@ -344,8 +346,15 @@ public final class ShopAtWork {
     }
 
     private RunPod pod(RunKind kind) {
-int round = change().getStatus().round;
-        return new RunPod(kind, "a-namespace", "a-pod", "a-pod-uid", kind.word() + (round == 1 ? "" : "-r" + round) + "-1", ShopWorld.UID, round);
+        int round = change().getStatus().round;
+        return new RunPod(
+                kind,
+                "a-namespace",
+                "a-pod",
+                "a-pod-uid",
+                kind.word() + (round == 1 ? "" : "-r" + round) + "-1",
+                ShopWorld.UID,
+                round);
     }
 
     /** As often as a role wants to look again at once. */

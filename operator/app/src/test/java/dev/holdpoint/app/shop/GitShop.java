@@ -22,7 +22,7 @@ public final class GitShop {
     public final Path server;
     private final Path folder;
     private final Optional<Hosted> hosted;
-private int clones;
+    private int clones;
 
     /**
      * A repository on a Git server.
@@ -48,9 +48,9 @@ private int clones;
             FS.FileStoreAttributes.get(folder);
             shop = new Shop(Files.createDirectory(folder.resolve("keys")));
             server = hosted.map(Hosted::disk).orElse(folder.resolve("infra.git"));
-if (hosted.isEmpty()) {
-Processes.must(folder, "git", "init", "-q", "--bare", "-b", "main", server.toString());
-}
+            if (hosted.isEmpty()) {
+                Processes.must(folder, "git", "init", "-q", "--bare", "-b", "main", server.toString());
+            }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -58,7 +58,8 @@ Processes.must(folder, "git", "init", "-q", "--bare", "-b", "main", server.toStr
 
     /** The operator's own git on this repository. */
     public JGitRepository repository() {
-        return hosted.map(it -> new JGitRepository(folder.resolve("objects" + clones++), it.remote())).orElseGet(() -> open(server));
+        return hosted.map(it -> new JGitRepository(folder.resolve("objects" + clones++), it.remote()))
+                .orElseGet(() -> open(server));
     }
 
     /** The same on a second repository of the shop, empty. */
@@ -111,9 +112,9 @@ Processes.must(folder, "git", "init", "-q", "--bare", "-b", "main", server.toStr
     public Path clone(String name) {
         Path clone = folder.resolve(name);
         List<String> command = new ArrayList<>(List.of("git", "clone", "-q"));
-command.addAll(hosted.map(Hosted::cloning).orElse(List.of(server.toString())));
-command.add(clone.toString());
-Processes.must(folder, command.toArray(String[]::new));
+        command.addAll(hosted.map(Hosted::cloning).orElse(List.of(server.toString())));
+        command.add(clone.toString());
+        Processes.must(folder, command.toArray(String[]::new));
         return clone;
     }
 }

@@ -1,6 +1,5 @@
 package dev.holdpoint.app.shop;
 
-import java.util.function.Consumer;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.holdpoint.api.AccountsSpec;
@@ -62,6 +61,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 
 /** A small company with real keys: two people, an agent, an attestor, a roster, a repository, a policy. */
 public final class Shop {
@@ -149,7 +149,7 @@ public final class Shop {
         ApproverRoster roster = new ApproverRoster();
         roster.getMetadata().setName("people");
         roster.setSpec(spec);
-adjust.accept(roster);
+        adjust.accept(roster);
         return roster;
     }
 
@@ -175,7 +175,7 @@ adjust.accept(roster);
         ChangeRepository repository = new ChangeRepository();
         repository.getMetadata().setName("infra");
         repository.setSpec(spec);
-adjust.accept(repository);
+        adjust.accept(repository);
         return repository;
     }
 
@@ -196,7 +196,7 @@ adjust.accept(repository);
         ChangePolicy policy = new ChangePolicy();
         policy.getMetadata().setName("default");
         policy.setSpec(spec);
-adjust.accept(policy);
+        adjust.accept(policy);
         return policy;
     }
 
@@ -236,7 +236,7 @@ adjust.accept(policy);
         InfrastructureStack stack = new InfrastructureStack();
         stack.getMetadata().setName(STACK);
         stack.setSpec(spec);
-adjust.accept(stack);
+        adjust.accept(stack);
         return stack;
     }
 

@@ -46,7 +46,8 @@ public record ReviewVerifier(Poll poll, Roster roster, Instant published) {
         if (!review.commit().equals(poll.previewCommit())) {
             return again("vote-elsewhere", "the review is for another commit than the current plan");
         }
-        // Gitea dates a review from its first draft comment. That may cost an approval, but must never hide a rejection.
+        // Gitea dates a review from its first draft comment. That may cost an approval, but must never hide a
+        // rejection.
         if (review.decision() == Decision.APPROVE && review.submitted().isBefore(published)) {
             return again("vote-too-early", "the review was submitted before the current plan was published");
         }

@@ -1,6 +1,5 @@
 package dev.holdpoint.core.approval;
 
-import java.util.stream.Collectors;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -11,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -277,12 +277,17 @@ class SettingsLawTest {
     }
 
     private static Person reviewer(String name, Long... ids) {
-        Set<ForgeAccount> accounts = Stream.of(ids).map(id -> new ForgeAccount("git.example.com", id)).collect(Collectors.toSet());
+        Set<ForgeAccount> accounts = Stream.of(ids)
+                .map(id -> new ForgeAccount("git.example.com", id))
+                .collect(Collectors.toSet());
         return new Person(name, Set.of(), Set.of(), List.of(), Optional.empty(), Tier.CRITICAL, accounts);
     }
 
     private Roster with(long version, Person reviewer) {
-        return roster(version, Profile.STANDARD, Stream.concat(people.stream(), Stream.of(reviewer)).toList());
+        return roster(
+                version,
+                Profile.STANDARD,
+                Stream.concat(people.stream(), Stream.of(reviewer)).toList());
     }
 
     @Test
@@ -295,7 +300,8 @@ class SettingsLawTest {
     void one_signature_can_remove_a_forge_account_but_not_add_or_replace_one() {
         SettingsDocument byOne = document("ApproverRoster", 2, "second", alice);
         Roster before = with(1, reviewer("dora", 7L, 8L));
-        assertThat(reasons(SettingsLaw.nextRoster(byOne, with(2, reviewer("dora", 7L)), firstDocument, before))).isEmpty();
+        assertThat(reasons(SettingsLaw.nextRoster(byOne, with(2, reviewer("dora", 7L)), firstDocument, before)))
+                .isEmpty();
         for (Person more : List.of(reviewer("dora", 7L, 8L, 9L), reviewer("dora", 9L))) {
             assertThat(reasons(SettingsLaw.nextRoster(byOne, with(2, more), firstDocument, before)))
                     .containsExactly("1 more signature is needed, by any of bob");
@@ -306,6 +312,7 @@ class SettingsLawTest {
     void two_people_cannot_share_a_forge_account() {
         List<Person> sharing = List.of(people.getFirst(), reviewer("dora", 7L), reviewer("eve", 7L));
         assertThat(Roster.of(new RosterContent(1, Profile.STANDARD, sharing, List.of(), Set.of("alice"), Map.of())))
-                .isEqualTo(new Parsed.Bad<>("one forge account under two people, dora and eve: account 7 on git.example.com"));
+                .isEqualTo(new Parsed.Bad<>(
+                        "one forge account under two people, dora and eve: account 7 on git.example.com"));
     }
 }

@@ -48,7 +48,7 @@ public final class GiteaForge implements Forge {
                 "token " + token,
                 trust,
                 "check that the role's token is valid, has the scopes in docs/pull-requests.md, and that its account can"
-+ " write to " + address.path(),
+                        + " write to " + address.path(),
                 clock);
     }
 
@@ -252,7 +252,7 @@ public final class GiteaForge implements Forge {
     private List<JsonNode> all(String path) {
         List<JsonNode> rows = new ArrayList<>();
         long largest = 0;
-long before = -1;
+        long before = -1;
         for (int page = 1; page <= MAX_PAGES; page++) {
             RestClient.Response response =
                     api.get(path + (path.contains("?") ? "&" : "?") + "limit=" + PAGE_SIZE + "&page=" + page);

@@ -175,7 +175,8 @@ final class AttestObserver {
                         .late(
                                 scene,
                                 approved,
-                                reading.reviews(), scene.history().timeOfNext(ports.clock().instant())));
+                                reading.reviews(),
+                                scene.history().timeOfNext(ports.clock().instant())));
         facts.unrecorded = late.map(
                         counted -> counted.unrecorded(scene.history().recorded(scene.uid(), facts.round))
                                 .size())
@@ -229,12 +230,13 @@ final class AttestObserver {
         if (preview.isPresent()) {
             facts.derived = parts.judge().compare(scene, standing.get(), plan.get(), preview.get());
             ReviewReader.Reading reading = reviews.now(scene, plan.get());
-RoundJudge.Counted count = parts.judge()
+            RoundJudge.Counted count = parts.judge()
                     .count(
                             scene,
                             standing.get(),
                             sources.get(),
-                            preview.get(), reading.reviews(),
+                            preview.get(),
+                            reading.reviews(),
                             scene.history().timeOfNext(ports.clock().instant()));
             facts.unrecorded = count.unrecorded(scene.history().recorded(scene.uid(), facts.round))
                     .size();
@@ -244,7 +246,9 @@ RoundJudge.Counted count = parts.judge()
                     .<BallotView>map(cover -> new BallotView.Covered(cover.words()))
                     .orElseGet(() -> view(count.votes().ballot(), required));
             facts.heldBack = isGiven(facts.ballot) ? heldBack(scene, preview.get()) : Optional.empty();
-            if (facts.unrecorded == 0 && facts.derived instanceof Derived.Same && !(facts.ballot instanceof BallotView.Denied)) {
+            if (facts.unrecorded == 0
+                    && facts.derived instanceof Derived.Same
+                    && !(facts.ballot instanceof BallotView.Denied)) {
                 reading.demandComplete();
             }
             votes = Optional.of(count);

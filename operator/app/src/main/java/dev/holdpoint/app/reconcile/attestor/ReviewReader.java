@@ -3,7 +3,6 @@ package dev.holdpoint.app.reconcile.attestor;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.InfrastructurePlan;
 import dev.holdpoint.api.PullRequestState;
-import dev.holdpoint.api.PullRequestStatus;
 import dev.holdpoint.app.derive.RoundDerivation;
 import dev.holdpoint.app.port.Forge;
 import dev.holdpoint.app.port.Forges;
@@ -17,8 +16,6 @@ import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Reads the reviews of a change's pull request with the attestor's own token. */
 final class ReviewReader {
@@ -78,7 +75,8 @@ final class ReviewReader {
 
     /** The number in the status is the controller's word, so the pull request must prove to be that of this change's branch. */
     private Reading read(Scene scene, InfrastructurePlan plan) {
-        long number = watch(scene).orElseThrow(() -> new Unavailable("reviews are counted once the pull request is open"));
+        long number =
+                watch(scene).orElseThrow(() -> new Unavailable("reviews are counted once the pull request is open"));
         Forge forge = forges.of(scene.settings().repository());
         String head = RoundDerivation.branch(scene.change());
         String base = scene.settings().repository().getSpec().baseBranch;
@@ -97,14 +95,17 @@ final class ReviewReader {
     }
 
     private Optional<Long> watch(Scene scene) {
-        Optional<Long> number = Optional.ofNullable(scene.change().getStatus().pullRequest).map(pull -> pull.number);
-        number.ifPresent(it -> poller.watch(scene.change(), forges.of(scene.settings().repository()), it));
+        Optional<Long> number =
+                Optional.ofNullable(scene.change().getStatus().pullRequest).map(pull -> pull.number);
+        number.ifPresent(
+                it -> poller.watch(scene.change(), forges.of(scene.settings().repository()), it));
         return number;
     }
 
     /** For an approved change that is reconciled twice a second: the forge is asked only after an update. */
     Reading ifUpdated(Scene scene, InfrastructurePlan plan) {
-        boolean unchanged = scene.settings().countsReviews() && updated.get(scene.uid()).isEmpty() && poller.renew(scene.change());
+        boolean unchanged =
+                scene.settings().countsReviews() && updated.get(scene.uid()).isEmpty() && poller.renew(scene.change());
         return unchanged ? new Reading(RoundReviews.recorded(scene, plan), Optional.empty()) : now(scene, plan);
     }
 }

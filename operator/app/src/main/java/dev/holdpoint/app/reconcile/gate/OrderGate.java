@@ -1,6 +1,5 @@
 package dev.holdpoint.app.reconcile.gate;
 
-import dev.holdpoint.app.reconcile.Withdrawals;
 import dev.holdpoint.api.ChangePolicy;
 import dev.holdpoint.api.ChangeStatus;
 import dev.holdpoint.api.OrderStatus;
@@ -17,6 +16,7 @@ import dev.holdpoint.app.port.StateCustody;
 import dev.holdpoint.app.port.StateHead;
 import dev.holdpoint.app.port.Unavailable;
 import dev.holdpoint.app.reconcile.Ports;
+import dev.holdpoint.app.reconcile.Withdrawals;
 import dev.holdpoint.app.reconcile.runs.Scrubbed;
 import dev.holdpoint.app.reconcile.scene.Scenery;
 import dev.holdpoint.app.reconcile.scene.StateView;

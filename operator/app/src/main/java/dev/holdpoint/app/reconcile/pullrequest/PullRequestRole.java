@@ -141,9 +141,11 @@ public final class PullRequestRole implements Role {
         Optional<Forge.PullRequest> open = found.filter(pull -> pull.state() == PullRequestState.Open);
         if (open.isEmpty()) {
             String reason = found.flatMap(pull -> mergedByHand(scene, pull)).orElse("the pull request was closed");
-            // The apply pod checks for a withdrawal once more under the lock; a merge at that point is no reason to stop it.
+            // The apply pod checks for a withdrawal once more under the lock; a merge at that point is no reason to
+            // stop it.
             boolean goesOn = scene.change().getStatus().phase == Phase.Applying
-                    && found.filter(pull -> pull.state() == PullRequestState.Merged).isPresent();
+                    && found.filter(pull -> pull.state() == PullRequestState.Merged)
+                            .isPresent();
             writer.write(scene.change(), it -> {
                 resolved(it);
                 it.withdrawal = it.withdrawal != null || goesOn ? it.withdrawal : reason;

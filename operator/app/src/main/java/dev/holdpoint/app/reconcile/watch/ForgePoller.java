@@ -51,7 +51,10 @@ public final class ForgePoller implements Runnable {
     /** Keeps watching a change; returns false if it is not watched. */
     public boolean renew(InfrastructureChange change) {
         Instant until = clock.instant().plus(WATCHED_FOR);
-        return watched.computeIfPresent(change.getMetadata().getUid(), (uid, one) -> new Watched(one.change(), one.forge(), one.number(), until)) != null;
+        return watched.computeIfPresent(
+                        change.getMetadata().getUid(),
+                        (uid, one) -> new Watched(one.change(), one.forge(), one.number(), until))
+                != null;
     }
 
     public void forget(InfrastructureChange change) {

@@ -1,11 +1,12 @@
 package dev.holdpoint.app.adapter.forge;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import dev.holdpoint.api.ChangeRepository;
 import dev.holdpoint.api.ForgeSpec;
 import dev.holdpoint.api.RepositorySpec;
 import dev.holdpoint.app.port.Stalled;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
