@@ -236,7 +236,7 @@ class StackInputsRunTest {
     }
 
     @Test
-    void an_error_that_prints_a_secret_leaves_the_pod_masked() throws Exception {
+    void a_conditions_message_is_shown_only_as_it_is_written_in_git() throws Exception {
         stack.file(MAIN, """
                 variable "password" { sensitive = true }
                 output "a" {
@@ -250,7 +250,18 @@ class StackInputsRunTest {
         stack.spec.secrets = new StackSecrets();
         stack.spec.secrets.variables = List.of(stack.secrets.put("password", "horse 0123456789abcdef staple"));
 
-        assertThat(firstError(stack.planned()).detail()).isEqualTo("It is (sensitive), or (sensitive).");
+        assertThat(firstError(stack.planned()).detail()).isEqualTo("(the error_message contains computed values and is not shown)");
+
+        stack.file(MAIN, """
+                variable "password" {
+                  sensitive = true
+                  validation {
+                    condition     = var.password == ""
+                    error_message = "It must be \\"empty\\"."
+                  }
+                }
+                """);
+        assertThat(firstError(stack.planned()).detail()).isEqualTo("It must be \"empty\".");
     }
 
     private void needsArchiveProvider() throws IOException {

@@ -74,9 +74,10 @@ public interface Engine {
      *
      * @param stackPath folder that the engine worked in, from the repository's root
      * @param secrets values to mask
+     * @param files the tree, by path; text that is written there reveals nothing
      */
-    record Context(String stackPath, Set<String> secrets) {
-        public static final Context NONE = new Context("", Set.of());
+    record Context(String stackPath, Set<String> secrets, Map<String, byte[]> files) {
+        public static final Context NONE = new Context("", Set.of(), Map.of());
     }
 
     /**

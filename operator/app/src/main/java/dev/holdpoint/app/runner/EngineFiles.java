@@ -36,7 +36,7 @@ final class EngineFiles {
                 paths,
                 engine,
                 new Engine.Context(
-                        assignment.stackPath(), Workplace.secrets(assignment).and(Set.of())));
+                        assignment.stackPath(), Workplace.secrets(assignment).and(Set.of()), assignment.files()));
     }
 
     private EngineFiles(RunPaths paths, Engine engine, Engine.Context context) {

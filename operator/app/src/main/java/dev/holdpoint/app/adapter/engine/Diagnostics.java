@@ -1,5 +1,7 @@
 package dev.holdpoint.app.adapter.engine;
 
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
 import dev.holdpoint.app.port.Engine;
 import dev.holdpoint.app.port.RunDesk.Diagnostic;
 import dev.holdpoint.app.review.Redactor;
@@ -23,7 +25,7 @@ final class Diagnostics {
     /** More than is ever shown, so that a secret at the end of the shown part is still found whole. */
     private static final int MAX_RAW = 16 << 10;
 
-    private static final Pattern QUOTED = Pattern.compile("\"(?:[^\"\\\\]++|\\\\.)*+\"");
+    private static final Pattern QUOTED = Pattern.compile("\"(?:[^\"\\\\]++|\\\\.)*+\"|`[^`]*+`");
 
     /** The engine quotes names from the configuration after these words. */
     private static final List<String> BEFORE_NAME =
@@ -32,11 +34,17 @@ final class Diagnostics {
     /** Provisioners and the external provider append whatever their program printed. */
     private static final Pattern PROGRAM_OUTPUT = Pattern.compile("(?s)\\b(Output|Error Message):.*");
 
+    /** Summaries of failed conditions, whose detail starts with the configuration's own {@code error_message}. */
+    private static final Pattern CONDITION =
+            Pattern.compile(".*(condition|assertion) failed|Invalid value for variable");
+
+    private final Map<String, byte[]> files;
     private final String stackPath;
     private final UnaryOperator<String> mask;
 
     Diagnostics(Engine.Context context) {
-        this.stackPath = context.stackPath();
+        this.files = context.files();
+ this.stackPath = context.stackPath();
         this.mask = context.secrets().isEmpty()
                 ? UnaryOperator.identity()
                 : Redactor.of(
@@ -66,11 +74,26 @@ final class Diagnostics {
     }
 
     private String detail(Raw raw) {
+        if (CONDITION.matcher(raw.summary()).matches()) {
+            String message = raw.detail().replaceFirst("(?s)\\s*This was checked by the validation rule.*", "").strip();
+            return isWritten(message)
+                    ? SafeText.detail(mask.apply(message))
+                    : "(the error_message contains computed values and is not shown)";
+        }
         String text = mask.apply(raw.detail());
         text = text.substring(0, Math.min(text.length(), MAX_RAW));
         text = PROGRAM_OUTPUT.matcher(text).replaceFirst("(the program's output is not shown)");
         boolean evaluated = !raw.values().isEmpty() || raw.summary().contains("function");
         return SafeText.detail(evaluated ? withoutValues(text, raw.values()) : text);
+    }
+
+    /** Whether a configuration file contains this text literally. */
+    private boolean isWritten(String message) {
+        String escaped = message.replace("\\", "\\\\").replace("\"", "\\\"").replace("\n", "\\n");
+        return files.entrySet().stream()
+                .filter(file -> file.getKey().matches(".*\\.(tf|tofu)(\\.json)?"))
+                .map(file -> new String(file.getValue(), StandardCharsets.UTF_8))
+                .anyMatch(source -> source.contains(escaped) || source.contains(message));
     }
 
     /** A failed plan has no sensitivity marks to consult, so no value that an expression produced is shown. */
@@ -84,7 +107,8 @@ final class Diagnostics {
             String value = statement.replaceFirst("(?s)^is \"?(.*?)\"?$", "$1");
             boolean describesType = !statement.startsWith("is \"") && value.contains(" ");
             if (!describesType && value.length() >= SafeText.SHORTEST_SECRET) {
-                text = text.replace(value, VALUE);
+                // The value may be a part of a secret, so the rest of its word goes with it.
+                text = text.replace(value, "\0").replaceAll("(?<!\\S)\\S*\0\\S*", VALUE);
             }
         }
         return text;

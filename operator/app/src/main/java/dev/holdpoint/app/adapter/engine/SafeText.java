@@ -1,5 +1,7 @@
 package dev.holdpoint.app.adapter.engine;
 
+import java.util.stream.Collectors;
+import java.util.Arrays;
 import dev.holdpoint.core.change.RepoPath;
 import dev.holdpoint.core.text.Excerpt;
 import java.util.regex.Pattern;
@@ -22,9 +24,15 @@ final class SafeText {
         return line(raw, MAX_SUMMARY);
     }
 
-    /** The explanation below a summary, with its paragraphs joined. */
+    /**
+     * The explanation below a summary, with its paragraphs joined. A word is redacted whole or not at all: the publishing role
+     * would no longer recognise a secret of which a part is missing.
+     */
     static String detail(String raw) {
-        return line(raw.replaceAll("\\s+", " "), MAX_DETAIL);
+        String words = Arrays.stream(raw.split("\\s+", -1))
+                .map(word -> word.length() > MAX_DETAIL || KEYLIKE.matcher(word).find() ? "(redacted)" : word)
+                .collect(Collectors.joining(" "));
+        return line(words, MAX_DETAIL);
     }
 
     private static String line(String raw, int most) {

@@ -1,5 +1,7 @@
 package dev.holdpoint.app.adapter.engine;
 
+import java.util.Map;
+import java.util.Set;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdpoint.app.port.Engine;
@@ -124,6 +126,18 @@ class EngineEventsTest {
     void a_detail_loses_what_a_program_printed() throws IOException {
         assertThat(detail("Error running command 'x': exit status 1. Output: hunter2\\nhunter2", ""))
                 .isEqualTo("Error running command 'x': exit status 1. (the program's output is not shown)");
+    }
+
+    @Test
+    void no_part_of_a_secret_is_left_over() throws IOException {
+        String values = ",\"snippet\":{\"values\":[{\"statement\":\"is \\\"horses\\\"\"}]}";
+        assertThat(detail("login with two-horses! failed", values)).isEqualTo("login with (value) failed");
+        assertThat(detail("login with a!b0123456789abcdef#c failed", "")).isEqualTo("login with (redacted) failed");
+
+        String secret = "horse 0123456789abcdef staple";
+        byte[] event = error(",\"detail\":\"login with " + secret + " failed\"").getBytes(StandardCharsets.UTF_8);
+        EngineReport report = EngineEvents.read(new ByteArrayInputStream(event), new Engine.Context("", Set.of(secret), Map.of()));
+        assertThat(report.diagnostics().getFirst().detail()).isEqualTo("login with (sensitive) failed");
     }
 
     private static String detail(String json, String more) throws IOException {
