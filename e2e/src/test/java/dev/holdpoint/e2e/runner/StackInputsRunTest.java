@@ -250,7 +250,8 @@ class StackInputsRunTest {
         stack.spec.secrets = new StackSecrets();
         stack.spec.secrets.variables = List.of(stack.secrets.put("password", "horse 0123456789abcdef staple"));
 
-        assertThat(firstError(stack.planned()).detail()).isEqualTo("(the error_message contains computed values and is not shown)");
+        assertThat(firstError(stack.planned()).detail())
+                .isEqualTo("(the error_message contains computed values and is not shown)");
 
         stack.file(MAIN, """
                 variable "password" {

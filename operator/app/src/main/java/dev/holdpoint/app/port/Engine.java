@@ -57,10 +57,8 @@ public interface Engine {
 
     /**
      * Sets rendering or applying up, without a backend: what the plan file stores decides.
-     *
-     * @param locked whether there is a dependency lock, which must not change
      */
-    List<String> initWithoutBackend(boolean locked, Options options);
+    List<String> initWithoutBackend(Options options);
 
     List<String> plan(Path planFile, Options options);
 

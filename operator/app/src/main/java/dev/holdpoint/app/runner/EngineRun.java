@@ -224,12 +224,14 @@ public final class EngineRun {
         if (missing.isPresent()) {
             return Ended.stalled("init", missing.get());
         }
-        int init = process.start(
-                        engine.initWithoutBackend(brief.providers(), brief.options()),
-                        EngineFiles.output(paths, "init"))
+        int init = process.start(engine.initWithoutBackend(brief.options()), EngineFiles.output(paths, "init"))
                 .waitFor();
         if (init != 0) {
             return refusedPackage(mirror).orElse(Ended.by("init", init));
+        }
+        missing = mirror.restore(paths.data());
+        if (missing.isPresent()) {
+            return Ended.stalled("init", missing.get());
         }
         if (!isPlan(brief)) {
             return otherPlan();

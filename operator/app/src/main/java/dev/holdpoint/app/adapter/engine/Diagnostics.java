@@ -1,14 +1,14 @@
 package dev.holdpoint.app.adapter.engine;
 
-import java.nio.charset.StandardCharsets;
-import java.util.Map;
 import dev.holdpoint.app.port.Engine;
 import dev.holdpoint.app.port.RunDesk.Diagnostic;
 import dev.holdpoint.app.review.Redactor;
 import dev.holdpoint.core.plan.Plan;
 import dev.holdpoint.core.scan.EngineSnapshot;
 import dev.holdpoint.core.verdict.catalog.Catalog;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
@@ -44,7 +44,7 @@ final class Diagnostics {
 
     Diagnostics(Engine.Context context) {
         this.files = context.files();
- this.stackPath = context.stackPath();
+        this.stackPath = context.stackPath();
         this.mask = context.secrets().isEmpty()
                 ? UnaryOperator.identity()
                 : Redactor.of(
@@ -75,7 +75,9 @@ final class Diagnostics {
 
     private String detail(Raw raw) {
         if (CONDITION.matcher(raw.summary()).matches()) {
-            String message = raw.detail().replaceFirst("(?s)\\s*This was checked by the validation rule.*", "").strip();
+            String message = raw.detail()
+                    .replaceFirst("(?s)\\s*This was checked by the validation rule.*", "")
+                    .strip();
             return isWritten(message)
                     ? SafeText.detail(mask.apply(message))
                     : "(the error_message contains computed values and is not shown)";

@@ -1,10 +1,10 @@
 package dev.holdpoint.app.adapter.engine;
 
-import java.util.stream.Collectors;
-import java.util.Arrays;
 import dev.holdpoint.core.change.RepoPath;
 import dev.holdpoint.core.text.Excerpt;
+import java.util.Arrays;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** Text of the engine that may leave the companion: one short line of printable characters, without what looks secret. */
 final class SafeText {

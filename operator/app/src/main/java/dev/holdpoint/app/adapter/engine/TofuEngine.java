@@ -106,12 +106,8 @@ public final class TofuEngine implements Engine {
     }
 
     @Override
-    public List<String> initWithoutBackend(boolean locked, Options options) {
-        List<String> words = command("init", options.init(), "-input=false", "-backend=false");
-        if (locked) {
-            words.add("-lockfile=readonly");
-        }
-        return words;
+    public List<String> initWithoutBackend(Options options) {
+        return command("init", options.init(), "-input=false", "-backend=false");
     }
 
     @Override

@@ -1,7 +1,5 @@
 package dev.holdpoint.app.adapter.engine;
 
-import java.util.Map;
-import java.util.Set;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdpoint.app.port.Engine;
@@ -11,6 +9,8 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import org.junit.jupiter.api.Test;
@@ -136,7 +136,8 @@ class EngineEventsTest {
 
         String secret = "horse 0123456789abcdef staple";
         byte[] event = error(",\"detail\":\"login with " + secret + " failed\"").getBytes(StandardCharsets.UTF_8);
-        EngineReport report = EngineEvents.read(new ByteArrayInputStream(event), new Engine.Context("", Set.of(secret), Map.of()));
+        EngineReport report =
+                EngineEvents.read(new ByteArrayInputStream(event), new Engine.Context("", Set.of(secret), Map.of()));
         assertThat(report.diagnostics().getFirst().detail()).isEqualTo("login with (sensitive) failed");
     }
 
