@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** For everybody else one expression runs, which compares a name. What that costs: docs/adr/0045. */
+/** For everybody else one expression runs, which compares a name. What that costs: bench/README.md. */
 @ExtendWith(ClusterExtension.class)
 class OrdinaryRequestsTest {
     private static final long ROUNDS = 500;

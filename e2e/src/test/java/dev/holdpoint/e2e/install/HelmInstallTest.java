@@ -42,7 +42,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 
-/** What the README says about Helm, word for word, on an API server where nothing was before. */
+/** What docs/install.md says about Helm, word for word, on an API server where nothing was before. */
 class HelmInstallTest {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final int ROLES = 4;
@@ -247,7 +247,7 @@ class HelmInstallTest {
                 .getAllowed();
     }
 
-    /** Helm writes the rules after the Deployments, so the first new pods are refused: docs/adr/0018. */
+    /** Helm writes the rules after the Deployments, so the first new pods are refused: docs/install.md. */
     private void podsArrive(String digest) {
         Wait.until("each role has a pod of the new image, though nobody did anything", Duration.ofMinutes(2), () -> {
             String images = admin.run(

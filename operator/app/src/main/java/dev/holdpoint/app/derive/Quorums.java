@@ -9,14 +9,14 @@ import dev.holdpoint.core.verdict.Tier;
 import java.util.List;
 
 /**
- * How many people a tier asks for: of each policy its rule, else the table of 04; of all policies the strictest in every
- * respect. High and critical keep one signed tag at least, whatever a policy says (04, "Rules around it"), and no tier asks
- * for less than a policy has written for a lower one (ADR 0051).
+ * How many people a tier asks for: of each policy its rule, else the default; of all policies the strictest in every
+ * respect. High and critical keep one signed tag at least, whatever a policy says, and no tier asks
+ * for less than a policy has written for a lower one.
  */
 public final class Quorums {
     /**
      * The plan file comes from a pod in which the change's own code ran. Until it is repacked from what Git and the state
-     * say, a file that shows nothing may do something; so there is always somebody who looks (ADR 0010).
+     * say, a file that shows nothing may do something; so there is always somebody who looks (docs/security-model.md).
      */
     private static final Quorum SOMEBODY = new Quorum(1, 0, false);
 
@@ -85,7 +85,7 @@ public final class Quorums {
         return new Quorum(Math.max(Math.max(people, tags), touch ? 1 : 0), tags, touch);
     }
 
-    /** The table of 04, "Tiers of attention". */
+    /** The defaults, as docs/policies.md lists them. */
     private static Quorum table(Tier tier) {
         return switch (tier) {
             case NONE -> Quorum.nobody();

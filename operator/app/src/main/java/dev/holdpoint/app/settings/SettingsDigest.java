@@ -6,7 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /**
- * Settings-SHA256 (04): names the specs that an approval on one stack rests on. The order is part of it: the stack, its
+ * Settings-SHA256: names the specs that an approval on one stack rests on. The order is part of it: the stack, its
  * repository, its policies as the stack lists them, its guards by name.
  */
 public final class SettingsDigest {

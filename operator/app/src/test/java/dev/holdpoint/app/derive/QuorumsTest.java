@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The table of 04 stands unless a policy says otherwise; of several policies the strictest counts in each respect. */
+/** The default quorum applies unless a policy says otherwise; of several policies the strictest counts in each respect. */
 class QuorumsTest {
     private static TierRule rule(TierName tier, int approvals) {
         TierRule rule = new TierRule();

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What an agent pushes after its first version is judged like that: what is refused before a plan has no branch (ADR 0028). */
+/** What an agent pushes after its first version is judged like that: what is refused before a plan has no branch. */
 class RefusedEditsTest {
     private static final String PUSHED = "refs/heads/agents/more-memory";
     private static final String BRANCH = "refs/heads/holdpoint/agents/more-memory";

@@ -11,15 +11,15 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * {@link Corpus#OUTCOMES} grew with the rules, so it cannot show that they are right. This table was written on 2026-12-26 by a
- * reviewer (a model) who had the design and the plans, and neither our code nor its output. It is not to be edited: where we
+ * reviewer (a model) who had the requirements and the plans, and neither our code nor its output. It is not to be edited: where we
  * differ, {@link #OURS} says how and why.
  */
 class CorpusBlindTest {
     private static final Map<String, String> OURS = Map.of(
-            // ADR 0040: a secret that a program reads is asked about, and not refused.
+            // A secret that a program reads is asked about, and not refused.
             "01-create-empty-state", "humans HIGH ask:secret-published:aws_ecs_task_definition.web",
             "25-ssm-secret-change", "humans HIGH ask:secret-published:aws_ecs_task_definition.web",
-            // The design gives a refusal no tier; that of mass-destroy is the highest.
+            // The table gives a refusal no tier; that of mass-destroy is the highest.
             "24-vpc-cidr-replace-cascade",
                     "refused CRITICAL refuse:mass-destroy: ask:destroy:aws_vpc.main ask:destroy:aws_security_group.db",
             // Without a change there is no declaration that the plan could exceed.

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.CsvFileSource;
 
 /**
  * Plans by the real providers, with their defaults and their unknown values, made without any cloud from states that were written
- * by hand (ADR 0049).
+ * by hand.
  */
 class RealProvidersTest {
     private static final Path CASES =

@@ -1,6 +1,6 @@
 package dev.holdpoint.core.plan;
 
-/** What an action does to one thing, in the words of the design. */
+/** What an action does to one thing. */
 public enum Effect {
     CREATE("create"),
     UPDATE("update"),

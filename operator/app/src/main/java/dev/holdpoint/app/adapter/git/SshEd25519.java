@@ -29,7 +29,7 @@ import org.apache.sshd.common.util.security.eddsa.generic.GenericSignatureEd2551
 
 /**
  * Ed25519 of the Java platform for the SSH library, which knows it from Bouncy Castle alone, or from a library that nobody
- * maintains any more (docs/adr/0035).
+ * maintains any more.
  */
 final class SshEd25519 implements EdDSASupport<EdECPublicKey, EdECPrivateKey> {
     private SshEd25519() {}

@@ -152,7 +152,7 @@ public final class SettingsReporter {
         }
     }
 
-    /** Whether votes can show that a human was there at all; README says what it means. */
+    /** Whether votes can show that a human was there at all; see docs/security-model.md. */
     private static List<Conditions.Said> humansUnproven(Roster roster) {
         return List.of(
                 roster.humansUnproven()
