@@ -150,6 +150,30 @@ class ProviderRunTest {
     }
 
     @Test
+    void the_last_resource_of_a_provider_can_be_destroyed() throws Exception {
+        String lock = lock(provider("hashicorp/time", time.version(), h1));
+        Map<String, byte[]> before = PlayedPod.stack(TERM);
+        Optional<byte[]> state =
+                Optional.of(applied(before, (Delivery.Plan) planned(before, lock, time.mirror()), time.mirror())
+                        .newest());
+        Map<String, byte[]> after = PlayedPod.stack("resource \"terraform_data\" \"term\" {}");
+        Delivery.Plan plan;
+        try (PlayedPod pod =
+                pod(RunKind.PLAN, engine.assignment(after, lock, state, Optional.empty()), time.mirror())) {
+            pod.companion().wrapper();
+            plan = (Delivery.Plan) pod.product();
+        }
+
+        Assignment given = engine.assignment(after, plan.lockFile(), state, Optional.of(plan.plan()));
+        try (PlayedPod pod = pod(RunKind.APPLY, given, time.mirror())) {
+            assertThat(pod.companion().render()).as(pod::log).isEqualTo(EngineRun.DONE);
+            assertThat(pod.wrapper()).as(pod::log).isEqualTo(EngineRun.DONE);
+            assertThat(new String(pod.gate.newest(), StandardCharsets.UTF_8))
+                    .doesNotContain("\"type\":\"time_offset\"", "hashicorp/time");
+        }
+    }
+
+    @Test
     void a_tree_that_uses_no_provider_ends_with_no_lock() throws Exception {
         Delivery.Plan plan = (Delivery.Plan) planned(
                 PlayedPod.stack("resource \"terraform_data\" \"x\" {}"),
