@@ -7,7 +7,7 @@ here="$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)"
 table="$(mktemp)"
 trap 'rm -f "$table"' EXIT
 load="$(cut -d' ' -f1-3 /proc/loadavg)"
-HOLDPOINT_BENCH_TABLE="$table" HOLDPOINT_BENCH_ROUNDS="${1:-3}" "$here/holdpoint" test --only AwsProviderBench >&2
+HOLDPOINT_BENCH_TABLE="$table" HOLDPOINT_BENCH_ROUNDS="${1:-3}" "$here/holdpoint" test --only AwsProviderBenchTest >&2
 [ -s "$table" ] || { echo "nothing was measured; see the output above" >&2; exit 1; }
 echo "load average $load at the start, $(nproc) processors, ${1:-3} rounds"
 echo

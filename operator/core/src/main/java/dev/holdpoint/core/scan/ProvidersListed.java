@@ -29,7 +29,8 @@ final class ProvidersListed implements Rule {
             for (Block block : source.body().blocks("provider")) {
                 implied(all, names, source, block.label(0), block.line(), notes);
             }
-            for (Block block : source.blocks(b -> isOfProvider(b.type()) && !b.labels().isEmpty())) {
+            for (Block block :
+                    source.blocks(b -> isOfProvider(b.type()) && !b.labels().isEmpty())) {
                 implied(all, names, source, providerOf(block), block.line(), notes);
             }
         }

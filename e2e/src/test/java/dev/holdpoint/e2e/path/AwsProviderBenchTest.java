@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Times a change with the downloaded AWS provider beside the bare engine. Started by {@code bench/aws-provider.sh}. */
 @AtThePlace
 @EnabledIfEnvironmentVariable(named = "HOLDPOINT_BENCH_TABLE", matches = ".+")
-final class AwsProviderBench {
+final class AwsProviderBenchTest {
     private static final int ROUNDS = Integer.parseInt(System.getenv().getOrDefault("HOLDPOINT_BENCH_ROUNDS", "3"));
 
     /** For the warm pool to start and for the pods of the last change to end. */
