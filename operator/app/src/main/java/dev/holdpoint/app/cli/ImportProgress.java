@@ -4,6 +4,7 @@ import dev.holdpoint.api.ChangeStatus;
 import dev.holdpoint.api.FindingStatus;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.Phase;
+import dev.holdpoint.api.PullRequestStatus;
 import dev.holdpoint.app.adapter.kube.StateClient;
 import dev.holdpoint.app.derive.RoundDerivation;
 import dev.holdpoint.app.port.Unavailable;
@@ -67,8 +68,12 @@ final class ImportProgress {
 
     private void awaiting(InfrastructureChange change, String id) {
         int required = change.getStatus().plan.required;
-        out.println("Review: " + RoundDerivation.folder(change) + "REVIEW.md on the branch "
-                + RoundDerivation.branch(change));
+        PullRequestStatus pullRequest = change.getStatus().pullRequest;
+        out.println("Review: "
+                + (pullRequest != null && pullRequest.url != null
+                        ? Sentences.visible(pullRequest.url)
+                        : RoundDerivation.folder(change) + "REVIEW.md on the branch "
+                                + RoundDerivation.branch(change)));
         out.println("The state is imported after " + required + (required == 1 ? " approval" : " approvals")
                 + ": holdpoint approve " + id + " --as NAME");
     }

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.core.JsonToken;
 import dev.holdpoint.app.adapter.engine.StateJson;
 import dev.holdpoint.app.derive.ImportDerivation;
 import dev.holdpoint.app.port.StateCustody;
+import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.plan.RegisteredState;
 import dev.holdpoint.core.plan.StateReading;
 import java.io.IOException;
@@ -76,6 +77,17 @@ record StateFile(byte[] bytes, RegisteredState state) {
                 throw error(name, "it is not a state (" + where + ": " + why + "). " + PULL);
             case StateReading.Sound(var state) -> checked(name, bytes, state);
         };
+    }
+
+    String digest() {
+        return Sha256.of(bytes).hex();
+    }
+
+    /** What the review will show, for the user to compare. */
+    String summary() {
+        int count = state.managed().size();
+        return count + (count == 1 ? " resource" : " resources") + ", lineage " + state.lineage() + ", serial "
+                + state.serial() + ", SHA-256 " + digest();
     }
 
     private static StateFile checked(String name, byte[] bytes, RegisteredState state) {

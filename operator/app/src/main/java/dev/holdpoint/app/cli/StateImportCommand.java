@@ -8,7 +8,6 @@ import dev.holdpoint.api.StateSource;
 import dev.holdpoint.app.adapter.kube.Places;
 import dev.holdpoint.app.adapter.kube.StateClient;
 import dev.holdpoint.app.adapter.seal.HybridSeal;
-import dev.holdpoint.core.digest.Sha256;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import java.io.PrintWriter;
 import java.time.Duration;
@@ -73,6 +72,7 @@ public final class StateImportCommand implements Callable<Integer> {
     public Integer call() {
         return UserError.reported(spec, () -> {
             StateFile state = StateFile.read(file);
+            out().println("State: " + state.summary());
             try (StateClient cluster = options.connect()) {
                 InfrastructureChange change = open(cluster, state);
                 return new ImportProgress(cluster, out()).follow(change, Duration.ofSeconds(wait));
@@ -92,10 +92,7 @@ public final class StateImportCommand implements Callable<Integer> {
                     "the stack " + stack + " already has state (serial " + target.getStatus().current.serial
                             + "). Import into a new stack, or add single resources with `import` blocks.");
         }
-        String digest = Sha256.of(state.bytes()).hex();
-        out().println("State: " + state.state().managed().size() + " resources, lineage "
-                + state.state().lineage() + ", serial " + state.state().serial() + ", SHA-256 " + digest);
-        InfrastructureChange change = change(user, digest);
+        InfrastructureChange change = change(user, state.digest());
         Optional<InfrastructureChange> earlier = earlier(cluster, change);
         if (earlier.isPresent()) {
             return earlier.get();

@@ -39,23 +39,23 @@ final class Commands {
             "dev", List.of("up", "down", "status", "image"));
 
     static {
-        list("demo", "Plays the main job from nothing, on a local cluster.", () -> new CloneOnly());
+        list("demo", "Runs the demo on a local cluster.", () -> new CloneOnly());
         list("test", "Runs the tests; --fast needs no cluster, --full adds the long ones.", () -> new CloneOnly());
         list("dev", "The local cluster: up, down, status.", () -> new CloneOnly());
         list("approve", "Signs an approval of a change and pushes it.", () -> new VoteCommand("approve"));
         list("reject", "Signs a rejection of a change and pushes it.", () -> new VoteCommand("reject"));
         list("withdraw", "Signs the withdrawal of your vote and pushes it.", () -> new VoteCommand("withdraw"));
         list("why", "Says what a change is waiting for.", () -> new WhyCommand());
-        list("check", "Judges a plan without any cluster.", () -> new CheckCommand());
+        list("check", "Checks a plan without a cluster.", () -> new CheckCommand());
         list("review", "Prints the review of a plan as Markdown.", () -> new ReviewCommand());
-        list("scan", "Says what of a configuration may not be planned.", () -> new ScanCommand());
-        list("vote", "Looks at one signed vote.", () -> new VoteToolsCommand());
+        list("scan", "Checks a configuration before it is planned.", () -> new ScanCommand());
+        list("vote", "Verifies one signed vote.", () -> new VoteToolsCommand());
         list("settings", "Signs settings, and verifies their signatures.", () -> new SettingsCommand());
         list("state", "Imports and exports the state of a stack.", () -> new StateCommand());
         list("output", "Prints the outputs of a stack.", () -> new OutputCommand());
         list("verify", "Verifies the ledger in a clone and every decision in it.", () -> new VerifyCommand());
         list("policies", "Prints the admission policies as YAML.", () -> new PoliciesCommand());
-        list("doctor", "Says whether every promise is in force on a cluster.", () -> new DoctorCommand());
+        list("doctor", "Checks an installation.", () -> new DoctorCommand());
         list("operator", "The controller; runs in the cluster.", () -> new OperatorCommand());
         list("attestor", "The attestor; runs in the cluster.", () -> new AttestorCommand());
         list("canary", "Tries what the API server must deny; runs in the cluster.", () -> new CanaryCommand());
@@ -128,8 +128,8 @@ final class Commands {
                 .description("The hold point between an AI agent and production infrastructure.")
                 .footer(
                         "",
-                        "Exit codes: 0 done, or nobody needs to be asked; 1 a bug; 2 bad input;",
-                        "3 humans must decide; 4 refused; 5 unavailable, try again;",
+                        "Exit codes: 0 done, or no approval needed; 1 a bug; 2 bad input;",
+                        "3 approval required; 4 refused; 5 unavailable, try again;",
                         "6 an administrator must act.");
         return spec;
     }
