@@ -75,21 +75,21 @@ class TableTest {
                 <!-- Generated. Edit e2e/attacks, then: mvn -pl e2e -am test -Dtest=TableTest -Dholdpoint.write -->
 
                 %d harmful requests, all from identities that are bound to `cluster-admin`, including compromised Holdpoint
-                accounts. `./holdpoint test` sends each to a real kube-apiserver %s in both profiles, with none of
+                accounts. `./holdpoint test` sends each to a real kube-apiserver in the API profile, with none of
                 Holdpoint's own programs running. The test fails if a request gets through, if another rule than the named one
                 denies it, or if one of %d legitimate requests is denied. It also removes a sample of the policies, and expects
                 an attack to get through without each.
 
                 `--full` removes every policy and every condition in turn, sends the requests of a legitimate change after each
-                attack, and repeats the API profile on %s.
+                attack, and also tests the static profile on %s and the API profile on %s.
 
                 [Admission policies](admission.md#denials) explains the denials, and [e2e/attacks](../e2e/attacks/README.md) the identities.
                 The [security model](security-model.md#what-it-does-not-stop) lists what admission cannot see.
                 """.formatted(
-                AttackTable.attacks().size(),
-                played.stream().findFirst().map(Played::server).orElseGet(() -> AttackTable.kubernetes("kubernetes")),
-                AttackTable.honest().size(),
-                AttackTable.kubernetes(TestCluster.OLDER)));
+                        AttackTable.attacks().size(),
+                        AttackTable.honest().size(),
+                        AttackTable.kubernetes("kubernetes"),
+                        AttackTable.kubernetes(TestCluster.OLDER)));
         for (AttackTable.Theme theme : AttackTable.themes()) {
             text.append("\n## ")
                     .append(theme.title())
