@@ -19,7 +19,7 @@ public record StackEngine(EngineName name, String version, String sha256) {
     }
 
     static StackEngine of(EngineSpec engine, Optional<BundledEngine> image) {
-        if (engine.sha256 != null) {
+        if (engine.image != null || engine.sha256 != null) {
             return new StackEngine(engine.name, engine.version, engine.sha256);
         }
         BundledEngine bundled = image.filter(it -> engine.name == EngineName.OpenTofu)
