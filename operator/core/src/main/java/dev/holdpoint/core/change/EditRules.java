@@ -196,7 +196,7 @@ public final class EditRules {
         return List.of(new EditFinding(
                 "edit-hidden-text",
                 printable(raw),
-                "it holds control or direction characters, so that people do not see what machines read.",
+                "it contains control or direction characters, which make reviewers see other text than the engine reads.",
                 "Remove them; write \\u escapes where the value needs them."));
     }
 

@@ -30,7 +30,7 @@ public record RepoPath(String text) implements Comparable<RepoPath> {
             return "a path is relative and has no empty part";
         }
         if (raw.chars().anyMatch(RepoPath::isHostile)) {
-            return "a path holds no control, direction, zero-width or backslash characters, and no colon";
+            return "a path contains no control, direction, zero-width or backslash characters, and no colon";
         }
         if (!Normalizer.isNormalized(raw, Normalizer.Form.NFC)) {
             return "a path is in Unicode form NFC";

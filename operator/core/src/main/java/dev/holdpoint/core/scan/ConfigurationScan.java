@@ -88,6 +88,13 @@ public final class ConfigurationScan {
                         Place.of(path, at),
                         why,
                         "Save the file as UTF-8; in a string, write an unusual" + " character as \\uXXXX.");
+            case SourceText.Plain plain
+            when path.text().endsWith(".json") && SourceText.hasByteOrderMark(bytes) ->
+                notes.refuse(
+                        "scan-hidden-text",
+                        Place.of(path, 1),
+                        "it starts with a byte order mark, which the engines reject in JSON.",
+                        "Save the file as UTF-8 without a byte order mark.");
             case SourceText.Plain(String text) -> {
                 HclReading reading = !path.text().endsWith(".json")
                         ? HclReader.read(text)

@@ -46,7 +46,7 @@ public final class ExternalPrograms implements Rule {
                         RULE,
                         place,
                         what,
-                        "Write the value into a variable or a file of the tree, or ask a platform engineer to permit"
+                        "Write the value into a variable or a file of the repository, or ask a platform engineer to permit"
                                 + " external programs for this stack.");
             case ASK -> notes.permit(RULE, place, what, ScanFinding.Weight.NOTE);
         }

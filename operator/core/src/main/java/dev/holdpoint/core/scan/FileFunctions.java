@@ -57,15 +57,15 @@ final class FileFunctions implements Rule {
             caller.refuse(
                     call,
                     "templatestring turns a value into code that no scan has read.",
-                    "Use templatefile with a file of the tree.");
+                    "Use templatefile with a file of the repository.");
         } else if (reads(name)) {
             Optional<String> path = path(caller, call);
             if (path.isEmpty()) {
-                caller.refuse(call, name + " reads a path that is computed or leads out of the tree.", REMEDY);
+                caller.refuse(call, name + " reads a path that is computed or leads out of the repository.", REMEDY);
             } else if (name.equals("templatefile")) {
                 template(caller, call, path.get());
             } else if (name.equals("fileset") && !isPattern(call)) {
-                caller.refuse(call, "fileset with a pattern that is computed or leads out of the tree.", REMEDY);
+                caller.refuse(call, "fileset with a pattern that is computed or leads out of the repository.", REMEDY);
             }
         }
     }
@@ -93,7 +93,7 @@ final class FileFunctions implements Rule {
     private static void template(Caller caller, Expr.Call call, String path) {
         byte[] bytes = RepoPath.problem(path).isEmpty() ? caller.all().files().get(new RepoPath(path)) : null;
         if (bytes == null) {
-            caller.refuse(call, "the tree has no template " + Place.quoted(path) + ".", REMEDY);
+            caller.refuse(call, "the repository has no template " + Place.quoted(path) + ".", REMEDY);
             return;
         }
         if (!caller.templates().add(path)) {

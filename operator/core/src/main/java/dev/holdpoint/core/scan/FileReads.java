@@ -33,7 +33,7 @@ final class FileReads implements Rule {
                                 "scan-file-read",
                                 source.at(attribute.line()),
                                 Place.quoted(block.label(0))
-                                        + " reads a path that is computed or leads out of the tree.",
+                                        + " reads a path that is computed or leads out of the repository.",
                                 "Name the file by a literal path below the module, as \"${path.module}/files/NAME\", or elsewhere in the repository.");
                     }
                 }

@@ -56,7 +56,7 @@ final class ModuleSources implements Rule {
         List<SharedModule> named = shared.listed().stream()
                 .filter(module -> module.source().equals(source))
                 .toList();
-        String module = "the module " + Place.quoted(source) + " comes from outside the tree, and the stack ";
+        String module = "the module " + Place.quoted(source) + " comes from outside the repository, and the stack ";
         if (named.isEmpty()) {
             return module + "does not list it.";
         }

@@ -3,7 +3,7 @@ package dev.holdpoint.core.scan;
 import dev.holdpoint.core.scan.hcl.Block;
 import java.util.Set;
 
-/** Data sources that talk to an address of the tree's choosing while the plan is made. */
+/** Data sources that talk to any address during the plan, before anybody has reviewed it. */
 final class NetworkReads implements Rule {
     private static final Set<String> TYPES = Set.of("http", "tls_certificate");
 
@@ -18,8 +18,8 @@ final class NetworkReads implements Rule {
                             "scan-network-read",
                             source.at(block.line()),
                             Place.quoted(block.type() + " " + block.label(0))
-                                    + " sends requests to an address of the tree's choosing while the plan is made.",
-                            "Write the value into a variable or a file of the tree.");
+                                    + " sends requests to any address during the plan, before anybody has reviewed it.",
+                            "Write the value into a variable or a file of the repository.");
                 }
             }
         }

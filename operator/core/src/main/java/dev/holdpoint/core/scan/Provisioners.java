@@ -25,13 +25,16 @@ final class Provisioners implements Rule {
         }
     }
 
+    /** The engine's own action block has labels. Providers have nested blocks of that name, such as the action of a listener rule. */
     static boolean runs(Block block) {
-        return isName(block.type()) || (block.type().equals("dynamic") && isName(block.label(0)));
+        return (block.type().equals("action") && !block.labels().isEmpty())
+                || isName(block.type())
+                || (block.type().equals("dynamic") && isName(block.label(0)));
     }
 
     private static boolean isName(String name) {
         return switch (name) {
-            case "provisioner", "connection", "action", "action_trigger" -> true;
+            case "provisioner", "connection", "action_trigger" -> true;
             default -> false;
         };
     }

@@ -56,7 +56,7 @@ public record SharedModules(String root, List<SharedModule> listed) {
         return owner.isEmpty()
                 ? Optional.empty()
                 : Optional.of(
-                        "It stands in the shared module " + Place.quoted(owner)
+                        "This file is in the shared module " + Place.quoted(owner)
                                 + ": ask a platform engineer to list another commit of it, or copy the module into the stack's folder.");
     }
 

@@ -45,13 +45,17 @@ sealed interface SourceText {
                 column = 0;
             } else if (c != '\t' && !breaksLine && hides(c)) {
                 return new Hostile(
-                        new Spot(line, column), "it holds the invisible character U+" + "%04X".formatted(c) + ".");
+                        new Spot(line, column), "it contains the invisible character U+" + "%04X".formatted(c) + ".");
             }
         }
         return new Plain(text);
     }
 
-    /** Windows editors write one, and the engines skip it. */
+    static boolean hasByteOrderMark(byte[] bytes) {
+        return bytes.length >= 3 && bytes[0] == (byte) 0xEF && bytes[1] == (byte) 0xBB && bytes[2] == (byte) 0xBF;
+    }
+
+    /** Windows editors write one, and the engines skip it in HCL files. */
     static String withoutByteOrderMark(String text) {
         return text.startsWith("\uFEFF") ? text.substring(1) : text;
     }

@@ -434,4 +434,23 @@ final class AttackCorpusTest {
         assertThat(finding.line()).isEqualTo(4);
         assertThat(finding.text()).doesNotContain("hunter2");
     }
+
+    @Test
+    void a_providers_own_block_named_action_is_no_program() {
+        assertThat(Scans.refusals("""
+                resource "aws_lb_listener_rule" "x" {
+                  action { type = "forward" }
+                  dynamic "action" {
+                    for_each = []
+                    content {}
+                  }
+                }
+                """)).doesNotContain("scan-provisioner");
+    }
+
+    @Test
+    void a_byte_order_mark_is_accepted_where_the_engines_accept_it() {
+        Scans.allows("main.tf", "\uFEFFlocals {}\n", "a.tfvars", "\uFEFFa = 1\n");
+        Scans.refuses("scan-hidden-text", "a.tfvars.json", "\uFEFF{}");
+    }
 }

@@ -1,6 +1,5 @@
 package dev.holdpoint.app.reconcile.scene;
 
-import dev.holdpoint.api.ChangeSpec;
 import dev.holdpoint.api.InfrastructurePlan;
 import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.app.port.Repository;
@@ -8,11 +7,8 @@ import dev.holdpoint.app.port.Stalled;
 import dev.holdpoint.app.reconcile.CommitSignatures;
 import dev.holdpoint.app.reconcile.Ports;
 import dev.holdpoint.app.scan.StaticScan;
-import dev.holdpoint.core.approval.Origin;
-import dev.holdpoint.core.approval.Parsed;
 import dev.holdpoint.core.approval.SignedRule;
 import dev.holdpoint.core.change.EditFinding;
-import dev.holdpoint.core.change.EditRules;
 import dev.holdpoint.core.change.RepoPath;
 import dev.holdpoint.core.change.Tree;
 import dev.holdpoint.core.flow.Objection;
@@ -29,11 +25,6 @@ import java.util.Set;
  * commit, so the branch is right exactly when building it again gives the same commit.
  */
 public final class ChangeBranch {
-    /** As many as a repository reads. */
-    private static final int MAX_AUTHORS = 1000;
-
-    private static final String AUTHOR_UNKNOWN = "author-unknown";
-
     private static final String MOVED = "somebody moved the branch ";
 
     private final EditsOfChange edits;
@@ -112,7 +103,7 @@ public final class ChangeBranch {
 
     /** How the branch of the change stands, as it is now. */
     public Found of(Scene scene) {
-        List<Objection> refused = mayAsk(scene);
+        List<Objection> refused = RequesterChecks.mayAsk(scene);
         if (!refused.isEmpty()) {
             return Found.only(new Source.Refused(refused));
         }
@@ -188,7 +179,7 @@ public final class ChangeBranch {
             return Found.only(new Source.Moved("the base branch changed files of the stack since the change was made"));
         }
         List<Objection> findings = new ArrayList<>(judge(scene, diff));
-        findings.addAll(strangers(scene, ready.emails()));
+        findings.addAll(RequesterChecks.strangers(scene, ready.emails()));
         if (!findings.isEmpty()) {
             return Found.only(new Source.Refused(findings));
         }
@@ -234,24 +225,6 @@ public final class ChangeBranch {
                                                 RepoPath.isWithin(path, edited) || RepoPath.isWithin(edited, path)));
     }
 
-    /** Nobody could be barred from voting for what an unknown author wrote, so such commits are refused. */
-    private static List<Objection> strangers(Scene scene, Set<String> emails) {
-        if (emails.size() >= MAX_AUTHORS) {
-            return List.of(new Objection(
-                    AUTHOR_UNKNOWN, "", "the pushed commits have more authors than can be looked up.", "Squash them."));
-        }
-        return emails.stream()
-                .filter(email -> !scene.settings().roster().answersFor(email))
-                .sorted()
-                .map(email -> new Objection(
-                        AUTHOR_UNKNOWN,
-                        "",
-                        "nobody on the roster stands behind an address among the pushed commits' authors ("
-                                + (email.isEmpty() ? "one without an address" : EditRules.printable(email)) + ").",
-                        "Commit with an address that the roster lists."))
-                .toList();
-    }
-
     /** Why a change is refused before any of its code runs. */
     private List<Objection> judge(Scene scene, ChangeDiff diff) {
         List<Objection> findings = new ArrayList<>(others.objections(scene, diff, baseHead(scene)));
@@ -288,34 +261,6 @@ public final class ChangeBranch {
                 .orElseThrow(() -> new Stalled("the repository "
                         + scene.settings().repository().getSpec().url + " has no branch " + scene.baseRef()
                         + "; create it, or name the right one in the ChangeRepository"));
-    }
-
-    /** Who may ask at all: listed for the stack, and answered for by somebody on the roster. */
-    private static List<Objection> mayAsk(Scene scene) {
-        ChangeSpec spec = scene.change().getSpec();
-        List<Objection> findings = new ArrayList<>(StateImports.objections(scene));
-        if (!OtherStacks.allows(scene.settings().stack().getSpec(), spec.requester)) {
-            findings.add(new Objection(
-                    "requester-not-allowed",
-                    "",
-                    spec.requester + " may not ask for changes of the stack " + scene.stack() + ".",
-                    "Ask the platform team to list it in the InfrastructureStack."));
-        }
-        if (spec.baseBranch != null
-                && !spec.baseBranch.equals(scene.settings().repository().getSpec().baseBranch)) {
-            findings.add(new Objection(
-                    "base-branch-unknown",
-                    "spec.baseBranch",
-                    "it is " + spec.baseBranch + ", the repository's is "
-                            + scene.settings().repository().getSpec().baseBranch + ".",
-                    "Leave it out."));
-        }
-        if (scene.settings().roster().barred(new Origin(spec.requester, Set.of()))
-                instanceof Parsed.Bad<Set<String>>(var reason)) {
-            findings.add(new Objection(
-                    "requester-unanswered", "", reason + ".", "Ask the platform team to put it on the roster."));
-        }
-        return findings;
     }
 
     private static List<Objection> objections(List<EditFinding> findings) {
