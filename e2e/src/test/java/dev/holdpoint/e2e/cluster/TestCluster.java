@@ -153,7 +153,7 @@ public final class TestCluster implements AutoCloseable {
     }
 
     private static KubernetesClient client(Config config) {
-        // A refused read is answered with status 500 (ADR 0017), which the client would try again for half a minute.
+        // A refused read is answered with status 500, which the client would try again for half a minute.
         config.setRequestRetryBackoffLimit(3);
         return new KubernetesClientBuilder().withConfig(config).build();
     }
