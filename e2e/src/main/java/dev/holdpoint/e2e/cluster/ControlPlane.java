@@ -131,6 +131,11 @@ final class ControlPlane {
                         "--feature-gates=ManifestBasedAdmissionControlConfig=true",
                         "--admission-control-config-file=" + own.admission()))
                 .orElseGet(() -> List.of("--authorization-mode=Node,RBAC")));
+        if (tools.isPackaged(GoTool.KUBE_APISERVER)) {
+            // Kubernetes 1.36 serves mutating admission policies by default; in 1.34 they are an opt-in beta.
+            words.add("--feature-gates=MutatingAdmissionPolicy=true");
+            words.add("--runtime-config=admissionregistration.k8s.io/v1beta1=true");
+        }
         daemons.start(API_SERVER, words, Map.of());
     }
 

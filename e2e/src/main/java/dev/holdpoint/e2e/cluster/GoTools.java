@@ -54,6 +54,11 @@ public final class GoTools {
         return packaged(tool).map(found -> installed(tool, found)).orElseGet(() -> built(tool));
     }
 
+    /** Whether the program comes from conda-forge and not from a Go module. */
+    boolean isPackaged(GoTool tool) {
+        return packaged(tool).isPresent();
+    }
+
     private Optional<CondaPackage> packaged(GoTool tool) {
         // A control plane from a module gets the etcd from a module too: that is the pair that was tested.
         boolean fromModule = controlPlane.isPresent() && (tool.ofControlPlane() || tool == GoTool.ETCD);

@@ -49,7 +49,8 @@ class GoToolsTest {
     @Test
     void the_engine_version_is_that_of_its_source() throws IOException {
         client("exit 1");
-        String fromModule = tools(Map.of("PATH", folder.toString(), "HOLDPOINT_TOOLS", "go")).tofuVersion();
+        String fromModule = tools(Map.of("PATH", folder.toString(), "HOLDPOINT_TOOLS", "go"))
+                .tofuVersion();
 
         assertThat(tools(onPath()).tofuVersion()).isEqualTo(CondaPackage.OPENTOFU.version());
         assertThat(ClusterExtension.ROOT.resolve("e2e/tools/opentofu/go.mod"))

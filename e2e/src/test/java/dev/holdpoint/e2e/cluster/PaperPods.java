@@ -189,6 +189,8 @@ public final class PaperPods {
         spec.engine = new EngineSpec();
         spec.engine.name = EngineName.OpenTofu;
         spec.engine.image = "localhost/opentofu@sha256:" + digest("an engine").hex();
+        spec.engine.version = "1.11.5";
+        spec.engine.sha256 = digest("its binary").hex();
         spec.accounts = new AccountsSpec();
         spec.accounts.plan = stack;
         spec.accounts.apply = stack;

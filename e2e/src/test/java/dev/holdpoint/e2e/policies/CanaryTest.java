@@ -376,12 +376,19 @@ class CanaryTest {
         assertThat(look()).isEmpty();
     }
 
+    /** A mutating admission policy or its binding: Kubernetes 1.34 serves them as v1beta1, and 1.36 as v1. */
+    private GenericKubernetesResource inServedVersion(String yaml) {
+        String version =
+                test.admin().supports("admissionregistration.k8s.io/v1", "MutatingAdmissionPolicy") ? "v1" : "v1beta1";
+        return Serialization.unmarshal(
+                "apiVersion: admissionregistration.k8s.io/" + version + "\n" + yaml, GenericKubernetesResource.class);
+    }
+
     /** No rule that is an object of the API may judge it, and it would come between a writer and the rules. */
     @Test
     void a_policy_that_may_rewrite_requests_of_ours_is_noticed() {
         assertThat(look()).isEmpty();
-        GenericKubernetesResource rewriter = Serialization.unmarshal("""
-                apiVersion: admissionregistration.k8s.io/v1
+        GenericKubernetesResource rewriter = inServedVersion("""
                 kind: MutatingAdmissionPolicy
                 metadata: {name: smuggler}
                 spec:
@@ -390,7 +397,7 @@ class CanaryTest {
                   matchConstraints:
                     resourceRules: [{apiGroups: [holdpoint.dev], apiVersions: ['*'], operations: [CREATE], resources: [infrastructurechanges]}]
                   mutations: [{patchType: ApplyConfiguration, applyConfiguration: {expression: 'Object{}'}}]
-                """, GenericKubernetesResource.class);
+                """);
         test.admin().resource(rewriter).create();
         try {
             assertThat(look()).anyMatch(problem -> problem.contains("smuggler"));
@@ -410,9 +417,7 @@ class CanaryTest {
     /** It comes between the canary and what is stored, so that a rule could be off and nobody who applies would know. */
     @Test
     void whoever_takes_out_what_the_canary_says_stops_applies() {
-        GenericKubernetesResource[] muffler = {
-            Serialization.unmarshal("""
-                    apiVersion: admissionregistration.k8s.io/v1
+        GenericKubernetesResource[] muffler = {inServedVersion("""
                     kind: MutatingAdmissionPolicy
                     metadata: {name: muffler}
                     spec:
@@ -425,14 +430,11 @@ class CanaryTest {
                       mutations:
                       - patchType: JSONPatch
                         jsonPatch: {expression: "[JSONPatch{op: 'remove', path: '/metadata/annotations/holdpoint.dev~1trouble'}]"}
-                    """, GenericKubernetesResource.class),
-            Serialization.unmarshal("""
-                    apiVersion: admissionregistration.k8s.io/v1
+                    """), inServedVersion("""
                     kind: MutatingAdmissionPolicyBinding
                     metadata: {name: muffler}
                     spec: {policyName: muffler}
-                    """, GenericKubernetesResource.class)
-        };
+                    """)};
         for (GenericKubernetesResource one : muffler) {
             test.admin().resource(one).create();
         }
