@@ -40,7 +40,7 @@ final class Commands {
 
     static {
         list("demo", "Runs the demo on a local cluster.", () -> new CloneOnly());
-        list("test", "Runs the tests; --fast needs no cluster, --full adds the long ones.", () -> new CloneOnly());
+        list("test", "Runs the tests; --fast needs no cluster.", () -> new CloneOnly());
         list("dev", "The local cluster: up, down, status.", () -> new CloneOnly());
         list("approve", "Signs an approval of a change and pushes it.", () -> new VoteCommand("approve"));
         list("reject", "Signs a rejection of a change and pushes it.", () -> new VoteCommand("reject"));

@@ -64,7 +64,7 @@ final class CommandsTest {
         assertThat(completed(script, "holdpoint", "wh")).containsExactly("why");
         assertThat(completed(script, "holdpoint", "check", "--pol")).containsExactly("--policy");
         assertThat(completed(script, "holdpoint", "settings", "")).contains("sign", "verify");
-        assertThat(completed(script, "holdpoint", "test", "--")).containsExactly("--full");
+        assertThat(completed(script, "holdpoint", "test", "--")).containsExactly("--fast", "--full", "--only");
     }
 
     /** What bash offers after these words, of which the last is being typed. */
