@@ -29,9 +29,9 @@ import picocli.CommandLine.Spec;
         name = "open",
         mixinStandardHelpOptions = true,
         description = {
-            "Prints a state from the Secrets that hold it, closed or not. Asks no cluster.",
+            "Prints a state from a copy of its Secrets, and decrypts it if needed. Needs no cluster.",
             "Its StackState names them in status.current.secrets; `kubectl get secrets -n holdpoint-state -o json NAME…` prints them.",
-            "Exit 0; 2 for bad input; 6 when it was closed with another key."
+            "Exit 0; 2 for bad input; 6 when it is encrypted to another key."
         })
 public final class StateOpenCommand implements Callable<Integer> {
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -42,10 +42,7 @@ public final class StateOpenCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec;
 
-    @Option(
-            names = "--key",
-            paramLabel = "FILE",
-            description = "the key that closes states, as docs/keys.md has it made")
+    @Option(names = "--key", paramLabel = "FILE", description = "the private key for encrypted states (docs/keys.md)")
     private Path key;
 
     @Parameters(paramLabel = "SECRETS", description = "JSON of kubectl; - for standard input")
@@ -74,7 +71,7 @@ public final class StateOpenCommand implements Callable<Integer> {
         try {
             return Files.readString(file);
         } catch (IOException e) {
-            throw wrong("cannot read the key " + file + "; a state that was never closed needs none");
+            throw wrong("cannot read the key " + file + "; an unencrypted state needs none");
         }
     }
 
@@ -98,7 +95,7 @@ public final class StateOpenCommand implements Callable<Integer> {
             }
         }
         if (parts.isEmpty() || parts.lastKey() != parts.size() - 1) {
-            throw wrong(secrets + " has not all Secrets of the state; name all of status.current.secrets");
+            throw wrong(secrets + " lacks some Secrets of the state; name all of status.current.secrets");
         }
         ByteArrayOutputStream all = new ByteArrayOutputStream();
         parts.values().forEach(all::writeBytes);

@@ -51,7 +51,7 @@ class AlarmsTest {
         roles.attest();
 
         assertThat(alarms()).singleElement().satisfies(event -> {
-            assertThat(event.getMessage()).contains("the ledger knows no order of it");
+            assertThat(event.getMessage()).contains("the ledger has no apply order for it");
             assertThat(event.getInvolvedObject().getName()).isEqualTo("more-memory");
         });
     }

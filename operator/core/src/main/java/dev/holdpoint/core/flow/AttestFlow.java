@@ -25,7 +25,10 @@ public final class AttestFlow {
     /** A grant is for one round; one that outlived its round is a key that nobody needs. */
     private static Decision<AttestStep> early(AttestSnapshot seen) {
         return seen.granted()
-                ? decision(new AttestStep.DropGrant(), "the round is over; its grant goes", Actor.HOLDPOINT)
+                ? decision(
+                        new AttestStep.DropGrant(),
+                        "the round is over; revoking its permission to apply",
+                        Actor.HOLDPOINT)
                 : waits("nothing to attest yet", Actor.HOLDPOINT);
     }
 
@@ -35,7 +38,7 @@ public final class AttestFlow {
         }
         return seen.unrecordedRefusal()
                 ? decision(new AttestStep.RecordRefusal(), "refused; recorded in the ledger", Actor.HOLDPOINT)
-                : waits("refused; a better version is the requester's", Actor.REQUESTER);
+                : waits("refused; the requester must correct the change", Actor.REQUESTER);
     }
 
     /** A rejected round is still counted: whoever overrules it signs the same template. */
@@ -74,15 +77,16 @@ public final class AttestFlow {
             case Run.NotStarted not ->
                 decision(
                         new AttestStep.StartRender(not.nextAttempt()),
-                        "the attestor renders the plan itself",
+                        "the attestor is rendering the plan to verify the review",
                         Actor.HOLDPOINT);
             case Run.Queued queued ->
                 waits(
-                        "the attestor renders the plan itself"
+                        "the attestor is rendering the plan to verify the review"
                                 + (queued.why().isEmpty() ? "" : "; its run waits for a node: " + queued.why()),
                         Actor.HOLDPOINT);
-            case Run.Running running -> waits("the attestor renders the plan itself", Actor.HOLDPOINT);
-            case Run.Delivered delivered -> waits("the attestor derives the review itself", Actor.HOLDPOINT);
+            case Run.Running running ->
+                waits("the attestor is rendering the plan to verify the review", Actor.HOLDPOINT);
+            case Run.Delivered delivered -> waits("the attestor is verifying the review", Actor.HOLDPOINT);
             case Run.Rejected rejected -> alarm("the attestor's render run refused the plan");
             case Run.Vanished vanished ->
                 decision(
@@ -97,7 +101,7 @@ public final class AttestFlow {
 
     private static Decision<AttestStep> counting(AttestSnapshot seen) {
         if (seen.unrecorded() > 0) {
-            return decision(new AttestStep.RecordVotes(), "new votes are recorded before they count", Actor.HOLDPOINT);
+            return decision(new AttestStep.RecordVotes(), "recording new approvals and rejections", Actor.HOLDPOINT);
         }
         return switch (seen.ballot()) {
             case BallotView.Denied denied -> denied(seen, denied);
@@ -126,17 +130,19 @@ public final class AttestFlow {
     /** @param why nobody is waited for */
     private static Decision<AttestStep> granting(AttestSnapshot seen, String why) {
         if (seen.stage() == Stage.REJECTED) {
-            return waits("rejected, though no reject is recorded any more", Actor.PLATFORM);
+            return waits("rejected, but the ledger no longer contains the rejection", Actor.PLATFORM);
         }
         Optional<Long> order = seen.order();
         if (order.isEmpty() && seen.heldBack().isPresent()) {
             return waits(why + ", and held back: " + seen.heldBack().get(), Actor.REQUESTER);
         }
         if (order.isEmpty()) {
-            return decision(new AttestStep.NumberOrder(), why + "; the ledger numbers the order", Actor.HOLDPOINT);
+            return decision(
+                    new AttestStep.NumberOrder(), why + "; recording the apply order in the ledger", Actor.HOLDPOINT);
         }
         if (!seen.granted()) {
-            return decision(new AttestStep.WriteGrant(order.get()), why + "; the grant is written", Actor.HOLDPOINT);
+            return decision(
+                    new AttestStep.WriteGrant(order.get()), why + "; granting permission to apply", Actor.HOLDPOINT);
         }
         return decision(new AttestStep.MarkApproved(order.get()), why + " as order " + order.get(), Actor.HOLDPOINT);
     }
@@ -152,11 +158,11 @@ public final class AttestFlow {
             return OrderFlow.stuck(stuck);
         }
         if (seen.granted()) {
-            return decision(new AttestStep.DropGrant(), "ended; the grant goes", Actor.HOLDPOINT);
+            return decision(new AttestStep.DropGrant(), "ended; revoking its permission to apply", Actor.HOLDPOINT);
         }
         // A run that died before it gave the lock back could not mark itself unmerged: the held lock stands for it.
         if (seen.stage() == Stage.APPLIED && !seen.mergedSeen()) {
-            return waits("applied; waits for the merge", Actor.HOLDPOINT);
+            return waits("applied; waiting for the merge", Actor.HOLDPOINT);
         }
         if (seen.apply() instanceof ApplyRun.Gone gone && gone.holdsLock()) {
             return OrderFlow.free(gone);
@@ -165,7 +171,8 @@ public final class AttestFlow {
             return decision(new AttestStep.RecordEnd(), "ended; recorded in the ledger", Actor.HOLDPOINT);
         }
         if (seen.unmerged()) {
-            return decision(new AttestStep.ClearUnmerged(), "merged; the stack goes on", Actor.HOLDPOINT);
+            return decision(
+                    new AttestStep.ClearUnmerged(), "merged; the stack is free for the next change", Actor.HOLDPOINT);
         }
         return waits("ended", Actor.NOBODY);
     }

@@ -9,7 +9,7 @@ final class EndFlow {
             return new Decision<>(new Step.Wait(), "applied, and cannot be merged: " + not.why(), Actor.PLATFORM);
         }
         if (!seen.merged()) {
-            return new Decision<>(new Step.Merge(), "applied; the edits are being merged", Actor.HOLDPOINT);
+            return new Decision<>(new Step.Merge(), "applied; merging the edits", Actor.HOLDPOINT);
         }
         return ended(seen);
     }
@@ -24,7 +24,7 @@ final class EndFlow {
             return new Decision<>(new Step.Wait(), end + "; the attestor records it", Actor.HOLDPOINT);
         }
         if (!seen.cleaned() && seen.apply() instanceof ApplyRun.Started) {
-            return new Decision<>(new Step.Wait(), end + "; its apply pod comes to its end", Actor.NOBODY);
+            return new Decision<>(new Step.Wait(), end + "; waiting for its apply pod to exit", Actor.NOBODY);
         }
         if (!seen.cleaned()) {
             return new Decision<>(new Step.CleanUp(), end + "; branch and tags go", Actor.NOBODY);

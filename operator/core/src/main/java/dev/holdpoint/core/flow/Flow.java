@@ -27,7 +27,7 @@ public final class Flow {
     /** Decides the one next step. */
     public static Decision<Step> decide(Snapshot seen, Instant now) {
         return switch (seen.stage()) {
-            case NEW -> decision(new Step.Accept(), "seen for the first time", Actor.HOLDPOINT);
+            case NEW -> decision(new Step.Accept(), "accepted", Actor.HOLDPOINT);
             case PENDING -> early(seen, now, pending(seen));
             case OPEN -> early(seen, now, open(seen));
             case PLANNING -> early(seen, now, planning(seen));
@@ -79,8 +79,8 @@ public final class Flow {
     private static Decision<Step> pending(Snapshot seen) {
         return switch (seen.source()) {
             case Source.Unbuilt unbuilt ->
-                decision(new Step.BuildBranch(), "its branch is being made", Actor.HOLDPOINT);
-            case Source.Built built -> decision(new Step.MarkOpen(), "its branch stands", Actor.HOLDPOINT);
+                decision(new Step.BuildBranch(), "creating the change's branch", Actor.HOLDPOINT);
+            case Source.Built built -> decision(new Step.MarkOpen(), "the change's branch is ready", Actor.HOLDPOINT);
             case Source.Moved moved -> decision(new Step.BuildBranch(), moved.why(), Actor.HOLDPOINT);
             case Source.Refused refused -> refuse(refused.findings());
         };
@@ -89,10 +89,10 @@ public final class Flow {
     private static Decision<Step> open(Snapshot seen) {
         return switch (seen.source()) {
             case Source.Unbuilt unbuilt ->
-                decision(new Step.BuildBranch(), "its branch is gone and is made again", Actor.HOLDPOINT);
+                decision(new Step.BuildBranch(), "the change's branch was deleted; creating it again", Actor.HOLDPOINT);
             case Source.Moved moved -> decision(new Step.BuildBranch(), moved.why(), Actor.HOLDPOINT);
             case Source.Built built ->
-                decision(new Step.BeginPlanning(seen.round()), "its branch stands", Actor.HOLDPOINT);
+                decision(new Step.BeginPlanning(seen.round()), "the change's branch is ready", Actor.HOLDPOINT);
             case Source.Refused refused -> refuse(refused.findings());
         };
     }
@@ -101,7 +101,7 @@ public final class Flow {
         if (seen.rejected()) {
             return decision(
                     new Step.BeginPlanning(seen.round() + 1),
-                    "the reject was overruled; a new round begins",
+                    "the rejection was overruled; a new round begins",
                     Actor.HOLDPOINT);
         }
         if (seen.source() instanceof Source.Refused refused) {
@@ -114,7 +114,8 @@ public final class Flow {
                     : newRound(seen, "", Actor.HOLDPOINT);
         }
         if (seen.source() instanceof Source.Unbuilt) {
-            return decision(new Step.BuildBranch(), "its branch is gone and is made again", Actor.HOLDPOINT);
+            return decision(
+                    new Step.BuildBranch(), "the change's branch was deleted; creating it again", Actor.HOLDPOINT);
         }
         if (seen.basis().stale().isPresent()) {
             // Judged beside the state and the settings of now, an honest plan of those before looks forged.
@@ -123,12 +124,7 @@ public final class Flow {
         return switch (seen.plan()) {
             case Run.Delivered delivered -> rendering(seen);
             case Run.NotStarted not ->
-                behind(
-                        seen,
-                        decision(
-                                new Step.StartPlan(not.nextAttempt()),
-                                "the plan run is being started",
-                                Actor.HOLDPOINT));
+                behind(seen, decision(new Step.StartPlan(not.nextAttempt()), "starting the plan run", Actor.HOLDPOINT));
             case Run.Queued queued -> queued("the plan run", queued);
             case Run.Running running -> beside(seen);
             case Run.Rejected rejected -> refuse(rejected.diagnostics(), corrected(seen));
@@ -159,17 +155,17 @@ public final class Flow {
     private static Decision<Step> beside(Snapshot seen) {
         boolean few = seen.rendersBefore() < MAX_WAITING_RENDERS;
         return few && seen.render() instanceof Run.NotStarted not
-                ? decision(new Step.StartRender(not.nextAttempt()), "the plan run is working", Actor.HOLDPOINT)
-                : decision(new Step.Wait(), "the plan run is working", Actor.HOLDPOINT);
+                ? decision(new Step.StartRender(not.nextAttempt()), "the plan run is in progress", Actor.HOLDPOINT)
+                : decision(new Step.Wait(), "the plan run is in progress", Actor.HOLDPOINT);
     }
 
     private static Decision<Step> rendering(Snapshot seen) {
         return switch (seen.render()) {
             case Run.Delivered delivered -> previewing(seen);
             case Run.NotStarted not ->
-                decision(new Step.StartRender(not.nextAttempt()), "the render run is being started", Actor.HOLDPOINT);
+                decision(new Step.StartRender(not.nextAttempt()), "starting the render run", Actor.HOLDPOINT);
             case Run.Queued queued -> queued("the render run", queued);
-            case Run.Running running -> decision(new Step.Wait(), "the render run is working", Actor.HOLDPOINT);
+            case Run.Running running -> decision(new Step.Wait(), "the render run is in progress", Actor.HOLDPOINT);
             case Run.Rejected rejected -> refuse(rejected.diagnostics(), corrected(seen));
             case Run.Vanished vanished ->
                 again(vanished, new Step.StartRender(vanished.attempt() + 1), "the render run");
@@ -180,8 +176,8 @@ public final class Flow {
 
     /** It counts as being started until the cluster has looked for a node: most find one in a moment. */
     private static Decision<Step> queued(String what, Run.Queued run) {
-        String because = run.why().isEmpty() ? " is being started" : " waits for a node: " + run.why();
-        return decision(new Step.Wait(), what + because, Actor.HOLDPOINT);
+        String because = run.why().isEmpty() ? "starting " + what : what + " waits for a node: " + run.why();
+        return decision(new Step.Wait(), because, Actor.HOLDPOINT);
     }
 
     private static Decision<Step> resting(String what, Run.Resting run) {
@@ -198,7 +194,7 @@ public final class Flow {
         }
         // Its review would ask people for what nobody may give.
         if (!seen.previewed() && !(seen.judgement() instanceof Judgement.HeldElsewhere)) {
-            return decision(new Step.PublishPreview(), "the review is being published", Actor.HOLDPOINT);
+            return decision(new Step.PublishPreview(), "publishing the review", Actor.HOLDPOINT);
         }
         return switch (seen.judgement()) {
             case Judgement.None none -> decision(new Step.Wait(), "the plan has no verdict yet", Actor.HOLDPOINT);
@@ -209,7 +205,7 @@ public final class Flow {
                         Actor.REQUESTER);
             case Judgement.HeldElsewhere held -> refuse(held.findings());
             case Judgement.Asks asks ->
-                decision(new Step.MarkAwaitingApproval(), "the plan lies before the reviewers", Actor.APPROVERS);
+                decision(new Step.MarkAwaitingApproval(), "the plan is ready for review", Actor.APPROVERS);
         };
     }
 
@@ -231,9 +227,9 @@ public final class Flow {
             return decision(new Step.Wait(), "refused; the attestor records it", Actor.HOLDPOINT);
         }
         if (seen.source() instanceof Source.Unbuilt) {
-            return decision(new Step.BeginPlanning(seen.round() + 1), "the edits are other ones now", Actor.HOLDPOINT);
+            return decision(new Step.BeginPlanning(seen.round() + 1), "the edits have changed", Actor.HOLDPOINT);
         }
-        String better = seen.fixed() ? NEW_CHANGE : "push a better version";
+        String better = seen.fixed() ? NEW_CHANGE : "push a corrected version";
         return newRound(seen, "refused; " + better + ", or withdraw", Actor.REQUESTER);
     }
 
@@ -247,7 +243,7 @@ public final class Flow {
      */
     private static Optional<Decision<Step>> lost(Snapshot seen) {
         Optional<String> why = switch (seen.source()) {
-            case Source.Unbuilt unbuilt -> Optional.of("its branch is gone and is made again");
+            case Source.Unbuilt unbuilt -> Optional.of("the change's branch was deleted; creating it again");
             case Source.Refused refused ->
                 refused.findings().stream().map(Objection::toString).findFirst();
             case Source.Built built -> Optional.empty();
@@ -276,33 +272,35 @@ public final class Flow {
 
     private static Decision<Step> approved(Snapshot seen) {
         return switch (seen.apply()) {
-            case ApplyRun.Starting starting ->
-                decision(new Step.Wait(), "the apply pod is being started", Actor.HOLDPOINT);
+            case ApplyRun.Starting starting -> decision(new Step.Wait(), "starting the apply pod", Actor.HOLDPOINT);
             case ApplyRun.Stuck stuck ->
                 decision(
                         new Step.Wait(),
-                        "the apply pod did not start in time; the attestor decides what becomes of it",
+                        "the apply pod did not start in time; waiting for the attestor to record the result",
                         Actor.HOLDPOINT);
             case ApplyRun.Started started ->
                 decision(new Step.Wait(), "the apply run is about to take the lock", Actor.HOLDPOINT);
             case ApplyRun.Idle idle ->
                 decision(new Step.Wait(), "the apply pod has not taken the lock", Actor.HOLDPOINT);
             case ApplyRun.Overdue overdue ->
-                decision(new Step.Wait(), "the apply run holds the lock for long", Actor.HOLDPOINT);
+                decision(
+                        new Step.Wait(),
+                        "the apply run is past its time limit and still has the state lock",
+                        Actor.HOLDPOINT);
             case ApplyRun.Finished finished ->
                 decision(
                         new Step.Wait(),
-                        "the apply run ended; the attestor decides what became of it",
+                        "the apply run ended; waiting for the attestor to record the result",
                         Actor.HOLDPOINT);
             case ApplyRun.Leaving leaving ->
                 decision(
                         new Step.Wait(),
-                        "the apply run ended; the attestor decides what became of it",
+                        "the apply run ended; waiting for the attestor to record the result",
                         Actor.HOLDPOINT);
             case ApplyRun.Gone gone ->
                 decision(
                         new Step.Wait(),
-                        "the apply run is gone; the attestor decides what became of it",
+                        "the apply run is gone; waiting for the attestor to record the result",
                         Actor.HOLDPOINT);
             case ApplyRun.NotStarted not -> apply(seen);
         };
@@ -318,7 +316,7 @@ public final class Flow {
         }
         return switch (seen.lane()) {
             case Lane.Clear clear ->
-                decision(new Step.StartApply(), "approved; the apply run is being started", Actor.HOLDPOINT);
+                decision(new Step.StartApply(), "approved; starting the apply run", Actor.HOLDPOINT);
             case Lane.Busy busy -> decision(new Step.Wait(), busy.why(), Actor.HOLDPOINT);
         };
     }
@@ -331,9 +329,9 @@ public final class Flow {
     private static String correctedOrLater(Snapshot seen) {
         String tried = "It was planned " + MAX_ATTEMPTS + " times. ";
         return seen.fixed()
-                ? tried + "Correct the configuration, or wait until what it asks for outside answers; then "
-                        + NEW_CHANGE + "."
-                : tried + "Correct the configuration and push it again, or wait until what it asks for outside answers;"
+                ? tried + "Correct the configuration, or wait until the provider's API responds; then " + NEW_CHANGE
+                        + "."
+                : tried + "Correct the configuration and push it again, or wait until the provider's API responds;"
                         + " then, for the same edits, " + NEW_CHANGE + ".";
     }
 

@@ -11,23 +11,23 @@ final class OrderFlow {
 
     static Decision<AttestStep> approved(AttestSnapshot seen) {
         if (seen.settings() instanceof Settings.NotInForce not) {
-            return waits("approved, and what became of it cannot be looked up: " + not.why(), Actor.PLATFORM);
+            return waits("approved, but its progress cannot be read: " + not.why(), Actor.PLATFORM);
         }
         if (seen.order().isEmpty()) {
             return decision(
-                    new AttestStep.Alarm("the change is Approved, but the ledger knows no order of it"),
+                    new AttestStep.Alarm("the change is Approved, but the ledger has no apply order for it"),
                     "alarm: Approved without an order in the ledger",
                     Actor.PLATFORM);
         }
         if (seen.unrecorded() > 0) {
             return decision(
                     new AttestStep.RecordVotes(),
-                    "votes that came after the approval are recorded, so that a reject stays",
+                    "recording approvals and rejections that arrived after the approval",
                     Actor.HOLDPOINT);
         }
         long order = seen.order().get();
         return switch (seen.apply()) {
-            case ApplyRun.NotStarted not -> waits("approved; waits for the apply run", Actor.HOLDPOINT);
+            case ApplyRun.NotStarted not -> waits("approved; waiting for the apply run", Actor.HOLDPOINT);
             case ApplyRun.Starting starting -> starting(seen, order, starting);
             case ApplyRun.Stuck stuck -> stuck(stuck);
             case ApplyRun.Started started -> intent(seen, order, started.podUid());
@@ -74,7 +74,7 @@ final class OrderFlow {
             return intent(seen, order, starting.podUid());
         }
         return starting.why().isEmpty()
-                ? waits("the apply pod is being started", Actor.HOLDPOINT)
+                ? waits("starting the apply pod", Actor.HOLDPOINT)
                 : waits(
                         "the apply pod cannot start yet: " + starting.why() + "; given up at " + starting.until(),
                         Actor.PLATFORM);
@@ -100,7 +100,7 @@ final class OrderFlow {
         return waits(
                 "the apply pod was made at " + idle.since() + " and has not taken the lock; look at the pod "
                         + idle.podUid()
-                        + " in holdpoint-runs-apply, its companion's log says what it waits for; when it is"
+                        + " in holdpoint-runs-apply, whose sidecar logs the cause; when it is"
                         + " deleted, the order ends and nothing was applied",
                 Actor.PLATFORM);
     }
@@ -108,7 +108,7 @@ final class OrderFlow {
     private static Decision<AttestStep> leaving(ApplyRun.Leaving leaving) {
         return waits(
                 "the apply pod is gone; its credentials lapse at " + leaving.until()
-                        + ", then it is said how its order ended",
+                        + ", and the result is recorded then",
                 Actor.HOLDPOINT);
     }
 
@@ -116,17 +116,17 @@ final class OrderFlow {
         return waits(
                 "the apply run holds the lock since " + overdue.since() + ", longer than the " + overdue.limitSeconds()
                         + " s that an apply of this stack may take; an apply is never stopped: look at its pod "
-                        + overdue.podUid() + " in holdpoint-runs-apply, and end it only if it does nothing any more",
+                        + overdue.podUid() + " in holdpoint-runs-apply, and delete it only if it is hung",
                 Actor.PLATFORM);
     }
 
     private static Decision<AttestStep> intent(AttestSnapshot seen, long order, String podUid) {
         if (podUid.isEmpty()) {
-            return waits("waits for the apply pod", Actor.HOLDPOINT);
+            return waits("waiting for the apply pod", Actor.HOLDPOINT);
         }
         if (seen.intent().isEmpty()) {
             return decision(
-                    new AttestStep.PushIntent(order, podUid), "the apply pod is named in the ledger", Actor.HOLDPOINT);
+                    new AttestStep.PushIntent(order, podUid), "recording the apply pod in the ledger", Actor.HOLDPOINT);
         }
         if (!seen.intent().get().equals(podUid)) {
             return decision(
@@ -141,14 +141,13 @@ final class OrderFlow {
     static Decision<AttestStep> remove(ApplyRun.Finished finished) {
         return decision(
                 new AttestStep.RemovePod(finished.podUid()),
-                "the apply run ended; its pod is removed so that its token dies",
+                "the apply run ended; deleting its pod to revoke its token",
                 Actor.HOLDPOINT);
     }
 
     static Decision<AttestStep> applying(AttestSnapshot seen) {
         if (seen.settings() instanceof Settings.NotInForce not) {
-            return waits(
-                    "it is being applied, and what became of it cannot be looked up: " + not.why(), Actor.PLATFORM);
+            return waits("applying, but its progress cannot be read: " + not.why(), Actor.PLATFORM);
         }
         return switch (seen.apply()) {
             case ApplyRun.Finished finished -> remove(finished);
@@ -158,8 +157,8 @@ final class OrderFlow {
                         : decision(
                                 new AttestStep.MarkFailed(
                                         Done.UNKNOWN,
-                                        "the apply pod is gone and wrote no outcome; nobody knows how far it came: the state"
-                                                + " holds what it stored, compare it with what exists, then open a new change"),
+                                        "the apply pod is gone and wrote no outcome; its progress is unknown: the state"
+                                                + " contains what it stored; compare that with your infrastructure, then open a new change"),
                                 "the apply run ended without an outcome",
                                 Actor.REQUESTER);
             case ApplyRun.Leaving leaving -> leaving(leaving);
@@ -182,7 +181,7 @@ final class OrderFlow {
 
     private static Decision<AttestStep> granted(AttestSnapshot seen, Decision<AttestStep> otherwise) {
         return seen.granted()
-                ? decision(new AttestStep.DropGrant(), "claimed; the grant goes", Actor.HOLDPOINT)
+                ? decision(new AttestStep.DropGrant(), "applying: state lock acquired", Actor.HOLDPOINT)
                 : otherwise;
     }
 

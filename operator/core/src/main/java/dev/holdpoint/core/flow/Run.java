@@ -51,7 +51,7 @@ public sealed interface Run {
         /** For whoever can mend what makes it fail. */
         public String words() {
             return "delivered nothing " + failures + " times: " + why + "; it is tried again at " + until
-                    + ", or as soon as the settings of its stack are other ones";
+                    + ", or as soon as the stack's settings change";
         }
     }
 

@@ -255,7 +255,7 @@ public final class KubeStateCustody implements StateCustody {
                 throw gone(seen);
             }
         }
-        throw new Unavailable("the state of " + seen.getSpec().stack + " was written by others all the time");
+        throw new Unavailable("the state of " + seen.getSpec().stack + " had too many conflicting updates");
     }
 
     /** Empty when another write came first. */

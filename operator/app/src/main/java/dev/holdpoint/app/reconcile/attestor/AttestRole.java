@@ -201,7 +201,7 @@ final class AttestRole implements Role {
      * ledger waits for it as well, so somebody has to be told.
      */
     private void cannotGoOn(InfrastructureChange change, String why) {
-        reporter.alarm(change, "the attestor cannot go on with this change: " + why);
+        reporter.alarm(change, "the attestor cannot process this change: " + why);
     }
 
     @Override

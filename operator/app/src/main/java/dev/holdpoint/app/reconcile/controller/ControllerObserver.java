@@ -206,14 +206,14 @@ final class ControllerObserver {
             return planned ? Basis.changed("the plan of this round is gone") : Basis.STANDS;
         }
         if (stage == Stage.APPROVED && hasEnded(scene, now)) {
-            return Basis.changed("the standing rule by which nobody was asked has ended");
+            return Basis.changed("the auto-approval rule that covered this plan has expired");
         }
         Basis basis = new StateView(scene.state()).basis(plan.get(), scene.settings());
         if (basis.stale().isEmpty() && branch.standing().isPresent()) {
             boolean same = RoundReader.inputs(scene, branch.standing().get(), plan.get())
                     .hex()
                     .equals(plan.get().getSpec().inputs);
-            return same ? basis : Basis.changed("what it was planned from changed");
+            return same ? basis : Basis.changed("the plan's inputs have changed");
         }
         return basis;
     }

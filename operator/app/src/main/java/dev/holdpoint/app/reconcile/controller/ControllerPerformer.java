@@ -127,7 +127,7 @@ final class ControllerPerformer {
             try {
                 next.like(List.of(order(RunKind.PLAN, 1, seen), order(RunKind.RENDER, 1, seen)), refused);
             } catch (Stalled e) {
-                LOG.info("no run stands by for the next round: {}", e.getMessage());
+                LOG.info("no warm run is started for the next round: {}", e.getMessage());
             }
         }
     }

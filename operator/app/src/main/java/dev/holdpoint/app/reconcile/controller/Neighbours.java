@@ -42,7 +42,7 @@ final class Neighbours {
                 .find(scene.stack())
                 .filter(now -> new StateView(now).lastOrder() == state.lastOrder())
                 .<Lane>map(now -> new Lane.Clear())
-                .orElseGet(() -> new Lane.Busy("another order took its turn while this one was looked at"));
+                .orElseGet(() -> new Lane.Busy("another change's apply started first"));
     }
 
     /** The order that is being applied, or is applied and not in Git yet: until it is, state and files do not fit together. */

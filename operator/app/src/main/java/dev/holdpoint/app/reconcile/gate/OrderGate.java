@@ -41,7 +41,7 @@ import java.util.function.UnaryOperator;
  */
 final class OrderGate implements ApplyGate {
     private static final String WITHHELD =
-            "the engine's words are withheld: the companion was started again while it worked and does not know what is"
+            "the engine's messages are withheld: the sidecar restarted during the apply and no longer knows what is"
                     + " secret in them";
 
     private static final Duration INTENT_POLL = Duration.ofMillis(250);

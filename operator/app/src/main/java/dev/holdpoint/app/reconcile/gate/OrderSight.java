@@ -161,7 +161,7 @@ final class OrderSight {
                 Look.stops(preview.derived()
                         .cover()
                         .map(cover -> cover.words() + ", does not hold any more, and nobody approved instead")
-                        .orElse("the votes do not amount to an approval any more"));
+                        .orElse("the change no longer has the required approvals"));
         };
     }
 

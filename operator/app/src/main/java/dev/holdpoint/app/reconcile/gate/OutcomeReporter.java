@@ -88,14 +88,15 @@ final class OutcomeReporter {
             case ApplyOutcome.PartlyDone partly -> {
                 status.result = OutcomeResult.PartlyDone;
                 boolean moved = partly.serialAfter() > partly.serialBefore();
-                status.message = "only a part was done: " + partly.why() + (moved ? "; the state says what" : "")
-                        + next(partly.orphans().size());
+                status.message =
+                        "partly applied: " + partly.why() + (moved ? "; the state records the applied part" : "")
+                                + next(partly.orphans().size());
                 status.orphans = partly.orphans().isEmpty() ? null : named(partly.orphans());
                 yield Phase.Failed;
             }
             case ApplyOutcome.Unknown unknown -> {
                 status.result = OutcomeResult.Unknown;
-                status.message = "nobody knows what was done: " + unknown.why();
+                status.message = "the result of the apply is unknown: " + unknown.why();
                 yield Phase.Failed;
             }
         };
@@ -104,11 +105,11 @@ final class OutcomeReporter {
     /** What exists and stands in no state would be built a second time by whoever just goes on. */
     private static String next(int orphans) {
         return orphans == 0
-                ? "; open a new change to go on or back"
-                : "; " + (orphans == 1 ? "1 thing may exist" : orphans + " things may exist")
-                        + " that no state knows" + (orphans > MAX_ORPHANS ? ", the first " + MAX_ORPHANS : "")
-                        + " named in status.outcome.orphans: look whether they do, and import or remove them before a"
-                        + " new change builds them again";
+                ? "; open a new change to finish or revert it"
+                : "; " + (orphans == 1 ? "1 resource may exist" : orphans + " resources may exist")
+                        + " outside the state" + (orphans > MAX_ORPHANS ? ", the first " + MAX_ORPHANS : "")
+                        + " named in status.outcome.orphans: check whether they exist, and import or remove them before a"
+                        + " new change creates them again";
     }
 
     private static List<String> named(List<String> orphans) {
@@ -138,6 +139,6 @@ final class OutcomeReporter {
                 }
             }
         }
-        throw new Unavailable("the outcome cannot be written: others write all the time");
+        throw new Unavailable("the outcome cannot be written: too many conflicting updates");
     }
 }

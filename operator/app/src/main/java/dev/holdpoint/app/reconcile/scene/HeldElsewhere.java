@@ -61,7 +61,7 @@ public final class HeldElsewhere {
                 .orElseThrow(
                         () -> new Stalled(
                                 "the state of the stack " + stack
-                                        + " cannot be read, so nobody knows whether it has what is imported here; mend that state, or leave the import out"));
+                                        + " cannot be read, so it is unknown whether that stack manages the imported resources; repair that state, or remove the import"));
         Map<String, List<String>> byKey = new HashMap<>();
         theirs.forEach((address, resource) -> resource.keys()
                 .forEach(key ->

@@ -85,8 +85,7 @@ class AttestRoleTest {
                 .satisfies(event -> {
                     assertThat(event.getReason()).isEqualTo("Alarm");
                     assertThat(event.getMessage())
-                            .isEqualTo(
-                                    "the attestor cannot go on with this change: the Git server refuses our password");
+                            .isEqualTo("the attestor cannot process this change: the Git server refuses our password");
                 });
     }
 

@@ -88,7 +88,7 @@ class NeighboursTest {
         world.state(status -> status.lastOrder = MINE - 1);
         ordered(other("applying", Phase.Applying, Shop.STACK), MINE - 1);
 
-        assertThat(lane(before)).isEqualTo(new Lane.Busy("another order took its turn while this one was looked at"));
+        assertThat(lane(before)).isEqualTo(new Lane.Busy("another change's apply started first"));
     }
 
     @Test

@@ -172,7 +172,7 @@ class OrderGateTest {
 
     @Test
     void a_plan_whose_votes_are_gone_is_approved_by_nobody() {
-        stops(after(() -> shop.deleteTheVote(1)), "the votes do not amount to an approval any more");
+        stops(after(() -> shop.deleteTheVote(1)), "the change no longer has the required approvals");
     }
 
     @Test

@@ -72,7 +72,7 @@ class UnderTheLockTest {
 
     @Test
     void votes_that_are_gone_are_missed() {
-        givesBack(() -> shop.deleteTheVote(1), "the votes do not amount to an approval any more");
+        givesBack(() -> shop.deleteTheVote(1), "the change no longer has the required approvals");
     }
 
     @Test
