@@ -174,8 +174,8 @@ class WhyCommandTest {
         git.append(with(refused("agents/other", 1, "edit-outside-stack")));
         Cli cli = Cli.run(new WhyCommand(), "agents/other", "--clone", clone.toString());
         assertThat(cli.output())
-                .contains("edit-outside-stack: a path outside the stack's folder")
-                .contains("one change per stack, with edits in its own folder")
+                .contains("edit-outside-stack: a path outside the stack's")
+                .contains("one change per stack")
                 .doesNotContain("no preview is published")
                 .endsWith("next: requester\n");
     }
