@@ -20,7 +20,10 @@ record ChangeWatch(Kube admin, Show show) {
     /** Until it is applied, merged, in the ledger and cleaned up. */
     void awaitEnd(String change) {
         awaitPhase(change, "Applied");
-        Polling.until(PATIENCE, () -> admin.status(change, ".message").equals("applied and merged"));
+        Polling.until(
+                PATIENCE,
+                () -> admin.status(change, ".message").equals("applied and merged")
+                        && admin.status(change, ".nextActor").equals("nobody"));
     }
 
     /** @param hopeless the phases in which waiting has no point */

@@ -8,6 +8,7 @@ import java.io.UncheckedIOException;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -130,6 +131,12 @@ public final class ExampleDemo {
         show.check(
                 "the pull request shows as merged",
                 gitea.admin().get(pull(change)).path("merged").asBoolean());
+        show.check(
+                "it still shows the edit",
+                gitea.admin()
+                        .get(pull(change) + "/files")
+                        .findValuesAsText("filename")
+                        .equals(List.of(MODULE)));
         reviewers.merged(change);
     }
 

@@ -10,6 +10,8 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * The state that the example's team had before Holdpoint. The real engine makes it, with a local backend in place of S3.
@@ -37,15 +39,20 @@ public record ExistingState(Path root, Cache cache, Progress progress) {
         } catch (IOException e) {
             throw new UncheckedIOException("cannot link the provider into " + plugins, e);
         }
-        Command.of(engine.toString(), "init", "-input=false", "-plugin-dir=" + plugins)
-                .in(module)
-                .run();
-        Command.of(engine.toString(), "apply", "-input=false", "-auto-approve", "-var-file=prod.tfvars")
-                .with("TF_VAR_db_password", databasePassword)
-                .in(module)
-                .run();
-        return TextFile.write(
-                folder.resolve("prod.tfstate"),
-                Command.of(engine.toString(), "state", "pull").in(module).run());
+        // The machine's own CLI configuration could name other mirrors, or add warnings to the output.
+        String noConfiguration = TextFile.write(copy.resolve("tofurc"), "").toString();
+        String output = "";
+        for (List<String> words : List.of(
+                List.of("init", "-input=false", "-plugin-dir=" + plugins),
+                List.of("apply", "-input=false", "-auto-approve", "-var-file=prod.tfvars"),
+                List.of("state", "pull"))) {
+            output = Command.of(Stream.concat(Stream.of(engine.toString()), words.stream())
+                            .toList())
+                    .with("TF_CLI_CONFIG_FILE", noConfiguration)
+                    .with("TF_VAR_db_password", databasePassword)
+                    .in(module)
+                    .run();
+        }
+        return TextFile.write(folder.resolve("prod.tfstate"), output);
     }
 }

@@ -177,7 +177,10 @@ public final class GiteaServer {
         }
         String repository = "/repos/" + owner + "/" + name;
         admin.post("/orgs/" + owner + "/repos", Map.of("name", name, "default_branch", "main"));
-        admin.send("PATCH", repository, Map.of("has_pull_requests", true, "allow_manual_merge", true));
+        admin.send(
+                "PATCH",
+                repository,
+                Map.of("has_pull_requests", true, "allow_manual_merge", true, "autodetect_manual_merge", true));
         for (String writer : writers) {
             admin.send("PUT", repository + "/collaborators/" + user(writer).name(), Map.of("permission", "write"));
         }

@@ -50,13 +50,13 @@ public final class Images {
     }
 
     /** References by digest, as manifests must name them. */
-    public record Imported(String holdpoint, String engine) {}
+    public record Imported(String holdpoint, Optional<String> engine) {}
 
-    /** Builds what is not in the cache and makes both known to the cluster. */
-    public Imported importTo(LocalCluster cluster, EngineProgram engine) {
+    /** Builds what is not in the cache and makes it known to the cluster. Stacks that use the bundled engine need no engine image. */
+    public Imported importTo(LocalCluster cluster, Optional<EngineProgram> engine) {
         return new Imported(
                 cluster.importImage(holdpoint(), HOLDPOINT),
-                cluster.importImage(tar(engine), "localhost/" + word(engine)));
+                engine.map(it -> cluster.importImage(tar(it), "localhost/" + word(it))));
     }
 
     /** Tar of Holdpoint's image; only the jar's layer changes from build to build. */

@@ -169,7 +169,7 @@ public final class ExampleShop {
     }
 
     /** The Secrets that the stacks name, and the permissions to import a state. */
-    void applyAs(Kubectl admin) {
+    void apply(Kubectl admin, Kubectl installer) {
         String secrets = STACKS.stream()
                 .map(stack -> """
                         ---
@@ -179,7 +179,7 @@ public final class ExampleShop {
                         stringData: {password: %s}
                         """.formatted(stack, DemoSettings.scalar(databasePassword(stack))))
                 .collect(Collectors.joining());
-        admin.applyText(
-                TextFile.readIfThere(examples.resolve("import-rbac.yaml")).orElseThrow() + secrets);
+        admin.applyText(secrets);
+        installer.apply(examples.resolve("import-rbac.yaml"));
     }
 }

@@ -189,7 +189,8 @@ public final class LocalInstallation implements Installation {
         progress.step(
                 "importing images, installing kinds and rules",
                 () -> Beside.run(
-                        () -> images = Optional.of(new Images(root, cache, progress).importTo(cluster, engine())),
+                        () -> images = Optional.of(new Images(root, cache, progress)
+                                .importTo(cluster, example.isPresent() ? Optional.empty() : Optional.of(engine()))),
                         () -> base(cluster)));
     }
 
@@ -316,7 +317,7 @@ public final class LocalInstallation implements Installation {
 
     private void secrets(LocalCluster cluster) {
         Kubectl admin = new Kubectl(kubectl(), cluster.adminKubeconfig());
-        example.ifPresent(shop -> shop.applyAs(admin));
+        example.ifPresent(shop -> shop.apply(admin, new Kubectl(kubectl(), cluster.kubeconfig(Release.INSTALLER))));
         if (kms.isEmpty()) {
             new RoleSecrets(people(), passwords(cluster), repositoryUrl(cluster), Optional.empty()).applyAs(admin);
             return;
@@ -346,7 +347,7 @@ public final class LocalInstallation implements Installation {
         EngineProgram program = engine();
         values.put("engineName", DemoSettings.scalar(program.name().name()));
         values.put("engineVersion", DemoSettings.scalar(program.version()));
-        values.put("engineImage", DemoSettings.scalar(images.engine()));
+        images.engine().ifPresent(image -> values.put("engineImage", DemoSettings.scalar(image)));
         values.put("engineSha256", DemoSettings.scalar(Digest.of(program.binary())));
         return values;
     }

@@ -104,6 +104,8 @@ class PullRequestTest extends OnGitea {
         assertThat(shop.pullRequest().path("merged").asBoolean()).isTrue();
         assertThat(shop.pullRequest().path("merge_commit_sha").asText())
                 .isEqualTo(shop.world.git.atServer("rev-parse", "main"));
+        assertThat(shop.gitea.admin().get(shop.pull() + "/files").findValuesAsText("filename"))
+                .containsExactly("shop/more.tf");
         assertThat(shop.comment()).contains("**Applied**", "approved by `carl`", review);
         assertThat(shop.commitStatus(shop.status().branch.changeCommit)).isEqualTo("success");
         assertThat(shop.world.git.atServer("log", "--name-only", "--format=", "main"))
@@ -115,7 +117,18 @@ class PullRequestTest extends OnGitea {
     @Test
     void where_the_forge_does_not_allow_marking_it_merged_it_is_closed_and_says_what_to_enable() throws IOException {
         shop().published();
-        shop.gitea.admin().send("PATCH", shop.repo, Map.of("has_pull_requests", true, "allow_manual_merge", false));
+        shop.gitea
+                .admin()
+                .send(
+                        "PATCH",
+                        shop.repo,
+                        Map.of(
+                                "has_pull_requests",
+                                true,
+                                "allow_manual_merge",
+                                false,
+                                "autodetect_manual_merge",
+                                false));
 
         apply();
 

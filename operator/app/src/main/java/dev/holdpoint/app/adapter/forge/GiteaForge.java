@@ -115,14 +115,18 @@ public final class GiteaForge implements Forge {
                 Map.of("Do", "manually-merged", "MergeCommitID", commit),
                 405,
                 409);
-        return marked.ok()
-                        || get(number)
-                                .filter(now -> now.state() == PullRequestState.Merged)
-                                .isPresent()
-                ? Optional.empty()
-                : Optional.of(
-                        "The forge did not let Holdpoint mark this pull request as merged. In the repository's settings, enable"
-                                + " the merge style \"Manually merged\", and allow the operator's account to merge.");
+        if (marked.ok()
+                || get(number)
+                        .filter(now -> now.state() == PullRequestState.Merged)
+                        .isPresent()) {
+            return Optional.empty();
+        }
+        String advice =
+                "enable the merge style \"Manually merged\" in the repository's settings, and allow the operator's account to merge";
+        if (api.get(repo).body().path("autodetect_manual_merge").asBoolean()) {
+            throw new Unavailable("waiting for the forge to detect the merge; if this stays, " + advice);
+        }
+        return Optional.of("The forge did not let Holdpoint mark this pull request as merged: " + advice + ".");
     }
 
     @Override

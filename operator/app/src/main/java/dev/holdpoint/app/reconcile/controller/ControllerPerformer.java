@@ -220,13 +220,23 @@ final class ControllerPerformer {
                         + scene.change().getStatus().branch.changeCommit
                         + " by hand, with a merge commit and not squashed, and push that");
             case MergeOfChange.Merging.Draft draft ->
-                push(
-                        scene,
-                        List.of(new RefMove(
-                                scene.baseRef(),
-                                scene.refs().at(scene.baseRef()),
-                                Optional.of(scene.repository().write(draft.commit())))));
+                push(scene, mergeMoves(scene, scene.repository().write(draft.commit())));
         };
+    }
+
+    /**
+     * A forge detects the merge only if the pull request's head is part of it, so the branch drops its preview in the same push.
+     * Done afterwards, Gitea would show the merged pull request without its edits.
+     */
+    private static List<RefMove> mergeMoves(Scene scene, String merge) {
+        List<RefMove> moves = new ArrayList<>();
+        String edits = scene.change().getStatus().branch.changeCommit;
+        scene.refs()
+                .at(scene.branchRef())
+                .filter(head -> scene.settings().hasForge() && !head.equals(edits))
+                .ifPresent(head -> moves.add(new RefMove(scene.branchRef(), Optional.of(head), Optional.of(edits))));
+        moves.add(new RefMove(scene.baseRef(), scene.refs().at(scene.baseRef()), Optional.of(merge)));
+        return moves;
     }
 
     private Outcome cleanUp(Scene scene) {

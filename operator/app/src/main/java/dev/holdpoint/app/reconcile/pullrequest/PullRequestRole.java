@@ -202,8 +202,7 @@ public final class PullRequestRole implements Role {
         }
         String note = "";
         if (status.phase == Phase.Applied) {
-            // The merge commit contains the edits but not the preview, so the branch must end at the edits to count as
-            // merged.
+            // The controller drops the preview when it merges. After a conflict, a person must merge without it too.
             String edits = status.branch.changeCommit;
             Optional<String> merge = OnBase.since(scene, edits);
             if (scene.refs()
