@@ -270,4 +270,17 @@ class SharedPathsTest {
                 "scan-secret-use",
                 "in the stack other");
     }
+
+    @Test
+    void the_change_is_outdated_when_another_stack_begins_to_use_an_edited_file() throws IOException {
+        twoStacksShareAModule();
+        push("other/main.tf", "");
+        sign("other", stack -> {});
+        InfrastructureChange change = editModule();
+        world.branch(change);
+
+        push("other/main.tf", CALL);
+
+        assertThat(found(change).source()).isInstanceOf(Source.Moved.class);
+    }
 }

@@ -39,6 +39,11 @@ final class Declarations {
     }
 
     private Relocation relocation(Block block, ModuleCall module) {
+        if (Moves.address(block, "to").isEmpty()
+                || (block.type().equals("moved") && Moves.address(block, "from").isEmpty())) {
+            throw new Undecidable("an address in "
+                    + Place.quoted(tree.fileOf(block).text()) + ", line " + block.line() + ", cannot be parsed");
+        }
         return new Relocation(
                 List.of(module.path() + Moves.address(block, "from"), module.path() + Moves.address(block, "to")),
                 module.path()

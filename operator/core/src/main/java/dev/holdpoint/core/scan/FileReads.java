@@ -3,6 +3,7 @@ package dev.holdpoint.core.scan;
 import dev.holdpoint.core.scan.hcl.Attribute;
 import dev.holdpoint.core.scan.hcl.Block;
 import dev.holdpoint.core.scan.hcl.Expr;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -28,7 +29,7 @@ final class FileReads implements Rule {
         for (Source source : all.sources()) {
             for (Block block : source.objects()) {
                 for (Attribute attribute : block.body().attributes()) {
-                    if (reads(block, attribute) && !isOfTree(all, source, attribute.value())) {
+                    if (reads(block, attribute) && !isOfTree(all, source, block, attribute.value())) {
                         notes.refuse(
                                 "scan-file-read",
                                 source.at(attribute.line()),
@@ -46,10 +47,26 @@ final class FileReads implements Rule {
         return PATHS.getOrDefault(block.type() + " " + block.label(0), Set.of()).contains(attribute.name());
     }
 
-    private static boolean isOfTree(Configuration all, Source source, Expr path) {
-        return isArchive(path)
+    private static boolean isOfTree(Configuration all, Source source, Block reader, Expr path) {
+        return (isArchive(path) && (reader.type().equals("resource") || isWrittenInside(all, source, path)))
                 || TreeFile.of(path, all.law().root(), Optional.of(source.folder()))
                         .isPresent();
+    }
+
+    /** A data source reads before review. The archive's output_path could name any file, and need never be written. */
+    private static boolean isWrittenInside(Configuration all, Source source, Expr archive) {
+        String address = String.join(".", ((Expr.Reference) archive).names());
+        List<Block> meant = all.sources().stream()
+                .filter(file -> file.folder().equals(source.folder()))
+                .flatMap(file -> file.objects().stream())
+                .filter(block ->
+                        address.equals(Declarations.address(block).replaceFirst("^resource\\.", "") + ".output_path"))
+                .toList();
+        return meant.stream()
+                .allMatch(block -> block.body()
+                        .attribute("output_path")
+                        .flatMap(path -> TreeFile.of(path.value(), all.law().root(), Optional.of(source.folder())))
+                        .isPresent());
     }
 
     /** The archive that another block of the same files packs; what goes into it is judged there. */

@@ -192,6 +192,18 @@ final class LoadedTree {
         return call.name().equals("templatefile") && readsFiles(path.get()) ? everything() : content;
     }
 
+    /** Changes with the files of a local Helm chart, whose templates are code. Empty for other blocks. */
+    String chart(Block block, ModuleCall from) {
+        return block.body()
+                .attribute("chart")
+                .filter(chart -> block.label(0).startsWith("helm_"))
+                .map(chart -> TreeFile.of(chart.value(), how.root(), Optional.of(from.folder()))
+                        .map(folder -> digest(file -> RepoPath.isWithin(file.text(), folder), true))
+                        .orElseGet(this::assets)
+                        .hex())
+                .orElse("");
+    }
+
     private boolean readsFiles(String template) {
         byte[] bytes = RepoPath.problem(template).isEmpty() ? tree.files().get(new RepoPath(template)) : null;
         try {

@@ -3,6 +3,8 @@ package dev.holdpoint.core.scan;
 import dev.holdpoint.core.scan.hcl.Attribute;
 import dev.holdpoint.core.scan.hcl.Block;
 import dev.holdpoint.core.scan.hcl.Expr;
+import dev.holdpoint.core.scan.hcl.HclReader;
+import dev.holdpoint.core.scan.hcl.HclReading;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -31,6 +33,7 @@ final class Moves {
                 .attribute(attribute)
                 .map(Attribute::value)
                 .map(Moves::address)
+                .map(address -> address.replaceFirst("^((?:module\\.[^.]+\\.)*+)resource\\.", "$1"))
                 .orElse("");
     }
 
@@ -40,13 +43,23 @@ final class Moves {
             case Expr.Compound(int line, String how, List<Expr> inside)
             when how.equals("[]") -> address(inside.getFirst());
             case Expr.Compound(int line, String how, List<Expr> inside)
-            when how.startsWith(".") -> address(inside.getFirst()) + how;
-            case Expr.Text text -> text.literal().orElse("").replaceAll("\\[[^]]*]", "");
+            when how.startsWith(".") -> address(inside.getFirst()) + (Character.isDigit(how.charAt(1)) ? "" : how);
+            case Expr.Text text -> text.literal().map(Moves::parse).orElse("");
             case Expr other -> "";
         };
     }
 
-    /** The address that a thing has now; its own where nothing moved it. */
+    /** The JSON form writes an address as a string, in which blanks and line breaks do not count. */
+    private static String parse(String text) {
+        return HclReader.read("a = (" + text + "\n)\n") instanceof HclReading.Read(var body)
+                        && body.attributes().getFirst().value()
+                                instanceof Expr.Compound(int line, String how, List<Expr> inside)
+                        && how.equals("()")
+                ? address(inside.getFirst())
+                : "";
+    }
+
+    /** The address that a resource has now; its own where nothing moved it. */
     String after(String address) {
         String now = address;
         for (int i = 0; i < MOST; i++) {

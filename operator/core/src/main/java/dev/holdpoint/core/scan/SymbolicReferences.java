@@ -138,12 +138,14 @@ final class SymbolicReferences {
     private SymbolicValue outputs(ModuleCall called, Deque<Step> path) {
         Block call = called.call().orElseThrow();
         Optional<Step> instance = instance(call, path);
-        String name = name(path);
+        String name = member(call, instance, path);
         SymbolicValue value;
-        if (name.isEmpty()) {
+        if (declared.block(called, "output." + name).isEmpty()) {
             Map<String, SymbolicValue> all = new HashMap<>();
             called.body().blocks("output").forEach(it -> all.put(it.label(0), output(called, it.label(0))));
-            value = isRepeated(call) ? opaque("instances", SymbolicValue.object(all)) : SymbolicValue.object(all);
+            value = isRepeated(call) || !name.isEmpty()
+                    ? opaque("instances", SymbolicValue.object(all))
+                    : SymbolicValue.object(all);
         } else {
             value = output(called, name);
         }
@@ -172,6 +174,14 @@ final class SymbolicReferences {
         return isRepeated(block) || splat ? Optional.ofNullable(path.pollFirst()) : Optional.empty();
     }
 
+    /** Takes the name of an attribute or output. A splat wraps the whole map of a for_each, so the name after it is an instance key. */
+    private static String member(Block block, Optional<Step> instance, Deque<Step> path) {
+        boolean splat = instance.filter(
+                        step -> step.key().isEmpty() && step.index().isEmpty())
+                .isPresent();
+        return splat && block.body().attribute("for_each").isPresent() ? "" : name(path);
+    }
+
     private SymbolicValue ofInstance(SymbolicValue value, Optional<Step> instance, Block block, ModuleCall module) {
         SymbolicValue counted = precision == Precision.RESOURCE
                 ? value.through(repetition(block, module).digest())
@@ -193,21 +203,24 @@ final class SymbolicReferences {
             return opaque(address);
         }
         Optional<Step> instance = instance(block.get(), path);
-        return ofInstance(attribute(block.get(), module, name(path)), instance, block.get(), module);
+        return ofInstance(
+                attribute(block.get(), module, member(block.get(), instance, path)), instance, block.get(), module);
     }
 
     /** The arguments of a resource, data source or ephemeral resource. */
     SymbolicValue configured(Block block, ModuleCall module) {
         return once(
                 module.path() + Declarations.address(block),
-                () -> evaluator.block(
-                        block.type(),
-                        new Body(
-                                block.body().attributes(),
-                                block.body().blocks().stream()
-                                        .filter(it -> !META_BLOCKS.contains(it.type()))
-                                        .toList()),
-                        evaluator.inside(block, module)));
+                () -> evaluator
+                        .block(
+                                block.type(),
+                                new Body(
+                                        block.body().attributes(),
+                                        block.body().blocks().stream()
+                                                .filter(it -> !META_BLOCKS.contains(it.type()))
+                                                .toList()),
+                                evaluator.inside(block, module))
+                        .through(declared.tree().chart(block, module)));
     }
 
     /** @param name empty for all attributes */

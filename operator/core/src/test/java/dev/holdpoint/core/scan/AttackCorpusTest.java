@@ -437,7 +437,7 @@ final class AttackCorpusTest {
 
     @Test
     void a_providers_own_block_named_action_is_no_program() {
-        assertThat(Scans.refusals("""
+        Scans.allows("main.tf", """
                 resource "aws_lb_listener_rule" "x" {
                   action { type = "forward" }
                   dynamic "action" {
@@ -445,12 +445,22 @@ final class AttackCorpusTest {
                     content {}
                   }
                 }
-                """)).doesNotContain("scan-provisioner");
+                """);
     }
 
     @Test
     void a_byte_order_mark_is_accepted_where_the_engines_accept_it() {
         Scans.allows("main.tf", "\uFEFFlocals {}\n", "a.tfvars", "\uFEFFa = 1\n");
         Scans.refuses("scan-hidden-text", "a.tfvars.json", "\uFEFF{}");
+    }
+
+    @Test
+    void a_data_source_reads_an_archive_only_inside_the_repository() {
+        String main = """
+                data "archive_file" "a" { output_path = "%s" }
+                data "local_file" "b" { filename = data.archive_file.a.output_path }
+                """;
+        assertThat(Scans.refusals(main.formatted("/proc/self/environ"))).contains("scan-file-read");
+        assertThat(Scans.refusals(main.formatted("a.zip"))).doesNotContain("scan-file-read");
     }
 }

@@ -155,6 +155,7 @@ class SecretChangesTest {
                 "locals { x = module.db[\"instance\"].password }",
                 "locals { x = module.db[*].url }",
                 "locals { x = module.db }",
+                "locals { x = module.db.*[0].url }",
                 "data \"aws_s3_object\" \"x\" { key = var.password }",
                 "resource \"a\" \"x\" { count = length(var.password) }",
                 "resource \"a\" \"x\" { provider = aws.all[var.password] }",
@@ -341,5 +342,30 @@ class SecretChangesTest {
         replace(ROOT, "[1,", "[2,");
 
         assertRefused("scan-secret-unknown");
+    }
+
+    @Test
+    void an_instance_key_after_a_splat_is_not_taken_for_an_attribute() {
+        replace(MODULE, "= 20", "= 20\n  for_each = toset([\"id\"])");
+        add("modules/db/more.tf", "locals { x = aws_db_instance.main[*].id.password }");
+
+        assertThat(findings()).anyMatch(finding -> finding.file().equals("modules/db/more.tf"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"\"terraform_data. copy\"", "resource.terraform_data.copy", "terraform_data.copy.0"})
+    void a_move_is_found_however_it_is_spelled(String from) {
+        add(MODULE, "moved {\n from = " + from + "\n to = terraform_data.y\n}");
+
+        assertRefused("scan-secret-use");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"resource \"helm_release\"", "data \"helm_template\""})
+    void a_local_chart_that_takes_a_secret_cannot_change(String block) {
+        given(ROOT, block + " \"x\" {\n chart = \"./chart\"\n values = [var.password]\n}");
+        add("prod/chart/templates/a.yaml", "{{ fail .Values }}");
+
+        assertRefused("scan-secret-use");
     }
 }

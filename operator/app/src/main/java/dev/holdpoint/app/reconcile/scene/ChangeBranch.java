@@ -210,7 +210,7 @@ public final class ChangeBranch {
     }
 
     /** Whether the base branch has since changed an input of the stack, which outdates the plan, or an edited file, which would not merge. */
-    private static boolean inputsMoved(Scene scene, ChangeDiff diff) {
+    private boolean inputsMoved(Scene scene, ChangeDiff diff) {
         String now = baseHead(scene);
         if (now.equals(diff.base())) {
             return false;
@@ -218,6 +218,7 @@ public final class ChangeBranch {
         Set<String> touched = scene.repository().touched(diff.base(), now).keySet();
         // Beyond that limit the list is incomplete.
         return touched.size() > Repository.MAX_TOUCHED
+                || others.isOutdated(scene, diff, now, touched)
                 || touched.stream()
                         .anyMatch(path -> diff.isInput(path)
                                 || diff.edited().stream()

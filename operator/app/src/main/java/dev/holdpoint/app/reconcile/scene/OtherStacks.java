@@ -15,6 +15,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 
 /** Finds the other stacks of a repository that a change's edits affect. Stacks come from the ledger, so only signed versions count. */
 final class OtherStacks {
@@ -31,12 +32,32 @@ final class OtherStacks {
         if (edited.isEmpty()) {
             return List.of();
         }
+        return edited.stream().filter(paths(scene, stack, commit)::contains).toList();
+    }
+
+    private InputPaths paths(Scene scene, RecordedStack stack, String commit) {
         String key = key(stack, commit);
         InputPaths paths = used.get(key)
                 .orElseGet(() -> StaticScan.inputs(path -> scene.repository().tree(commit, path), stack.spec())
                         .used());
         used.put(key, paths);
-        return edited.stream().filter(paths::contains).toList();
+        return paths;
+    }
+
+    /**
+     * Whether the base branch has outdated what was found on the change's base: another stack began to use an edited file, or a stack
+     * with secrets that uses one changed.
+     */
+    boolean isOutdated(Scene scene, ChangeDiff diff, String baseHead, Set<String> touched) {
+        return RecordedStack.besides(scene.stack(), scene.history().proven()).stream()
+                .anyMatch(other -> {
+                    List<String> now = usedBy(scene, other, baseHead, diff.edited());
+                    return !now.isEmpty()
+                            && (!usedBy(scene, other, diff.base(), diff.edited())
+                                            .containsAll(now)
+                                    || (other.spec().secrets != null
+                                            && touched.stream().anyMatch(paths(scene, other, baseHead)::contains)));
+                });
     }
 
     /** Why the edits are not allowed, judged by today's stacks on today's base branch. Deleted stacks do not count. */
