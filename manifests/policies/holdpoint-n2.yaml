@@ -28,6 +28,7 @@ spec:
             - holdpoint-runs-render
             - holdpoint-runs-apply
             - holdpoint-release
+            - holdpoint-secrets
     objectSelector: {}
     resourceRules:
       - apiGroups:

@@ -52,7 +52,7 @@ spec:
         scope: '*'
   matchConditions:
     - name: ours
-      expression: "oldObject != null && oldObject.metadata.name in ['holdpoint-system', 'holdpoint-agents', 'holdpoint-state', 'holdpoint-approvals', 'holdpoint-none', 'holdpoint-runs-plan', 'holdpoint-runs-render', 'holdpoint-runs-apply', 'holdpoint-release'] || object != null && object.metadata.?name.orValue('') in ['holdpoint-system', 'holdpoint-agents', 'holdpoint-state', 'holdpoint-approvals', 'holdpoint-none', 'holdpoint-runs-plan', 'holdpoint-runs-render', 'holdpoint-runs-apply', 'holdpoint-release'] || has(request.name) && request.name in ['holdpoint-system', 'holdpoint-agents', 'holdpoint-state', 'holdpoint-approvals', 'holdpoint-none', 'holdpoint-runs-plan', 'holdpoint-runs-render', 'holdpoint-runs-apply', 'holdpoint-release']"
+      expression: "oldObject != null && oldObject.metadata.name in ['holdpoint-system', 'holdpoint-agents', 'holdpoint-state', 'holdpoint-approvals', 'holdpoint-none', 'holdpoint-runs-plan', 'holdpoint-runs-render', 'holdpoint-runs-apply', 'holdpoint-release', 'holdpoint-secrets'] || object != null && object.metadata.?name.orValue('') in ['holdpoint-system', 'holdpoint-agents', 'holdpoint-state', 'holdpoint-approvals', 'holdpoint-none', 'holdpoint-runs-plan', 'holdpoint-runs-render', 'holdpoint-runs-apply', 'holdpoint-release', 'holdpoint-secrets'] || has(request.name) && request.name in ['holdpoint-system', 'holdpoint-agents', 'holdpoint-state', 'holdpoint-approvals', 'holdpoint-none', 'holdpoint-runs-plan', 'holdpoint-runs-render', 'holdpoint-runs-apply', 'holdpoint-release', 'holdpoint-secrets']"
   variables:
     - name: finalize
       expression: has(request.subResource) && request.subResource == 'finalize'
@@ -61,7 +61,7 @@ spec:
     - name: labels
       expression: "object == null ? {} : dyn(object).metadata.?labels.orValue({})"
     - name: tools
-      expression: "variables.labels.all(k, variables.labels[?k] == variables.before[?k] || (k.matches('^(name|([a-z0-9.-]+[.])?(kubernetes[.]io|helm[.]sh|argoproj[.]io|fluxcd[.]io|cattle[.]io|k14s[.]io|configsync[.]gke[.]io|configmanagement[.]gke[.]io)/.*)$') && (k != 'name' || variables.labels[k] in ['holdpoint-system', 'holdpoint-agents', 'holdpoint-state', 'holdpoint-approvals', 'holdpoint-none', 'holdpoint-runs-plan', 'holdpoint-runs-render', 'holdpoint-runs-apply', 'holdpoint-release'])))"
+      expression: "variables.labels.all(k, variables.labels[?k] == variables.before[?k] || (k.matches('^(name|([a-z0-9.-]+[.])?(kubernetes[.]io|helm[.]sh|argoproj[.]io|fluxcd[.]io|cattle[.]io|k14s[.]io|configsync[.]gke[.]io|configmanagement[.]gke[.]io)/.*)$') && (k != 'name' || variables.labels[k] in ['holdpoint-system', 'holdpoint-agents', 'holdpoint-state', 'holdpoint-approvals', 'holdpoint-none', 'holdpoint-runs-plan', 'holdpoint-runs-render', 'holdpoint-runs-apply', 'holdpoint-release', 'holdpoint-secrets'])))"
     - name: limits
       expression: "variables.labels[?'app.kubernetes.io/part-of'].orValue('') == 'holdpoint' && variables.before.all(k, !k.startsWith('pod-security.') || variables.labels[?k] == variables.before[?k])"
   validations:

@@ -31,6 +31,7 @@ spec:
             - holdpoint-runs-render
             - holdpoint-runs-apply
             - holdpoint-release
+            - holdpoint-secrets
     objectSelector: {}
     resourceRules:
       - apiGroups:

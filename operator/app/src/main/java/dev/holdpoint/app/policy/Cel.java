@@ -1,6 +1,7 @@
 package dev.holdpoint.app.policy;
 
 import dev.holdpoint.app.policy.AdmissionPolicy.Named;
+import dev.holdpoint.app.port.SecretStore;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -36,6 +37,13 @@ final class Cel {
     /** Ours, and that one. */
     static final List<String> GUARDED =
             Stream.concat(NAMESPACES.stream(), Stream.of(RELEASE)).toList();
+
+    /**
+     * Those, and the namespace of stacks' Secrets: rules N1 and N2 keep it and its permissions. Its Secrets are the platform
+     * team's, so webhooks need not exclude it.
+     */
+    static final List<String> INSTALLED =
+            Stream.concat(GUARDED.stream(), Stream.of(SecretStore.NAMESPACE)).toList();
 
     /** Where runs work. */
     static final List<String> RUNS = List.of(RUNS_PLAN, RUNS_RENDER, RUNS_APPLY);

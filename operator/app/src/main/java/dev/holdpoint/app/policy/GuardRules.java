@@ -9,7 +9,7 @@ import java.util.List;
 final class GuardRules {
     private static final List<String> ALL = List.of("CREATE", "UPDATE", "DELETE");
 
-    private static final String OURS = Cel.strings(Cel.GUARDED);
+    private static final String OURS = Cel.strings(Cel.INSTALLED);
 
     /** Of {@code manifests/base/accounts.yaml}. */
     private static final String ACCOUNTS =
@@ -238,7 +238,7 @@ final class GuardRules {
                                                 + Cel.system("resourcequota-controller"),
                                         "holdpoint/N2: what a quota of Holdpoint's counts is counted by Kubernetes alone: with other"
                                                 + " numbers the next state would find no place; have the installer change the quota")))
-                .in(Cel.GUARDED)
+                .in(Cel.INSTALLED)
                 .when(
                         "no-grant",
                         "request.resource.group != 'rbac.authorization.k8s.io' || !(request.namespace in "
