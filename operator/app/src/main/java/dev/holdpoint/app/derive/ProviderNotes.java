@@ -7,6 +7,7 @@ import dev.holdpoint.core.plan.ProviderLock;
 import dev.holdpoint.core.scan.ScanFinding;
 import dev.holdpoint.core.scan.VersionRange;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -62,16 +63,26 @@ public final class ProviderNotes {
                     "Run `tofu init` or `terraform init` and commit " + CommittedLock.NAME + ".",
                     ScanFinding.Weight.NOTE));
         }
-        return from.equals(Optional.of(used.version()))
-                ? Optional.empty()
-                : Optional.of(new ScanFinding(
-                        CHANGED,
-                        CommittedLock.path(root),
-                        after.orElseThrow().line(),
-                        0,
-                        saw,
-                        "Read the provider's release notes.",
-                        ScanFinding.Weight.NOTE));
+        boolean sameVersion = from.equals(Optional.of(used.version()));
+        if (sameVersion && keepsHashes(before.orElseThrow(), after.orElseThrow())) {
+            return Optional.empty();
+        }
+        return Optional.of(new ScanFinding(
+                CHANGED,
+                CommittedLock.path(root),
+                after.orElseThrow().line(),
+                0,
+                sameVersion
+                        ? name + " stays at " + used.version() + ", but the change edits its hashes or"
+                                + " its registry in the lock file, so another package may be accepted."
+                        : saw,
+                sameVersion ? "Ask why the hashes changed." : "Read the provider's release notes.",
+                ScanFinding.Weight.NOTE));
+    }
+
+    private static boolean keepsHashes(CommittedLock.Entry before, CommittedLock.Entry after) {
+        return before.address().equals(after.address())
+                && new HashSet<>(before.hashes()).equals(new HashSet<>(after.hashes()));
     }
 
     private static Optional<CommittedLock.Entry> locked(Tree tree, String root, ProviderLock.Entry used) {

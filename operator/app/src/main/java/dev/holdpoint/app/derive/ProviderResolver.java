@@ -180,10 +180,10 @@ public final class ProviderResolver {
 
     private String newest(String address, List<Constraint> constraints) {
         List<String> published = about(address, () -> cache.versions(stack.providerDownloads, address));
+        List<String> texts = constraints.stream().map(Constraint::text).toList();
         return published.stream()
-                .filter(version -> constraints.isEmpty()
-                        ? VersionRange.allowsProvider(">= 0", version)
-                        : constraints.stream().allMatch(it -> VersionRange.allowsProvider(it.text(), version)))
+                .filter(version -> VersionRange.isSelectable(version, texts))
+                .filter(version -> texts.stream().allMatch(text -> VersionRange.allowsProvider(text, version)))
                 .max(VersionRange::compare)
                 .orElseThrow(() -> new Unresolvable(
                         published.isEmpty() || constraints.isEmpty()

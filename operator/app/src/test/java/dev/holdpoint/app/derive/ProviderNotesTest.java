@@ -32,6 +32,26 @@ class ProviderNotesTest {
         assertThat(notes("6.1.0", "6.1.0", "6.1.0")).isEmpty();
     }
 
+    @Test
+    void edited_hashes_of_the_same_version_are_pointed_out() {
+        ProviderLock lock = new ProviderLock(List.of(new ProviderLock.Entry(
+                AWS, "6.1.0", PublishedProviders.hashes(AWS, "6.1.0").h1())));
+        String before = PublishedProviders.lockFile(AWS, "6.1.0", "zh:1");
+
+        for (String after : List.of(
+                PublishedProviders.lockFile(AWS, "6.1.0"),
+                PublishedProviders.lockFile(AWS, "6.1.0", "zh:1", "zh:2"),
+                before.replace("opentofu.org", "terraform.io"))) {
+            assertThat(ProviderNotes.of(
+                            PublishedProviders.stack(),
+                            lock.text(),
+                            Optional.of(PublishedProviders.tree(Map.of(LOCK, before))),
+                            PublishedProviders.tree(Map.of(LOCK, after))))
+                    .singleElement()
+                    .satisfies(note -> assertThat(note.saw()).contains("stays at 6.1.0", "edits its hashes"));
+        }
+    }
+
     @ParameterizedTest
     @CsvSource({
         "5.9.0, 5.100.0, 5.100.0, scan-provider-version, is upgraded from 5.9.0 to 5.100.0.",

@@ -2,6 +2,7 @@ package dev.holdpoint.core.scan;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -13,6 +14,12 @@ public final class VersionRange {
     private static final Pattern EXACT =
             Pattern.compile("[0-9]{1,9}\\.[0-9]{1,9}\\.[0-9]{1,9}([-+][0-9A-Za-z.+-]{1,64})?");
 
+    /** Operator, numbers and prerelease; build metadata does not count. */
+    private static final Pattern OF_PROVIDER =
+            Pattern.compile(ONE.pattern() + "(?:-([0-9A-Za-z.-]{1,64}))?(?:\\+[0-9A-Za-z.+-]{1,64})?");
+
+    private static final Comparator<String> RELEASE_LAST = Comparator.nullsLast(Comparator.naturalOrder());
+
     private VersionRange() {}
 
     /** Whether this is one full version, such as {@code 5.100.0} or {@code 6.0.0-beta1}. */
@@ -20,17 +27,43 @@ public final class VersionRange {
         return EXACT.matcher(version).matches();
     }
 
-    /** Whether these are version constraints at all. */
+    /** Whether these are constraints on a provider's version at all. */
     public static boolean isValid(String constraints) {
         return Arrays.stream(constraints.split(",", -1))
-                .map(String::strip)
-                .allMatch(one -> ONE.matcher(one).matches() || isExact(one.replaceFirst("^= *", "")));
+                .allMatch(one -> OF_PROVIDER.matcher(one.strip()).matches());
     }
 
-    /** Whether a provider's version fits. For providers, unlike modules, {@code ~> 5} means {@code ~> 5.0}. */
+    /**
+     * Whether a provider's version fits. Unlike for modules, {@code ~> 5} means {@code ~> 5.0}, and a prerelease is
+     * compared like any version: it comes just before its release.
+     */
     public static boolean allowsProvider(String constraints, String version) {
-        return Arrays.stream(constraints.split(",", -1))
-                .allMatch(one -> holds(one.strip().replaceFirst("^(~> *[0-9]+)$", "$1.0"), version));
+        Matcher given = OF_PROVIDER.matcher(version);
+        return given.matches()
+                && Arrays.stream(constraints.split(",", -1))
+                        .map(one -> OF_PROVIDER.matcher(one.strip()))
+                        .allMatch(constraint -> constraint.matches() && allowsProvider(constraint, given));
+    }
+
+    private static boolean allowsProvider(Matcher constraint, Matcher version) {
+        List<Integer> wanted = numbers(constraint.group(2));
+        if (wanted.size() == 1) {
+            wanted.add(0);
+        }
+        List<Integer> numbers = numbers(version.group(2));
+        int order = compare(numbers, wanted);
+        if (order == 0) {
+            order = RELEASE_LAST.compare(version.group(3), constraint.group(3));
+        }
+        return holds(constraint.group(1), wanted, numbers, order);
+    }
+
+    /** Whether a version may be chosen unasked, or these constraints name it: the engines choose no other prerelease. */
+    public static boolean isSelectable(String version, List<String> constraints) {
+        return isPlain(version)
+                || constraints.stream()
+                        .flatMap(all -> Arrays.stream(all.split(",", -1)))
+                        .anyMatch(one -> one.strip().replaceFirst("^= *", "").equals(version));
     }
 
     /** Whether a version fits; one with a suffix (a release candidate) only when it is asked for by its name. */
@@ -52,7 +85,10 @@ public final class VersionRange {
     }
 
     private static boolean holds(String operator, List<Integer> wanted, List<Integer> version) {
-        int order = compare(version, wanted);
+        return holds(operator, wanted, version, compare(version, wanted));
+    }
+
+    private static boolean holds(String operator, List<Integer> wanted, List<Integer> version, int order) {
         return switch (operator == null ? "=" : operator) {
             case "=" -> order == 0;
             case "!=" -> order != 0;

@@ -7,14 +7,17 @@ import dev.holdpoint.app.port.NotYet;
 import dev.holdpoint.app.port.ProviderCache;
 import dev.holdpoint.app.port.RunDesk;
 import dev.holdpoint.app.port.RunKind;
+import dev.holdpoint.app.port.Sleeper;
 import dev.holdpoint.app.port.Stalled;
 import dev.holdpoint.app.port.Unavailable;
 import dev.holdpoint.app.reconcile.Changes;
 import dev.holdpoint.app.reconcile.Ports;
+import dev.holdpoint.app.reconcile.Remembered;
 import dev.holdpoint.app.reconcile.scene.Scenery;
 import dev.holdpoint.core.change.Tree;
 import dev.holdpoint.core.change.TreeEntry;
 import dev.holdpoint.core.plan.ProviderLock;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -25,22 +28,30 @@ import java.util.function.Function;
  * approves no hash on the word of a plan pod or of the controller.
  */
 public final class ProviderDesk implements RunDesk {
+    /** An apply is started only once, and people would have to approve again. Its stack waits meanwhile. */
+    private static final Duration APPLY_WAITS = Duration.ofMinutes(10);
+
+    private static final Duration BETWEEN_DOWNLOADS = Duration.ofSeconds(15);
+
     private final RunDesk desk;
     private final ProviderCache cache;
     private final Function<RunPod, Optional<Stack>> downloading;
+    private final Sleeper sleeper;
+    private final Remembered<Long> failingSince = new Remembered<>();
 
     /** A stack's name and its settings in force. */
     public record Stack(String name, StackSpec spec) {}
 
     /** @param downloading the stack that a pod works on; empty if it downloads no providers */
-    public ProviderDesk(RunDesk desk, ProviderCache cache, Function<RunPod, Optional<Stack>> downloading) {
+    ProviderDesk(RunDesk desk, ProviderCache cache, Function<RunPod, Optional<Stack>> downloading, Sleeper sleeper) {
+        this.sleeper = sleeper;
         this.desk = desk;
         this.cache = cache;
         this.downloading = downloading;
     }
 
     public ProviderDesk(RunDesk desk, ProviderCache cache, Ports ports, Changes changes) {
-        this(desk, cache, pod -> changes.byUid(pod.changeUid()).flatMap(change -> downloading(ports, change)));
+        this(desk, cache, pod -> changes.byUid(pod.changeUid()).flatMap(change -> downloading(ports, change)), Sleeper.REAL);
     }
 
     private static Optional<Stack> downloading(Ports ports, InfrastructureChange change) {
@@ -88,10 +99,28 @@ public final class ProviderDesk implements RunDesk {
                     ? new Delivery.Failed(e.getMessage())
                     : new Delivery.Stalled(e.getMessage());
         } catch (Unavailable e) {
+            if (pod.kind() == RunKind.APPLY && waitsForRetry(pod)) {
+                throw new NotYet(e.getMessage());
+            }
             failure = new Delivery.Failed(e.getMessage());
         }
         desk.deliver(pod, failure);
         return Optional.empty();
+    }
+
+    /** Pauses before the pod asks again; false when it has waited long enough. */
+    private boolean waitsForRetry(RunPod pod) {
+        long since = failingSince.get(pod.job()).orElseGet(sleeper::nanoTime);
+        failingSince.put(pod.job(), since);
+        if (sleeper.nanoTime() - since >= APPLY_WAITS.toNanos()) {
+            return false;
+        }
+        try {
+            sleeper.sleep(BETWEEN_DOWNLOADS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        return true;
     }
 
     private static Tree tree(Assignment given) {

@@ -9,16 +9,18 @@ import dev.holdpoint.app.derive.PublishedProviders;
 import dev.holdpoint.app.port.NotYet;
 import dev.holdpoint.app.port.RunDesk;
 import dev.holdpoint.app.port.RunKind;
+import dev.holdpoint.app.port.Sleeper;
 import dev.holdpoint.app.port.Stalled;
 import dev.holdpoint.app.port.Unavailable;
 import dev.holdpoint.core.plan.ProviderLock;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-class ProviderDeskTest implements RunDesk {
+class ProviderDeskTest implements RunDesk, Sleeper {
     private static final String H1 = PublishedProviders.hashes(AWS, "6.2.0").h1();
     private static final String PUBLISHED = new ProviderLock(List.of(new ProviderLock.Entry(AWS, "6.2.0", H1))).text();
 
@@ -26,6 +28,19 @@ class ProviderDeskTest implements RunDesk {
     private final List<Delivery> delivered = new ArrayList<>();
     private String main = "provider \"aws\" {}";
     private String lock = "";
+    private Duration slept = Duration.ZERO;
+    private final ProviderDesk desk = new ProviderDesk(
+            this, cache, pod -> Optional.of(new ProviderDesk.Stack("shop", PublishedProviders.stack())), this);
+
+    @Override
+    public void sleep(Duration pause) {
+        slept = slept.plus(pause);
+    }
+
+    @Override
+    public long nanoTime() {
+        return slept.toNanos();
+    }
 
     @Override
     public Optional<Assignment> assignment(RunPod pod) {
@@ -41,9 +56,7 @@ class ProviderDeskTest implements RunDesk {
     }
 
     private Optional<String> lockOf(RunKind kind) {
-        return new ProviderDesk(
-                        this, cache, pod -> Optional.of(new ProviderDesk.Stack("shop", PublishedProviders.stack())))
-                .assignment(new RunPod(kind, "runs", "pod", "uid", "job", "change", 1))
+        return desk.assignment(new RunPod(kind, "runs", "pod", "uid", "job", "change", 1))
                 .map(Assignment::lockFile);
     }
 
@@ -78,6 +91,29 @@ class ProviderDeskTest implements RunDesk {
         assertThat(delivered)
                 .hasExactlyElementsOfTypes(Delivery.Failed.class, Delivery.Stalled.class, Delivery.Rejected.class)
                 .startsWith(new Delivery.Failed("provider hashicorp/aws 6.2.0: no answer"));
+    }
+
+    @Test
+    void an_approved_apply_outlasts_ten_minutes_without_the_registry() {
+        lock = PUBLISHED;
+        cache.failure = Optional.of(new Unavailable("HTTP 503"));
+        while (slept.toMinutes() < 10) {
+            assertThatThrownBy(() -> lockOf(RunKind.APPLY)).isInstanceOf(NotYet.class);
+        }
+        assertThat(delivered).isEmpty();
+
+        assertThat(lockOf(RunKind.APPLY)).isEmpty();
+        assertThat(delivered).containsExactly(new Delivery.Failed("provider hashicorp/aws 6.2.0: HTTP 503"));
+    }
+
+    @Test
+    void an_apply_starts_when_the_registry_is_back() {
+        lock = PUBLISHED;
+        cache.failure = Optional.of(new Unavailable("HTTP 503"));
+        assertThatThrownBy(() -> lockOf(RunKind.APPLY)).isInstanceOf(NotYet.class);
+        cache.failure = Optional.empty();
+
+        assertThat(lockOf(RunKind.APPLY)).contains(PUBLISHED);
     }
 
     @Test
