@@ -71,7 +71,18 @@ final class RegistryAgainstEngineTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {">= 1", "~> 1", "~> 1.2", "~> 1.2.0", "1.9", "> 1.2, != 1.10.0, < 2", "2.1.0-beta1", ">= 1.2.0-rc1", "2.1.0-beta1, >= 1.9"})
+    @ValueSource(
+            strings = {
+                ">= 1",
+                "~> 1",
+                "~> 1.2",
+                "~> 1.2.0",
+                "1.9",
+                "> 1.2, != 1.10.0, < 2",
+                "2.1.0-beta1",
+                ">= 1.2.0-rc1",
+                "2.1.0-beta1, >= 1.9"
+            })
     void a_constraint_selects_what_the_engine_selects(String constraint) throws IOException {
         require(constraint);
         ProviderLock.Entry ours = resolved();

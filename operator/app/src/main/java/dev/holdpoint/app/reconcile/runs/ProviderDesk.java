@@ -51,7 +51,11 @@ public final class ProviderDesk implements RunDesk {
     }
 
     public ProviderDesk(RunDesk desk, ProviderCache cache, Ports ports, Changes changes) {
-        this(desk, cache, pod -> changes.byUid(pod.changeUid()).flatMap(change -> downloading(ports, change)), Sleeper.REAL);
+        this(
+                desk,
+                cache,
+                pod -> changes.byUid(pod.changeUid()).flatMap(change -> downloading(ports, change)),
+                Sleeper.REAL);
     }
 
     private static Optional<Stack> downloading(Ports ports, InfrastructureChange change) {
