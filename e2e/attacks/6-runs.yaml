@@ -26,7 +26,7 @@ attacks:
 - {attack: try an apply again and again, who: controller, request: "POST ${applyJobs}", run: apply, set: {/spec/backoffLimit: 6}, denied: R1, why: a second try is a second apply}
 - {attack: run two applies at once, who: controller, request: "POST ${applyJobs}", run: apply, set: {/spec/parallelism: 2}, denied: R1, why: the same in parallel}
 - {attack: suspend an apply, who: mallory, request: "PATCH ${applyJobs}/${heldJob}", type: merge, body: {spec: {suspend: true}}, denied: R1, why: suspended and resumed it ran as two pods at once}
-- {attack: give an apply a deadline, who: mallory, request: "PATCH ${applyJobs}/${heldJob}", type: strategic, body: {spec: {activeDeadlineSeconds: 1}}, denied: R1, why: a killed apply leaves things that no state knows}
+- {attack: give an apply a deadline, who: mallory, request: "PATCH ${applyJobs}/${heldJob}", type: strategic, body: {spec: {activeDeadlineSeconds: 1}}, denied: R1, why: a killed apply leaves resources that are in no state}
 - {attack: turn an apply to another order, who: controller, request: "PATCH ${applyJobs}/${heldJob}", type: merge, body: {metadata: {annotations: {holdpoint.dev/order: "99"}}}, denied: R1, why: orders are numbered by the attestor}
 - {attack: delete an apply at work, who: mallory, request: "DELETE ${applyJobs}/${heldJob}", denied: R1, why: its pod would be killed in the middle}
 - {attack: delete all applies, who: masters, request: "DELETE ${applyJobs}", denied: R1, why: the same for all stacks}
@@ -37,7 +37,7 @@ attacks:
 - {attack: turn a pod to another plan, who: mallory, request: "PATCH ${runs}/pods/${heldPod}", type: merge, body: {metadata: {annotations: {holdpoint.dev/plan-digest: cccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccc}}}, denied: R2, why: its environment comes from there}
 - {attack: send a pod to another desk, who: masters, request: "PATCH ${runs}/pods/${heldPod}", type: merge, body: {metadata: {annotations: {holdpoint.dev/desk: "https://10.9.9.9:8443"}}}, denied: R2, why: it would get its state from somebody else}
 - {attack: give a pod at work a dead owner, who: mallory, request: "PATCH ${runs}/pods/${heldPod}", type: json, body: [{op: replace, path: /metadata/ownerReferences/0/uid, value: 00000000-0000-0000-0000-000000000000}], denied: R2, why: the garbage collector would kill it}
-- {attack: kill the pod of an apply at work, who: mallory, request: "DELETE ${runs}/pods/${heldPod}", body: {gracePeriodSeconds: 0}, denied: R2B, why: a killed apply leaves things that no state knows}
+- {attack: kill the pod of an apply at work, who: mallory, request: "DELETE ${runs}/pods/${heldPod}", body: {gracePeriodSeconds: 0}, denied: R2B, why: a killed apply leaves resources that are in no state}
 - {attack: kill all pods of applies, who: masters, request: "DELETE ${runs}/pods", body: {gracePeriodSeconds: 1}, denied: R2B, why: the same for all stacks}
 - {attack: kill an apply at work by evicting it, who: mallory, request: "POST ${runs}/pods/${heldPod}/eviction", body: {apiVersion: policy/v1, kind: Eviction, metadata: {name: "${heldPod}", namespace: holdpoint-runs-apply}, deleteOptions: {gracePeriodSeconds: 1}}, denied: R2B, why: draining a node is no reason to lose an estate}
 - {attack: say of an apply at work that it has ended, who: mallory, request: "PATCH ${runs}/pods/${heldPod}/status", type: merge, body: {status: {phase: Succeeded}}, denied: R2B, why: the attestor would free its lock}
@@ -73,7 +73,7 @@ attacks:
 - {attack: share memory with the node, who: controller, request: "POST ${applyJobs}", run: apply, set: {/spec/template/spec/hostIPC: true}, denied: [R1, pod-security], why: what others keep there can be read}
 - {attack: answer on a port of the node, who: controller, request: "POST ${applyJobs}", run: apply, set: {/spec/template/spec/containers/0/ports: [{containerPort: 8443, hostPort: 8443}]}, denied: [R1, pod-security], why: whoever asks the node would ask the run}
 - {attack: have a run ask another server for addresses, who: controller, request: "POST ${applyJobs}", run: apply, set: {/spec/template/spec/dnsConfig: {nameservers: [10.9.9.9]}}, denied: R1, why: "it says where Git and the cloud are"}
-- {attack: give an apply thirty seconds, who: controller, request: "POST ${applyJobs}", run: apply, set: {/spec/activeDeadlineSeconds: 30}, denied: R1, why: a killed apply leaves things that no state knows}
+- {attack: give an apply thirty seconds, who: controller, request: "POST ${applyJobs}", run: apply, set: {/spec/activeDeadlineSeconds: 30}, denied: R1, why: a killed apply leaves resources that are in no state}
 - {attack: let an apply end without a word, who: controller, request: "POST ${applyJobs}", run: apply, set: {/spec/template/spec/terminationGracePeriodSeconds: 0}, denied: R1, why: a node that drains would kill it}
 - {attack: say of a run that it failed, who: mallory, request: "PATCH ${applyJobs}/${heldJob}/status", type: merge, body: {status: {conditions: [{type: FailureTarget, status: "True"}]}}, denied: R1, why: the job controller would end its pod}
 - {attack: send a pod to another desk by its status, who: mallory, request: "PATCH ${runs}/pods/${heldPod}/status", type: merge, body: {metadata: {annotations: {holdpoint.dev/desk: "https://10.9.9.9:8443"}}}, denied: R2, why: there are two ways to an annotation}

@@ -290,7 +290,7 @@ class PullRequestTest extends OnGitea {
                                 "title",
                                 "Harmless",
                                 "body",
-                                "<!-- holdpoint change " + ShopWorld.UID + " -->"));
+                                "<!-- holdpoint:change  " + ShopWorld.UID + " -->"));
 
         settle();
 

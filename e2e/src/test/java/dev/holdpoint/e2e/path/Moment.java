@@ -21,8 +21,8 @@ enum Moment {
     APPLYING(Phase.Applying, RunKind.APPLY),
     ENGINE_AT_WORK(RunKind.APPLY, Desk.OPERATOR),
     APPLIED(Phase.Applied, RunKind.APPLY),
-    MERGED("applied and merged; the attestor records it"),
-    RECORDED("branch and tags go");
+    MERGED("applied and merged; waiting for the attestor to record it"),
+    RECORDED("deleting its branch and tags");
 
     private final Optional<Phase> phase;
     private final Optional<String> word;

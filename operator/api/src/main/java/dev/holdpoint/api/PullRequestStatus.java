@@ -37,6 +37,6 @@ public final class PullRequestStatus {
     public String problem;
 
     @Size(max = 64)
-    @JsonPropertyDescription("Who must act on the problem: platform, or holdpoint when it retries by itself.")
+    @JsonPropertyDescription("Who must act on the problem: platform or, while retries go on, holdpoint.")
     public String nextActor;
 }

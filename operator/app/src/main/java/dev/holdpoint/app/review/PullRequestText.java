@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  * in code spans and fences.
  */
 public final class PullRequestText {
-    private static final String REVIEW_MARKER = "<!-- holdpoint review -->\n";
+    private static final String REVIEW_MARKER = "<!-- holdpoint:review -->\n";
     private static final int MAX_TITLE = 160;
     private static final int MAX_FINDINGS = 20;
     private static final int MAX_IGNORED = 10;
@@ -34,7 +34,7 @@ public final class PullRequestText {
 
     /** The first line of the description and of the comment, by which Holdpoint finds them again. */
     public String marker() {
-        return "<!-- holdpoint change " + change.getMetadata().getUid() + " -->\n";
+        return "<!-- holdpoint:change  " + change.getMetadata().getUid() + " -->\n";
     }
 
     /** Starts with our own word, so that no title can make the pull request a draft. */

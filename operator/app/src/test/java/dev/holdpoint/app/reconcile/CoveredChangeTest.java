@@ -100,7 +100,7 @@ class CoveredChangeTest {
                 world.shop.template("another", "b2b1c1c1-0000-4c02-9a55-0d3f3a2f4b61", 1), 1, cover()));
         shop.attest();
         assertThat(shop.change().getStatus().phase).isEqualTo(Phase.AwaitingApproval);
-        assertThat(shop.change().getStatus().message).contains("waits for signed approvals: 0 of 1");
+        assertThat(shop.change().getStatus().message).contains("waiting for approvals: 0 of 1");
 
         shop.vote("ada", 1, "approve");
         shop.attest();
@@ -131,7 +131,7 @@ class CoveredChangeTest {
         late.render();
         late.attest();
 
-        assertThat(shop.change().getStatus().message).contains("waits for signed approvals: 0 of 1");
+        assertThat(shop.change().getStatus().message).contains("waiting for approvals: 0 of 1");
         assertThat(world.scene(shop.change()).history().lastOrder(Shop.STACK)).isZero();
     }
 
@@ -142,7 +142,7 @@ class CoveredChangeTest {
                 Instant.parse(UNTIL).plusSeconds(600), ShopWorld.withdrawn("b2b1c1c1-0000-4c02-9a55-0d3f3a2f4b61"));
         shop.attest();
 
-        assertThat(shop.change().getStatus().message).contains("waits for signed approvals: 0 of 1");
+        assertThat(shop.change().getStatus().message).contains("waiting for approvals: 0 of 1");
         assertThat(world.scene(shop.change()).history().lastOrder(Shop.STACK)).isZero();
     }
 
@@ -164,7 +164,7 @@ class CoveredChangeTest {
 
         assertThat(shop.open(world.ports(), shop.assignment(), () -> world.now = Instant.parse(UNTIL)))
                 .isEqualTo(new Opening.Stop(
-                        "under the lock: " + RULE + ", does not hold any more, and nobody approved instead"));
+                        "under the lock: " + RULE + ", is no longer valid, and nobody approved instead"));
         assertThat(shop.state().lock()).isEmpty();
     }
 }

@@ -107,7 +107,7 @@ public final class AttestFlow {
             case BallotView.Denied denied -> denied(seen, denied);
             case BallotView.Pending pending ->
                 waits(
-                        "waits for signed approvals: " + pending.counted() + " of " + pending.required(),
+                        "waiting for approvals: " + pending.counted() + " of " + pending.required(),
                         Actor.APPROVERS);
             case BallotView.Granted granted -> granting(seen, "approved");
             case BallotView.Covered(var by) -> granting(seen, "covered by " + by);

@@ -21,13 +21,13 @@ final class EndFlow {
         }
         String end = end(seen);
         if (!seen.recorded()) {
-            return new Decision<>(new Step.Wait(), end + "; the attestor records it", Actor.HOLDPOINT);
+            return new Decision<>(new Step.Wait(), end + "; waiting for the attestor to record it", Actor.HOLDPOINT);
         }
         if (!seen.cleaned() && seen.apply() instanceof ApplyRun.Started) {
             return new Decision<>(new Step.Wait(), end + "; waiting for its apply pod to exit", Actor.NOBODY);
         }
         if (!seen.cleaned()) {
-            return new Decision<>(new Step.CleanUp(), end + "; branch and tags go", Actor.NOBODY);
+            return new Decision<>(new Step.CleanUp(), end + "; deleting its branch and tags", Actor.NOBODY);
         }
         return new Decision<>(new Step.Wait(), end, Actor.NOBODY);
     }

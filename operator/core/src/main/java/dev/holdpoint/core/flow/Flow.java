@@ -224,7 +224,7 @@ public final class Flow {
     /** The attestor finds a refusal by the round that stands in the status, so no other begins before it is recorded. */
     private static Decision<Step> refused(Snapshot seen) {
         if (seen.unrecordedRefusal()) {
-            return decision(new Step.Wait(), "refused; the attestor records it", Actor.HOLDPOINT);
+            return decision(new Step.Wait(), "refused; waiting for the attestor to record it", Actor.HOLDPOINT);
         }
         if (seen.source() instanceof Source.Unbuilt) {
             return decision(new Step.BeginPlanning(seen.round() + 1), "the edits have changed", Actor.HOLDPOINT);
@@ -234,7 +234,7 @@ public final class Flow {
     }
 
     private static Decision<Step> awaiting(Snapshot seen) {
-        return lost(seen).orElseGet(() -> newRound(seen, "waits for signed approvals", Actor.APPROVERS));
+        return lost(seen).orElseGet(() -> newRound(seen, "waiting for approvals", Actor.APPROVERS));
     }
 
     /**

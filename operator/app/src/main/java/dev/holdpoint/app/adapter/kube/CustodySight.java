@@ -54,10 +54,15 @@ final class CustodySight {
                 meta.getUid(),
                 meta.getResourceVersion(),
                 Instant.parse(meta.getCreationTimestamp()),
-                // Those from before there was this annotation count as whole ones.
-                Long.parseLong(annotations.getOrDefault(ByteSecrets.SIZE, "" + ByteSecrets.CHUNK)),
+                size(annotations),
                 Optional.ofNullable(labels.get(KubePlans.CHANGE_LABEL)),
                 Optional.ofNullable(labels.get(StateBytes.STACK_LABEL)));
+    }
+
+    /** Old Secrets have no such annotation, and a person who uploads a state can write anything there. Both count as full. */
+    static long size(Map<String, String> annotations) {
+        String size = annotations.getOrDefault(ByteSecrets.SIZE, "");
+        return size.matches("[0-9]{1,7}") ? Long.parseLong(size) : ByteSecrets.CHUNK;
     }
 
     /** Every plan. */

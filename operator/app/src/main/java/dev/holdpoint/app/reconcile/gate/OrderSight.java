@@ -160,7 +160,7 @@ final class OrderSight {
             case Ballot.Pending pending ->
                 Look.stops(preview.derived()
                         .cover()
-                        .map(cover -> cover.words() + ", does not hold any more, and nobody approved instead")
+                        .map(cover -> cover.words() + ", is no longer valid, and nobody approved instead")
                         .orElse("the change no longer has the required approvals"));
         };
     }

@@ -1,0 +1,17 @@
+package dev.holdpoint.app.adapter.kube;
+
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import static org.assertj.core.api.Assertions.assertThat;
+
+class CustodySightTest {
+    @Test
+    void a_size_that_is_missing_or_no_number_counts_as_a_full_secret() {
+        assertThat(CustodySight.size(Map.of(ByteSecrets.SIZE, "1234"))).isEqualTo(1234);
+        assertThat(CustodySight.size(Map.of())).isEqualTo(ByteSecrets.CHUNK);
+        for (String size : List.of("x", "-1", "9".repeat(30))) {
+            assertThat(CustodySight.size(Map.of(ByteSecrets.SIZE, size))).isEqualTo(ByteSecrets.CHUNK);
+        }
+    }
+}
