@@ -9,7 +9,7 @@ work="$(mktemp -d)"
 trap 'rm -rf "$work"' EXIT
 plan="${2:-$work/plan.json}"
 
-# A plan of 190 things of which one changes, in the engine's own format: at least 200,000 bytes, as the mark says.
+# A plan of 190 resources of which one changes, in the engine's own format: at least 200,000 bytes, as the mark says.
 estate_plan() {
   awk 'BEGIN {
     type = "\"mode\":\"managed\",\"type\":\"terraform_data\",\"provider_name\":\"terraform.io/builtin/terraform\""

@@ -35,12 +35,15 @@ spec:
           spec:
             properties:
               agents:
+                description: The agents and their owners.
                 items:
                   properties:
                     account:
+                      description: The agent's Kubernetes user name.
                       maxLength: 253
                       type: string
                     emails:
+                      description: Email addresses in the agent's commits.
                       items:
                         maxLength: 320
                         type: string
@@ -48,6 +51,7 @@ spec:
                       type: array
                       x-kubernetes-list-type: atomic
                     owners:
+                      description: People on this roster who are responsible for the agent. They cannot approve its changes.
                       items:
                         maxLength: 63
                         type: string
@@ -63,9 +67,11 @@ spec:
                 type: array
                 x-kubernetes-list-type: atomic
               people:
+                description: The people who may approve.
                 items:
                   properties:
                     accounts:
+                      description: This person's Kubernetes user names.
                       items:
                         maxLength: 253
                         type: string
@@ -73,6 +79,7 @@ spec:
                       type: array
                       x-kubernetes-list-type: atomic
                     emails:
+                      description: Email addresses in this person's commits.
                       items:
                         maxLength: 320
                         type: string
@@ -101,6 +108,7 @@ spec:
                       type: array
                       x-kubernetes-list-type: atomic
                     fullName:
+                      description: Display name.
                       maxLength: 200
                       type: string
                     keys:
@@ -108,9 +116,11 @@ spec:
                       items:
                         properties:
                           added:
+                            description: "When the key was added, in RFC 3339. It counts from then on, and at tier critical 24 hours later."
                             maxLength: 40
                             type: string
                           publicKey:
+                            description: "An OpenSSH public key line, without options."
                             maxLength: 2048
                             type: string
                         required:
@@ -122,6 +132,7 @@ spec:
                       type: array
                       x-kubernetes-list-type: atomic
                     maxTier:
+                      description: "The highest tier that this person may approve. Default: Critical."
                       enum:
                       - Critical
                       - High
@@ -130,10 +141,12 @@ spec:
                       - Normal
                       type: string
                     name:
+                      description: "Short name, used in tag names."
                       maxLength: 63
                       pattern: "^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$"
                       type: string
                     stacks:
+                      description: Stacks whose changes this person may approve; all when absent.
                       items:
                         maxLength: 63
                         type: string
@@ -148,17 +161,21 @@ spec:
                 type: array
                 x-kubernetes-list-type: atomic
               profile:
+                description: Standard requires two signatures on settings; Evaluation requires one.
                 enum:
                 - Evaluation
                 - Standard
                 type: string
               settingsQuorum:
+                description: Overrides the profile's number of signatures for a kind of settings.
                 items:
                   properties:
                     kind:
+                      description: "A kind of settings, such as ChangePolicy."
                       maxLength: 63
                       type: string
                     signatures:
+                      description: Number of signatures that this kind requires.
                       maximum: 16.0
                       minimum: 1.0
                       type: integer
@@ -170,6 +187,7 @@ spec:
                 type: array
                 x-kubernetes-list-type: atomic
               settingsSigners:
+                description: Names of the people who may sign settings.
                 items:
                   maxLength: 63
                   type: string
@@ -178,6 +196,7 @@ spec:
                 type: array
                 x-kubernetes-list-type: atomic
               signatures:
+                description: SSH signatures over these settings. Add one with holdpoint settings sign.
                 items:
                   maxLength: 4096
                   type: string
@@ -185,6 +204,7 @@ spec:
                 type: array
                 x-kubernetes-list-type: atomic
               version:
+                description: Version of these settings. Raise it by one with every edit.
                 maximum: 1.0E9
                 minimum: 1.0
                 type: integer
@@ -201,6 +221,7 @@ spec:
           status:
             properties:
               conditions:
+                description: Conditions that follow kstatus. Ready means that the settings are in force.
                 items:
                   properties:
                     lastTransitionTime:
@@ -230,11 +251,14 @@ spec:
                 x-kubernetes-list-map-keys:
                 - type
               inForce:
+                description: The version that is in force.
                 type: integer
               message:
+                description: "Whether these settings are in force, or what is missing."
                 maxLength: 2048
                 type: string
               observedGeneration:
+                description: The generation that this status describes.
                 type: integer
             type: object
         type: object

@@ -35,20 +35,25 @@ spec:
           spec:
             properties:
               purpose:
+                description: "Must be Acknowledge: accepts that the admission policies were changed."
                 maxLength: 16
                 pattern: ^Acknowledge$
                 type: string
               reason:
+                description: Why the policies were changed.
                 maxLength: 1024
                 minLength: 10
                 type: string
               requester:
+                description: Kubernetes user name of the person who creates this object.
                 maxLength: 253
                 type: string
               target:
+                description: Must be rules.
                 maxLength: 320
                 type: string
               uid:
+                description: The 32-digit fingerprint that the canary reports.
                 maxLength: 36
                 type: string
             required:
@@ -61,6 +66,7 @@ spec:
           status:
             properties:
               conditions:
+                description: Ready once the exception was used; Stalled if it came too early or too late.
                 items:
                   properties:
                     lastTransitionTime:
@@ -90,6 +96,7 @@ spec:
                 x-kubernetes-list-map-keys:
                 - type
               message:
+                description: "Whether the exception was used, or why it does not count."
                 maxLength: 2048
                 type: string
             type: object

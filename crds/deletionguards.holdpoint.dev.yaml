@@ -35,6 +35,7 @@ spec:
           spec:
             properties:
               addresses:
+                description: "Guarded addresses, exact or with *. An address without instance keys covers all its instances."
                 items:
                   maxLength: 512
                   type: string
@@ -43,6 +44,7 @@ spec:
                 type: array
                 x-kubernetes-list-type: atomic
               holds:
+                description: Guards resources by what the catalog says they contain. Data also covers unknown types.
                 items:
                   enum:
                   - Actor
@@ -60,24 +62,30 @@ spec:
                 type: array
                 x-kubernetes-list-type: atomic
               lifts:
+                description: "Temporary exemptions, for changes that are opened after this version came into force."
                 items:
                   properties:
                     address:
+                      description: "The exact address in the state, with instance keys. Wildcards are not expanded."
                       maxLength: 512
                       minLength: 1
                       type: string
                     backup:
+                      description: "A tested backup. Required to destroy a resource that contains data, keys or secrets."
                       properties:
                         copy:
+                          description: "Where the backup is, such as the ARN of a snapshot or the URL of a dump."
                           maxLength: 512
                           minLength: 3
                           pattern: "^[A-Za-z0-9][A-Za-z0-9._:/@+=,#?&%~-]*$"
                           type: string
                         restored:
+                          description: "When the backup was restored as a test, in RFC 3339."
                           maxLength: 20
                           pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}Z$"
                           type: string
                         taken:
+                          description: "When the backup was taken, in RFC 3339. It counts for three days."
                           maxLength: 20
                           pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}Z$"
                           type: string
@@ -91,6 +99,7 @@ spec:
                         rule: timestamp(self.taken) <= timestamp(self.restored)
                         reason: FieldValueForbidden
                     until:
+                      description: "End of the lift, in RFC 3339. It ends seven days after this version came into force at the latest."
                       maxLength: 20
                       pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}Z$"
                       type: string
@@ -107,9 +116,11 @@ spec:
                 type: array
                 x-kubernetes-list-type: atomic
               reason:
+                description: Why these resources are guarded.
                 maxLength: 1024
                 type: string
               signatures:
+                description: SSH signatures over these settings. Add one with holdpoint settings sign.
                 items:
                   maxLength: 4096
                   type: string
@@ -117,6 +128,7 @@ spec:
                 type: array
                 x-kubernetes-list-type: atomic
               stack:
+                description: Name of the guarded stack. Immutable.
                 maxLength: 63
                 pattern: "^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$"
                 type: string
@@ -125,6 +137,7 @@ spec:
                   rule: self == oldSelf
                   reason: FieldValueForbidden
               types:
+                description: "Guarded resource types, exact or with *, as in aws_db_*."
                 items:
                   maxLength: 128
                   type: string
@@ -133,6 +146,7 @@ spec:
                 type: array
                 x-kubernetes-list-type: atomic
               version:
+                description: Version of these settings. Raise it by one with every edit.
                 maximum: 1.0E9
                 minimum: 1.0
                 type: integer
@@ -150,6 +164,7 @@ spec:
           status:
             properties:
               conditions:
+                description: Conditions that follow kstatus. Ready means that the settings are in force.
                 items:
                   properties:
                     lastTransitionTime:
@@ -179,10 +194,13 @@ spec:
                 x-kubernetes-list-map-keys:
                 - type
               covered:
+                description: Number of resources in the current state that the guard covers.
                 type: integer
               inForce:
+                description: The version that is in force.
                 type: integer
               lifted:
+                description: Covered resources for which the guard is currently lifted.
                 items:
                   maxLength: 512
                   type: string
@@ -190,9 +208,11 @@ spec:
                 type: array
                 x-kubernetes-list-type: atomic
               message:
+                description: "Whether these settings are in force, or what is missing."
                 maxLength: 2048
                 type: string
               missing:
+                description: "Entries of addresses, types and holds that match nothing in the current state."
                 items:
                   maxLength: 512
                   type: string
@@ -200,6 +220,7 @@ spec:
                 type: array
                 x-kubernetes-list-type: atomic
               observedGeneration:
+                description: The generation that this status describes.
                 type: integer
             type: object
         type: object

@@ -59,19 +59,24 @@ spec:
           spec:
             properties:
               baseBranch:
+                description: "Must be the repository's base branch, which is the default."
                 maxLength: 200
                 pattern: "^[A-Za-z0-9._/-]+$"
                 type: string
               intent:
+                description: "The effects that the plan is expected to have. Without it, any delete, replace or forget is refused."
                 properties:
                   effects:
+                    description: Expected effects. A plan that does more is refused.
                     items:
                       properties:
                         atMost:
+                          description: Maximum number of resources with this effect.
                           maximum: 100000.0
                           minimum: 0.0
                           type: integer
                         effect:
+                          description: The expected effect.
                           enum:
                           - Create
                           - Delete
@@ -82,6 +87,7 @@ spec:
                           - Update
                           type: string
                         type:
+                          description: Resource type; all types when absent.
                           maxLength: 128
                           type: string
                       required:
@@ -92,37 +98,46 @@ spec:
                     type: array
                     x-kubernetes-list-type: atomic
                   kind:
+                    description: Purpose of the change. Decommission declares that the whole stack is to be destroyed.
                     enum:
                     - Change
                     - Decommission
                     type: string
                 type: object
               reasoning:
+                description: Why the change is needed. Reviewers see it as an unverified claim.
                 maxLength: 8192
                 minLength: 1
                 type: string
               requester:
+                description: Kubernetes user name of the creator of this object.
                 maxLength: 253
                 minLength: 1
                 type: string
               source:
+                description: The edits.
                 properties:
                   files:
+                    description: "Inline edits: at most 64 files and 256 KiB in all."
                     items:
                       properties:
                         content:
+                          description: "The whole new file as text, for Create and Replace."
                           maxLength: 262144
                           type: string
                         contentBase64:
+                          description: "The whole new file in base64, instead of content."
                           maxLength: 349528
                           type: string
                         operation:
+                          description: What to do with the file.
                           enum:
                           - Create
                           - Delete
                           - Replace
                           type: string
                         path:
+                          description: "Path from the repository's root, with forward slashes."
                           maxLength: 512
                           minLength: 1
                           type: string
@@ -139,12 +154,15 @@ spec:
                     type: array
                     x-kubernetes-list-type: atomic
                   git:
+                    description: A branch or commit that the agent pushed.
                     properties:
                       commit:
+                        description: "An exact commit: of ref if that is given, otherwise of any branch under agents/."
                         maxLength: 40
                         pattern: "^[0-9a-f]{40}$"
                         type: string
                       ref:
+                        description: Full ref name under refs/heads/agents/.
                         maxLength: 255
                         pattern: "^refs/heads/agents/[A-Za-z0-9._/-]+$"
                         type: string
@@ -183,6 +201,7 @@ spec:
                   rule: "!has(self.files) || self.files.map(f, size(f.?content.orValue('')) + size(f.?contentBase64.orValue(''))).sum() <= 350000"
                   reason: FieldValueForbidden
               stacks:
+                description: Name of the InfrastructureStack to change. Exactly one.
                 items:
                   maxLength: 63
                   type: string
@@ -191,16 +210,20 @@ spec:
                 type: array
                 x-kubernetes-list-type: atomic
               supersedes:
+                description: "Name of an earlier change that this one replaces. Requester, namespace and stack must match."
                 maxLength: 253
                 pattern: "^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$"
                 type: string
               title:
+                description: One-line summary of the change.
                 maxLength: 200
                 minLength: 1
                 type: string
               withdrawal:
+                description: Set this to withdraw the change. It cannot be unset.
                 properties:
                   reason:
+                    description: Why the change is withdrawn.
                     maxLength: 1024
                     minLength: 1
                     type: string
@@ -217,8 +240,10 @@ spec:
           status:
             properties:
               approval:
+                description: Set by the attestor when the quorum is reached.
                 properties:
                   approvers:
+                    description: People whose approvals counted.
                     items:
                       maxLength: 63
                       type: string
@@ -226,57 +251,72 @@ spec:
                     type: array
                     x-kubernetes-list-type: atomic
                   grantedAt:
+                    description: "When the attestor released the apply, in RFC 3339."
                     maxLength: 40
                     type: string
                   head:
+                    description: The preview commit that was approved.
                     maxLength: 40
                     pattern: "^[0-9a-f]{40}$"
                     type: string
                   ledgerEntry:
+                    description: Digest of the ledger entry that records the approval.
                     maxLength: 64
                     pattern: "^[0-9a-f]{64}$"
                     type: string
                   order:
+                    description: Position in the stack's apply queue.
                     minimum: 1.0
                     type: integer
                   planDigest:
+                    description: SHA-256 of the approved plan.
                     maxLength: 64
                     pattern: "^[0-9a-f]{64}$"
                     type: string
                   required:
+                    description: "Number of approvals required, as the attestor computed it."
                     maximum: 16.0
                     minimum: 0.0
                     type: integer
                   round:
+                    description: The round that was approved.
                     minimum: 1.0
                     type: integer
                 type: object
               approvals:
+                description: "Approvals counted and required, as in 1/2."
                 maxLength: 16
                 type: string
               branch:
+                description: The change's Git branch.
                 properties:
                   base:
+                    description: The commit of the base branch that the change is based on.
                     maxLength: 40
                     pattern: "^[0-9a-f]{40}$"
                     type: string
                   changeCommit:
+                    description: The commit with the edits.
                     maxLength: 40
                     pattern: "^[0-9a-f]{40}$"
                     type: string
                   name:
+                    description: "Branch name: holdpoint/NAMESPACE/NAME."
                     maxLength: 255
                     type: string
                   previewCommit:
+                    description: The signed commit with the review and the approval template.
                     maxLength: 40
                     pattern: "^[0-9a-f]{40}$"
                     type: string
                   sourceCommit:
+                    description: The agent's commit that the edits were copied from.
                     maxLength: 40
                     pattern: "^[0-9a-f]{40}$"
                     type: string
                 type: object
               conditions:
+                description: Conditions that follow kstatus.
                 items:
                   properties:
                     lastTransitionTime:
@@ -306,15 +346,19 @@ spec:
                 x-kubernetes-list-map-keys:
                 - type
               findings:
+                description: "Findings of the rules, most severe first."
                 items:
                   properties:
                     address:
+                      description: The resource address or file that the finding is about.
                       maxLength: 512
                       type: string
                     nextActor:
+                      description: Who must take those steps.
                       maxLength: 32
                       type: string
                     remedy:
+                      description: "Steps that resolve the finding, in order."
                       items:
                         maxLength: 512
                         type: string
@@ -322,12 +366,15 @@ spec:
                       type: array
                       x-kubernetes-list-type: atomic
                     rule:
+                      description: "Rule ID, as listed in docs/rules.md."
                       maxLength: 64
                       type: string
                     saw:
+                      description: What the rule found.
                       maxLength: 1024
                       type: string
                     severity:
+                      description: "One of refuse, ask (requires approval) and note."
                       maxLength: 16
                       type: string
                   type: object
@@ -335,38 +382,50 @@ spec:
                 type: array
                 x-kubernetes-list-type: atomic
               message:
+                description: "What the change is waiting for, or how it ended."
                 maxLength: 2048
                 type: string
               nextActor:
+                description: Who must act next.
                 maxLength: 64
                 type: string
               observedGeneration:
+                description: The generation that this status describes.
                 type: integer
               order:
+                description: Set by the apply pod when it takes the lock.
                 properties:
                   claimedAt:
+                    description: "When the pod took the lock, in RFC 3339."
                     maxLength: 40
                     type: string
                   fence:
+                    description: The fencing token that the pod got.
                     minimum: 1.0
                     type: integer
                   number:
+                    description: Position in the stack's apply queue.
                     minimum: 1.0
                     type: integer
                   podUid:
+                    description: UID of the pod that claimed the order.
                     maxLength: 36
                     type: string
                 type: object
               outcome:
+                description: Result of the apply.
                 properties:
                   merged:
+                    description: The commit with which the edits reached the base branch.
                     maxLength: 40
                     pattern: "^[0-9a-f]{40}$"
                     type: string
                   message:
+                    description: Details of the result.
                     maxLength: 2048
                     type: string
                   orphans:
+                    description: Addresses of resources that may exist without being in the state.
                     items:
                       maxLength: 512
                       type: string
@@ -374,6 +433,7 @@ spec:
                     type: array
                     x-kubernetes-list-type: atomic
                   result:
+                    description: "How the apply ended. After PartlyDone or Unknown, compare the state with your cloud."
                     enum:
                     - Applied
                     - NothingDone
@@ -381,13 +441,16 @@ spec:
                     - Unknown
                     type: string
                   serialAfter:
+                    description: Serial of the state after the apply.
                     minimum: 0.0
                     type: integer
                   serialBefore:
+                    description: Serial of the state before the apply.
                     minimum: 0.0
                     type: integer
                 type: object
               phase:
+                description: Current phase of the change.
                 enum:
                 - Applied
                 - Applying
@@ -404,8 +467,10 @@ spec:
                 - Withdrawn
                 type: string
               plan:
+                description: The plan of the current round.
                 properties:
                   barred:
+                    description: "People who cannot approve: the requester, the authors, and the owners of agents among them."
                     items:
                       maxLength: 63
                       type: string
@@ -413,86 +478,111 @@ spec:
                     type: array
                     x-kubernetes-list-type: atomic
                   counts:
+                    description: Number of planned effects of each kind.
                     properties:
                       create:
+                        description: Resources to create.
                         minimum: 0.0
                         type: integer
                       delete:
+                        description: Resources to destroy.
                         minimum: 0.0
                         type: integer
                       forget:
+                        description: Resources to remove from the state without destroying them.
                         minimum: 0.0
                         type: integer
                       imports:
+                        description: Resources to import.
                         minimum: 0.0
                         type: integer
                       move:
+                        description: Resources that get another address.
                         minimum: 0.0
                         type: integer
                       noop:
+                        description: Unchanged resources.
                         minimum: 0.0
                         type: integer
                       read:
+                        description: Data sources to read during the apply.
                         minimum: 0.0
                         type: integer
                       replace:
+                        description: Resources to replace.
                         minimum: 0.0
                         type: integer
                       update:
+                        description: Resources to update in place.
                         minimum: 0.0
                         type: integer
                     type: object
                   digest:
+                    description: SHA-256 of the plan that will be applied.
                     maxLength: 64
                     pattern: "^[0-9a-f]{64}$"
                     type: string
                   expires:
+                    description: "When the round expires if it is undecided, in RFC 3339."
                     maxLength: 40
                     type: string
                   head:
+                    description: The preview commit.
                     maxLength: 40
                     pattern: "^[0-9a-f]{40}$"
                     type: string
                   inputs:
+                    description: "SHA-256 of everything that the plan was made from, except the state."
                     maxLength: 64
                     pattern: "^[0-9a-f]{64}$"
                     type: string
                   lineage:
+                    description: Lineage of the state that the plan was made on; empty before the first apply.
                     maxLength: 64
                     type: string
                   name:
+                    description: Name of the InfrastructurePlan.
                     maxLength: 63
                     type: string
                   publishedAt:
+                    description: "When the review was pushed, in RFC 3339."
                     maxLength: 40
                     type: string
                   required:
+                    description: Number of approvals required.
                     maximum: 16.0
                     minimum: 0.0
                     type: integer
                   review:
+                    description: SHA-256 of REVIEW.md.
                     maxLength: 64
                     pattern: "^[0-9a-f]{64}$"
                     type: string
                   round:
+                    description: The round that the plan belongs to.
                     minimum: 1.0
                     type: integer
                   serial:
+                    description: Serial of that state.
                     minimum: 0.0
                     type: integer
                   settings:
+                    description: SHA-256 of the settings in force.
                     maxLength: 64
                     pattern: "^[0-9a-f]{64}$"
                     type: string
                   signedTags:
+                    description: Number of those approvals that must be signed tags.
                     maximum: 16.0
                     minimum: 0.0
                     type: integer
                   stateDigest:
+                    description: SHA-256 of that state.
                     maxLength: 64
                     pattern: "^[0-9a-f]{64}$"
                     type: string
                   tier:
+                    description: Risk tier of the plan.
                     enum:
                     - Critical
                     - High
@@ -509,7 +599,7 @@ spec:
                     minimum: 1.0
                     type: integer
                   nextActor:
-                    description: "Who must act on the problem: platform, or holdpoint when it retries by itself."
+                    description: "Who must act on the problem: platform or, while retries go on, holdpoint."
                     maxLength: 64
                     type: string
                   number:
@@ -545,32 +635,41 @@ spec:
                 maxLength: 1024
                 type: string
               round:
+                description: Number of the current round. Each new plan starts a new round.
                 maximum: 1000.0
                 minimum: 1.0
                 type: integer
               run:
+                description: Reserved. Holdpoint does not set this field.
                 properties:
                   attempt:
+                    description: Number of the attempt.
                     maximum: 1000.0
                     minimum: 0.0
                     type: integer
                   job:
+                    description: Name of the Job.
                     maxLength: 63
                     type: string
                   kind:
+                    description: "One of plan, render and apply."
                     maxLength: 16
                     type: string
                   startedAt:
+                    description: "When the run started, in RFC 3339."
                     maxLength: 40
                     type: string
                 type: object
               stack:
+                description: Name of the stack.
                 maxLength: 63
                 type: string
               summary:
+                description: "Planned effects, as +create ~update -delete."
                 maxLength: 64
                 type: string
               tier:
+                description: Risk tier of the current plan.
                 enum:
                 - Critical
                 - High
@@ -579,19 +678,24 @@ spec:
                 - Normal
                 type: string
               votes:
+                description: "Approvals and rejections in this round, including those that do not count."
                 items:
                   properties:
                     decision:
+                      description: "One of approve, reject and withdraw; none if the vote does not count."
                       maxLength: 16
                       type: string
                     finding:
+                      description: Why the vote does not count.
                       maxLength: 512
                       type: string
                     object:
+                      description: Object ID of the Git tag.
                       maxLength: 40
                       pattern: "^[0-9a-f]{40}$"
                       type: string
                     person:
+                      description: Name of the person on the roster.
                       maxLength: 63
                       type: string
                     review:
@@ -599,6 +703,7 @@ spec:
                       minimum: 1.0
                       type: integer
                     tag:
+                      description: Name of the Git tag.
                       maxLength: 255
                       type: string
                   required:

@@ -37,12 +37,15 @@ spec:
           spec:
             properties:
               agents:
+                description: The agents and their owners.
                 items:
                   properties:
                     account:
+                      description: The agent's Kubernetes user name.
                       maxLength: 253
                       type: string
                     emails:
+                      description: Email addresses in the agent's commits.
                       items:
                         maxLength: 320
                         type: string
@@ -50,6 +53,7 @@ spec:
                       type: array
                       x-kubernetes-list-type: atomic
                     owners:
+                      description: People on this roster who are responsible for the agent. They cannot approve its changes.
                       items:
                         maxLength: 63
                         type: string
@@ -65,9 +69,11 @@ spec:
                 type: array
                 x-kubernetes-list-type: atomic
               people:
+                description: The people who may approve.
                 items:
                   properties:
                     accounts:
+                      description: This person's Kubernetes user names.
                       items:
                         maxLength: 253
                         type: string
@@ -75,6 +81,7 @@ spec:
                       type: array
                       x-kubernetes-list-type: atomic
                     emails:
+                      description: Email addresses in this person's commits.
                       items:
                         maxLength: 320
                         type: string
@@ -103,6 +110,7 @@ spec:
                       type: array
                       x-kubernetes-list-type: atomic
                     fullName:
+                      description: Display name.
                       maxLength: 200
                       type: string
                     keys:
@@ -110,9 +118,11 @@ spec:
                       items:
                         properties:
                           added:
+                            description: "When the key was added, in RFC 3339. It counts from then on, and at tier critical 24 hours later."
                             maxLength: 40
                             type: string
                           publicKey:
+                            description: "An OpenSSH public key line, without options."
                             maxLength: 2048
                             type: string
                         required:
@@ -124,6 +134,7 @@ spec:
                       type: array
                       x-kubernetes-list-type: atomic
                     maxTier:
+                      description: "The highest tier that this person may approve. Default: Critical."
                       enum:
                       - Critical
                       - High
@@ -132,10 +143,12 @@ spec:
                       - Normal
                       type: string
                     name:
+                      description: "Short name, used in tag names."
                       maxLength: 63
                       pattern: "^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$"
                       type: string
                     stacks:
+                      description: Stacks whose changes this person may approve; all when absent.
                       items:
                         maxLength: 63
                         type: string
@@ -150,17 +163,21 @@ spec:
                 type: array
                 x-kubernetes-list-type: atomic
               profile:
+                description: Standard requires two signatures on settings; Evaluation requires one.
                 enum:
                 - Evaluation
                 - Standard
                 type: string
               settingsQuorum:
+                description: Overrides the profile's number of signatures for a kind of settings.
                 items:
                   properties:
                     kind:
+                      description: "A kind of settings, such as ChangePolicy."
                       maxLength: 63
                       type: string
                     signatures:
+                      description: Number of signatures that this kind requires.
                       maximum: 16.0
                       minimum: 1.0
                       type: integer
@@ -172,6 +189,7 @@ spec:
                 type: array
                 x-kubernetes-list-type: atomic
               settingsSigners:
+                description: Names of the people who may sign settings.
                 items:
                   maxLength: 63
                   type: string
@@ -180,6 +198,7 @@ spec:
                 type: array
                 x-kubernetes-list-type: atomic
               signatures:
+                description: SSH signatures over these settings. Add one with holdpoint settings sign.
                 items:
                   maxLength: 4096
                   type: string
@@ -187,6 +206,7 @@ spec:
                 type: array
                 x-kubernetes-list-type: atomic
               version:
+                description: Version of these settings. Raise it by one with every edit.
                 maximum: 1.0E9
                 minimum: 1.0
                 type: integer
@@ -203,6 +223,7 @@ spec:
           status:
             properties:
               conditions:
+                description: Conditions that follow kstatus. Ready means that the settings are in force.
                 items:
                   properties:
                     lastTransitionTime:
@@ -232,11 +253,14 @@ spec:
                 x-kubernetes-list-map-keys:
                 - type
               inForce:
+                description: The version that is in force.
                 type: integer
               message:
+                description: "Whether these settings are in force, or what is missing."
                 maxLength: 2048
                 type: string
               observedGeneration:
+                description: The generation that this status describes.
                 type: integer
             type: object
         type: object

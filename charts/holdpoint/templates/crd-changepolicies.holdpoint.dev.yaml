@@ -33,12 +33,15 @@ spec:
           spec:
             properties:
               catalog:
+                description: Additional or stricter entries for the catalog of resource types.
                 items:
                   properties:
                     address:
+                      description: "Exact address, or a pattern with * within one name."
                       maxLength: 512
                       type: string
                     holds:
+                      description: What the resource contains.
                       enum:
                       - Actor
                       - Compute
@@ -51,6 +54,7 @@ spec:
                       - Secrets
                       type: string
                     protections:
+                      description: Paths of attributes that must stay true.
                       items:
                         maxLength: 128
                         type: string
@@ -58,6 +62,7 @@ spec:
                       type: array
                       x-kubernetes-list-type: atomic
                     type:
+                      description: Resource type.
                       maxLength: 128
                       type: string
                   required:
@@ -67,17 +72,21 @@ spec:
                 type: array
                 x-kubernetes-list-type: atomic
               freezes:
+                description: "Periods in which nothing is applied, even within a window."
                 items:
                   properties:
                     from:
+                      description: "Start of the freeze, as in 2026-12-20T18:00:00+01:00."
                       maxLength: 25
                       pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}(Z|[+-]\\d{2}:\\d{2})$"
                       type: string
                     reason:
+                      description: Shown on changes that wait for the freeze to end.
                       maxLength: 256
                       minLength: 1
                       type: string
                     until:
+                      description: "The first moment after the freeze, in the same format."
                       maxLength: 25
                       pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}(Z|[+-]\\d{2}:\\d{2})$"
                       type: string
@@ -95,8 +104,10 @@ spec:
                 type: array
                 x-kubernetes-list-type: atomic
               massDestroy:
+                description: Limits on how much one plan may destroy.
                 properties:
                   count:
+                    description: "A plan that destroys more resources than this is refused. Default: 5."
                     maximum: 1000.0
                     minimum: 1.0
                     type: integer
@@ -106,18 +117,22 @@ spec:
                     minimum: 1.0
                     type: integer
                   percent:
+                    description: "A plan that destroys a larger share of the stack than this is refused. Default: 20."
                     maximum: 100.0
                     minimum: 1.0
                     type: integer
                 type: object
               releases:
+                description: "If set, only these Holdpoint releases may apply changes. See docs/releases.md."
                 items:
                   properties:
                     image:
+                      description: "Holdpoint's image, by digest."
                       maxLength: 512
                       pattern: "^[^@ ]+@sha256:[0-9a-f]{64}$"
                       type: string
                     rules:
+                      description: "SHA-256 of the admission policies and CRDs, as holdpoint settings release prints it."
                       maxLength: 64
                       pattern: "^[0-9a-f]{64}$"
                       type: string
@@ -130,30 +145,37 @@ spec:
                 type: array
                 x-kubernetes-list-type: atomic
               roundHours:
+                description: "Hours until an undecided round expires. Default: 72."
                 maximum: 2160.0
                 minimum: 1.0
                 type: integer
               rules:
+                description: "Custom rules, written in CEL."
                 items:
                   properties:
                     message:
+                      description: Text of the finding.
                       maxLength: 512
                       minLength: 1
                       type: string
                     name:
+                      description: Name of the rule in findings and reviews.
                       maxLength: 63
                       pattern: "^[a-z0-9]([-a-z0-9]*[a-z0-9])?$"
                       type: string
                     outcome:
+                      description: Ask requires approval; Refuse refuses the plan.
                       enum:
                       - Ask
                       - Refuse
                       type: string
                     remedy:
+                      description: What to do instead.
                       maxLength: 512
                       minLength: 1
                       type: string
                     tier:
+                      description: "Tier for the outcome Ask. Default: Normal."
                       enum:
                       - Critical
                       - High
@@ -162,6 +184,7 @@ spec:
                       - Normal
                       type: string
                     types:
+                      description: "Resource types that the rule applies to, exact or with *; all types when absent."
                       items:
                         maxLength: 128
                         type: string
@@ -170,6 +193,7 @@ spec:
                       type: array
                       x-kubernetes-list-type: atomic
                     when:
+                      description: A CEL expression that is true for resources that violate the rule. See docs/own-rules.md.
                       maxLength: 4096
                       minLength: 1
                       type: string
@@ -184,6 +208,7 @@ spec:
                 type: array
                 x-kubernetes-list-type: atomic
               signatures:
+                description: SSH signatures over these settings. Add one with holdpoint settings sign.
                 items:
                   maxLength: 4096
                   type: string
@@ -191,9 +216,11 @@ spec:
                 type: array
                 x-kubernetes-list-type: atomic
               standing:
+                description: Auto-approval rules. They do not override other policies or the stack's floor.
                 items:
                   properties:
                     addresses:
+                      description: "Exact addresses, or patterns with * and without instance keys; all addresses when absent."
                       items:
                         maxLength: 512
                         type: string
@@ -202,10 +229,12 @@ spec:
                       type: array
                       x-kubernetes-list-type: atomic
                     atMost:
+                      description: Maximum number of resources in one plan.
                       maximum: 20.0
                       minimum: 1.0
                       type: integer
                     attributes:
+                      description: "The only attributes that an Update may change, including anything nested in them."
                       items:
                         maxLength: 128
                         type: string
@@ -214,6 +243,7 @@ spec:
                       type: array
                       x-kubernetes-list-type: atomic
                     effects:
+                      description: The effects that need no approval.
                       items:
                         enum:
                         - Create
@@ -224,10 +254,12 @@ spec:
                       type: array
                       x-kubernetes-list-type: atomic
                     name:
+                      description: Name of the rule in reviews and the ledger.
                       maxLength: 63
                       pattern: "^[a-z0-9]([-a-z0-9]*[a-z0-9])?$"
                       type: string
                     types:
+                      description: "Exact resource types. Types that contain data, keys, secrets or identities are never covered."
                       items:
                         maxLength: 128
                         type: string
@@ -240,6 +272,7 @@ spec:
                         reason: FieldValueForbidden
                       x-kubernetes-list-type: atomic
                     until:
+                      description: "End of the rule, in RFC 3339. It ends 90 days after it came into force at the latest."
                       maxLength: 20
                       pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}Z$"
                       type: string
@@ -248,6 +281,7 @@ spec:
                         rule: timestamp(self).getFullYear() >= 2026
                         reason: FieldValueForbidden
                     uses:
+                      description: "Maximum number of plans per repository, until the rule is signed with another end."
                       maximum: 200.0
                       minimum: 1.0
                       type: integer
@@ -272,17 +306,21 @@ spec:
                   reason: FieldValueForbidden
                 x-kubernetes-list-type: atomic
               tiers:
+                description: Required approvals per tier. Tiers that are not listed keep their default.
                 items:
                   properties:
                     approvals:
+                      description: Number of different people who must approve.
                       maximum: 16.0
                       minimum: 0.0
                       type: integer
                     signedTags:
+                      description: Number of those approvals that must be signed tags. At least 1 for High and Critical.
                       maximum: 16.0
                       minimum: 0.0
                       type: integer
                     tier:
+                      description: The tier that this entry configures.
                       enum:
                       - Critical
                       - High
@@ -291,6 +329,7 @@ spec:
                       - Normal
                       type: string
                     touch:
+                      description: Whether one approval must come from a FIDO2 key with touch and PIN.
                       enum:
                       - NotRequired
                       - Required
@@ -303,13 +342,16 @@ spec:
                 type: array
                 x-kubernetes-list-type: atomic
               version:
+                description: Version of these settings. Raise it by one with every edit.
                 maximum: 1.0E9
                 minimum: 1.0
                 type: integer
               windows:
+                description: Times when changes may be applied; any time when absent. Planning and review are not affected.
                 items:
                   properties:
                     days:
+                      description: Days on which the window opens; every day when absent.
                       items:
                         enum:
                         - Friday
@@ -325,14 +367,17 @@ spec:
                       type: array
                       x-kubernetes-list-type: atomic
                     from:
+                      description: "Opening time, as in 09:00."
                       maxLength: 5
                       pattern: "^([01]\\d|2[0-3]):[0-5]\\d$"
                       type: string
                     until:
+                      description: "Closing time, as in 16:00. It is on the next day if it is not after from."
                       maxLength: 5
                       pattern: "^([01]\\d|2[0-3]):[0-5]\\d$"
                       type: string
                     zone:
+                      description: "Time zone, such as Europe/Berlin or UTC."
                       maxLength: 64
                       pattern: "^[A-Z][A-Za-z0-9_+/-]*$"
                       type: string
@@ -359,6 +404,7 @@ spec:
           status:
             properties:
               conditions:
+                description: Conditions that follow kstatus. Ready means that the settings are in force.
                 items:
                   properties:
                     lastTransitionTime:
@@ -388,11 +434,14 @@ spec:
                 x-kubernetes-list-map-keys:
                 - type
               inForce:
+                description: The version that is in force.
                 type: integer
               message:
+                description: "Whether these settings are in force, or what is missing."
                 maxLength: 2048
                 type: string
               observedGeneration:
+                description: The generation that this status describes.
                 type: integer
             type: object
         type: object

@@ -37,13 +37,16 @@ spec:
           spec:
             properties:
               attestorKey:
+                description: The OpenSSH public key that signs the ledger.
                 maxLength: 2048
                 type: string
               baseBranch:
+                description: The branch that changes are planned against and merged into.
                 maxLength: 200
                 minLength: 1
                 type: string
               caBundle:
+                description: PEM certificates of the CA that signed an https server.
                 maxLength: 65536
                 type: string
               forge:
@@ -64,12 +67,15 @@ spec:
                 - type
                 type: object
               hostKey:
+                description: "The public key of an ssh server, as TYPE BASE64. No other key is accepted."
                 maxLength: 4096
                 type: string
               operatorKey:
+                description: The OpenSSH public key that signs the operator's commits.
                 maxLength: 2048
                 type: string
               signatures:
+                description: SSH signatures over these settings. Add one with holdpoint settings sign.
                 items:
                   maxLength: 4096
                   type: string
@@ -77,10 +83,12 @@ spec:
                 type: array
                 x-kubernetes-list-type: atomic
               url:
+                description: "The repository's https or ssh URL, without a user."
                 maxLength: 1024
                 pattern: ^(https|ssh)://.+$
                 type: string
               version:
+                description: Version of these settings. Raise it by one with every edit.
                 maximum: 1.0E9
                 minimum: 1.0
                 type: integer
@@ -98,6 +106,7 @@ spec:
           status:
             properties:
               conditions:
+                description: Conditions that follow kstatus. Ready means that the settings are in force.
                 items:
                   properties:
                     lastTransitionTime:
@@ -127,11 +136,14 @@ spec:
                 x-kubernetes-list-map-keys:
                 - type
               inForce:
+                description: The version that is in force.
                 type: integer
               message:
+                description: "Whether these settings are in force, or what is missing."
                 maxLength: 2048
                 type: string
               observedGeneration:
+                description: The generation that this status describes.
                 type: integer
             type: object
         type: object

@@ -41,15 +41,19 @@ spec:
           spec:
             properties:
               change:
+                description: The change that the plan belongs to.
                 properties:
                   name:
+                    description: Name of the change.
                     maxLength: 253
                     type: string
                   namespace:
+                    description: Namespace of the change.
                     maxLength: 63
                     pattern: "^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$"
                     type: string
                   uid:
+                    description: UID of the change.
                     maxLength: 36
                     type: string
                 required:
@@ -58,34 +62,43 @@ spec:
                 - uid
                 type: object
               changeCommit:
+                description: The commit with the edits.
                 maxLength: 40
                 pattern: "^[0-9a-f]{40}$"
                 type: string
               digest:
+                description: SHA-256 of the plan.
                 maxLength: 64
                 pattern: "^[0-9a-f]{64}$"
                 type: string
               engine:
+                description: Name and version of the engine.
                 maxLength: 64
                 type: string
               inputs:
+                description: "SHA-256 of everything that the plan was made from, except the state."
                 maxLength: 64
                 pattern: "^[0-9a-f]{64}$"
                 type: string
               ledger:
+                description: Digest of the latest ledger entry when the plan was made.
                 maxLength: 64
                 pattern: "^[0-9a-f]{64}$"
                 type: string
               lineage:
+                description: Lineage of the state that the plan was made on.
                 maxLength: 64
                 type: string
               lockFile:
+                description: The run's provider lock file.
                 maxLength: 65536
                 type: string
               round:
+                description: The round that the plan belongs to.
                 minimum: 1.0
                 type: integer
               secrets:
+                description: "The Secrets in holdpoint-state that store the plan, in order."
                 items:
                   maxLength: 253
                   type: string
@@ -94,20 +107,25 @@ spec:
                 type: array
                 x-kubernetes-list-type: atomic
               serial:
+                description: Serial of the state that the plan was made on.
                 minimum: 0.0
                 type: integer
               settings:
+                description: SHA-256 of the settings in force when the plan was made.
                 maxLength: 64
                 pattern: "^[0-9a-f]{64}$"
                 type: string
               size:
+                description: Size of the plan in bytes.
                 minimum: 1.0
                 type: integer
               stack:
+                description: Name of the stack.
                 maxLength: 63
                 pattern: "^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$"
                 type: string
               stateDigest:
+                description: SHA-256 of the state that the plan was made on.
                 maxLength: 64
                 pattern: "^[0-9a-f]{64}$"
                 type: string

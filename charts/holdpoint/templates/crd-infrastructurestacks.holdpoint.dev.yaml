@@ -45,12 +45,15 @@ spec:
           spec:
             properties:
               accounts:
+                description: The service accounts of the stack's runs.
                 properties:
                   apply:
+                    description: "Service account of apply runs, in holdpoint-runs-apply."
                     maxLength: 63
                     pattern: "^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$"
                     type: string
                   plan:
+                    description: "Service account of plan runs, in holdpoint-runs-plan."
                     maxLength: 63
                     pattern: "^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$"
                     type: string
@@ -59,15 +62,19 @@ spec:
                 - plan
                 type: object
               cloud:
+                description: The cloud roles of plan and apply runs.
                 properties:
                   apply:
+                    description: Environment variables of apply runs.
                     items:
                       properties:
                         name:
+                          description: "A name that starts with AWS_, GOOGLE_, ARM_ or AZURE_. Names of keys, passwords and secrets are refused."
                           maxLength: 68
                           pattern: "^(AWS|GOOGLE|ARM|AZURE)_[A-Z0-9_]{1,60}$"
                           type: string
                         value:
+                          description: "The variable's value, which is not secret."
                           maxLength: 512
                           pattern: "^[ -~]*$"
                           type: string
@@ -79,13 +86,16 @@ spec:
                     type: array
                     x-kubernetes-list-type: atomic
                   plan:
+                    description: Environment variables of plan runs. Name a read-only role.
                     items:
                       properties:
                         name:
+                          description: "A name that starts with AWS_, GOOGLE_, ARM_ or AZURE_. Names of keys, passwords and secrets are refused."
                           maxLength: 68
                           pattern: "^(AWS|GOOGLE|ARM|AZURE)_[A-Z0-9_]{1,60}$"
                           type: string
                         value:
+                          description: "The variable's value, which is not secret."
                           maxLength: 512
                           pattern: "^[ -~]*$"
                           type: string
@@ -97,13 +107,16 @@ spec:
                     type: array
                     x-kubernetes-list-type: atomic
                   tokenAudience:
+                    description: "Audience of the service account token at /var/run/holdpoint-cloud/token, such as sts.amazonaws.com. It must be a cloud's token service. Without it, no token is mounted."
                     maxLength: 400
                     pattern: "^(sts[.]amazonaws[.]com([.]cn)?|api://AzureADTokenExchange|(https:)?//iam[.]googleapis[.]com/[A-Za-z0-9._/-]{1,300})$"
                     type: string
                 type: object
               disposable:
+                description: "Lets one approval destroy the stack, including its data. Not allowed in production."
                 properties:
                   until:
+                    description: "The last day on which the stack is disposable, in UTC, as in 2027-01-31."
                     maxLength: 10
                     pattern: "^\\d{4}-\\d{2}-\\d{2}$"
                     type: string
@@ -115,6 +128,7 @@ spec:
                 - until
                 type: object
               engine:
+                description: The Terraform or OpenTofu version that runs use.
                 properties:
                   image:
                     description: "Image, by digest, with the binary at /engine/tofu or /engine/terraform. Omit it for the bundled OpenTofu."
@@ -145,10 +159,13 @@ spec:
                   rule: "has(self.image) ? has(self.version) && has(self.sha256) : self.name == 'OpenTofu' && !has(self.sha256)"
                   reason: FieldValueForbidden
               floor:
+                description: Minimum requirements that no policy can lower.
                 properties:
                   massDestroy:
+                    description: Limits on mass destruction that no policy can raise.
                     properties:
                       count:
+                        description: "A plan that destroys more resources than this is refused. Default: 5."
                         maximum: 1000.0
                         minimum: 1.0
                         type: integer
@@ -158,22 +175,27 @@ spec:
                         minimum: 1.0
                         type: integer
                       percent:
+                        description: "A plan that destroys a larger share of the stack than this is refused. Default: 20."
                         maximum: 100.0
                         minimum: 1.0
                         type: integer
                     type: object
                   tiers:
+                    description: Minimum approvals per tier. Tiers that are not listed keep their default.
                     items:
                       properties:
                         approvals:
+                          description: Number of different people who must approve.
                           maximum: 16.0
                           minimum: 0.0
                           type: integer
                         signedTags:
+                          description: Number of those approvals that must be signed tags. At least 1 for High and Critical.
                           maximum: 16.0
                           minimum: 0.0
                           type: integer
                         tier:
+                          description: The tier that this entry configures.
                           enum:
                           - Critical
                           - High
@@ -182,6 +204,7 @@ spec:
                           - Normal
                           type: string
                         touch:
+                          description: Whether one approval must come from a FIDO2 key with touch and PIN.
                           enum:
                           - NotRequired
                           - Required
@@ -201,6 +224,7 @@ spec:
                 - Ignore
                 type: string
               gate:
+                description: "Addresses, exact or with *, of resources that Holdpoint itself depends on, such as its keys and roles. Changing one is critical."
                 items:
                   maxLength: 512
                   type: string
@@ -209,47 +233,59 @@ spec:
                 type: array
                 x-kubernetes-list-type: atomic
               limits:
+                description: Timeouts and memory of runs.
                 properties:
                   applySeconds:
+                    description: "Seconds after which the status asks an administrator to look. An apply is never stopped. Default: 7200."
                     maximum: 86400.0
                     minimum: 10.0
                     type: integer
                   credentialSeconds:
+                    description: "Seconds that a cloud credential may outlive its apply pod. The lock of a dead pod is kept this long. Default: 3600."
                     maximum: 43200.0
                     minimum: 40.0
                     type: integer
                   engineMemoryMiB:
+                    description: "Memory limit of the engine and its providers, in MiB. Default: 3072."
                     maximum: 65536.0
                     minimum: 256.0
                     type: integer
                   planSeconds:
+                    description: "Seconds after which a plan or render is stopped. Default: 600."
                     maximum: 7200.0
                     minimum: 10.0
                     type: integer
                   startSeconds:
+                    description: "Seconds that an apply pod may take to start before the change fails. Default: 600."
                     maximum: 7200.0
                     minimum: 20.0
                     type: integer
                 type: object
               modules:
+                description: "Git and registry modules that the configuration may call, each pinned to a commit."
                 items:
                   properties:
                     commit:
+                      description: "Full commit ID. The commit must be on the base branch, or on a branch under modules/ in the stack's repository."
                       maxLength: 40
                       pattern: "^[0-9a-f]{40}$"
                       type: string
                     name:
+                      description: The module's files are placed in .holdpoint/modules/NAME. Keep the name when the commit changes.
                       maxLength: 63
                       pattern: "^[a-z0-9]([-a-z0-9]*[a-z0-9])?$"
                       type: string
                     path:
+                      description: The only folder of that commit to read; empty for all of it.
                       maxLength: 512
                       type: string
                     source:
+                      description: "The source exactly as the configuration writes it: a Git address with its ref, or a registry address."
                       maxLength: 512
                       pattern: "^[A-Za-z0-9@:/._~?=&%+-]+$"
                       type: string
                     version:
+                      description: The exact version of a registry module.
                       maxLength: 64
                       pattern: "^[0-9]+(\\.[0-9]+)*([-+][0-9A-Za-z.+-]+)?$"
                       type: string
@@ -271,22 +307,27 @@ spec:
                 type: array
                 x-kubernetes-list-type: atomic
               path:
+                description: Folder of the root module in the repository; empty for the root.
                 maxLength: 512
                 type: string
               permits:
+                description: Whether the configuration may run programs.
                 properties:
                   external:
+                    description: "Whether the external data source and other local programs are refused (Deny, the default) or require approval (Ask)."
                     enum:
                     - Ask
                     - Deny
                     type: string
                   provisioners:
+                    description: "Whether provisioners and actions are refused (Deny, the default) or require approval (Ask)."
                     enum:
                     - Ask
                     - Deny
                     type: string
                 type: object
               policies:
+                description: Names of the ChangePolicies that apply. The strictest value wins.
                 items:
                   maxLength: 63
                   type: string
@@ -321,6 +362,7 @@ spec:
                     type: string
                 type: object
               providers:
+                description: The providers that runs may use.
                 items:
                   properties:
                     h1:
@@ -347,6 +389,7 @@ spec:
                 type: array
                 x-kubernetes-list-type: atomic
               remoteStates:
+                description: "Remote states that the configuration may read, as backend type and address."
                 items:
                   maxLength: 512
                   type: string
@@ -354,10 +397,12 @@ spec:
                 type: array
                 x-kubernetes-list-type: atomic
               repository:
+                description: Name of the ChangeRepository.
                 maxLength: 63
                 pattern: "^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$"
                 type: string
               requesters:
+                description: Kubernetes user names that may open changes. A name that ends in :* matches all service accounts of a namespace.
                 items:
                   maxLength: 253
                   type: string
@@ -459,6 +504,7 @@ spec:
                 type: array
                 x-kubernetes-list-type: atomic
               signatures:
+                description: SSH signatures over these settings. Add one with holdpoint settings sign.
                 items:
                   maxLength: 4096
                   type: string
@@ -466,6 +512,7 @@ spec:
                 type: array
                 x-kubernetes-list-type: atomic
               stage:
+                description: The stack's environment. Production raises the tier of most changes.
                 enum:
                 - Development
                 - Production
@@ -500,6 +547,7 @@ spec:
                 type: array
                 x-kubernetes-list-type: atomic
               version:
+                description: Version of these settings. Raise it by one with every edit.
                 maximum: 1.0E9
                 minimum: 1.0
                 type: integer
@@ -527,6 +575,7 @@ spec:
           status:
             properties:
               conditions:
+                description: Conditions that follow kstatus. Ready means that the settings are in force.
                 items:
                   properties:
                     lastTransitionTime:
@@ -556,11 +605,14 @@ spec:
                 x-kubernetes-list-map-keys:
                 - type
               inForce:
+                description: The version that is in force.
                 type: integer
               message:
+                description: "Whether these settings are in force, or what is missing."
                 maxLength: 2048
                 type: string
               observedGeneration:
+                description: The generation that this status describes.
                 type: integer
             type: object
         type: object

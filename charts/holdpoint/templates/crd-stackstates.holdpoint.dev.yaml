@@ -49,10 +49,12 @@ spec:
           spec:
             properties:
               applyAccount:
+                description: The service account in holdpoint-runs-apply that may take the lock. Immutable.
                 maxLength: 63
                 pattern: "^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$"
                 type: string
               stack:
+                description: Name of the stack. Immutable.
                 maxLength: 63
                 pattern: "^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$"
                 type: string
@@ -63,18 +65,23 @@ spec:
           status:
             properties:
               current:
+                description: The current state.
                 properties:
                   digest:
+                    description: SHA-256 of the state.
                     maxLength: 64
                     pattern: "^[0-9a-f]{64}$"
                     type: string
                   fence:
+                    description: The fencing token under which the state was written.
                     minimum: 1.0
                     type: integer
                   lineage:
+                    description: Lineage of the state.
                     maxLength: 64
                     type: string
                   secrets:
+                    description: "The Secrets in holdpoint-state that store the state, in order."
                     items:
                       maxLength: 253
                       type: string
@@ -83,9 +90,11 @@ spec:
                     type: array
                     x-kubernetes-list-type: atomic
                   serial:
+                    description: Serial of the state.
                     minimum: 0.0
                     type: integer
                   size:
+                    description: Size of the state in bytes.
                     minimum: 0.0
                     type: integer
                 required:
@@ -96,21 +105,27 @@ spec:
                 - serial
                 type: object
               established:
+                description: Yes once the state has contained a managed resource.
                 maxLength: 3
                 type: string
               fence:
+                description: Rises by one each time the lock is taken.
                 minimum: 0.0
                 type: integer
               lastOrder:
+                description: The last order that took the lock.
                 minimum: 0.0
                 type: integer
               ledger:
+                description: "The latest ledger entry that this stack has seen, to detect a rollback."
                 properties:
                   head:
+                    description: Digest of the ledger entry.
                     maxLength: 64
                     pattern: "^[0-9a-f]{64}$"
                     type: string
                   number:
+                    description: Number of the ledger entry.
                     minimum: 0.0
                     type: integer
                 required:
@@ -118,23 +133,30 @@ spec:
                 - number
                 type: object
               lineage:
+                description: Lineage of the state. Set once.
                 maxLength: 64
                 type: string
               lock:
+                description: The current lock; absent when the stack is unlocked.
                 properties:
                   change:
+                    description: "The change that is being applied, as namespace/name."
                     maxLength: 320
                     type: string
                   fence:
+                    description: The fencing token of this lock.
                     minimum: 1.0
                     type: integer
                   holder:
+                    description: UID of the pod that has the lock.
                     maxLength: 36
                     type: string
                   order:
+                    description: The order that is being applied.
                     minimum: 1.0
                     type: integer
                   since:
+                    description: "When the lock was taken, in RFC 3339."
                     maxLength: 40
                     type: string
                 required:
@@ -143,6 +165,7 @@ spec:
                 - order
                 type: object
               unmerged:
+                description: "The order whose edits are not merged yet, if any."
                 minimum: 1.0
                 type: integer
             type: object

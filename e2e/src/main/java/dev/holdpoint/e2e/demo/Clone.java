@@ -63,7 +63,7 @@ public final class Clone {
     }
 
     /**
-     * Votes as the README tells people to: fills in the template, signs a tag on the preview commit, pushes it.
+     * Votes as docs/reviewing.md says: fills in the template, signs a tag on the preview commit, pushes it.
      *
      * @return what the push said
      */

@@ -39,7 +39,7 @@ import java.util.Optional;
 
 /**
  * Holdpoint on a local cluster as an installer would put it there: with the installer's own certificate, from the
- * manifests, in the order of the design. Besides it makes what a platform has already: a Git server, people with keys.
+ * manifests, in their documented order. Besides it makes what a platform has already: a Git server, people with keys.
  */
 public final class LocalInstallation implements Installation {
     private static final int GIT_PORT = 8418;

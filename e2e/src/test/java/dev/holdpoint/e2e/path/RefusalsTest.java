@@ -91,7 +91,7 @@ final class RefusalsTest {
                 .satisfies(f -> assertThat(f.saw).contains("local-exec"));
         for (String name : List.of("elsewhere", "runs-code")) {
             assertThat(place.jobs(name)).as("runs of " + name).isEmpty();
-            // A push is an effect: forges and their CI act on branches (ADR 0028).
+            // A push is an effect: forges and their CI act on branches.
             assertThat(place.voter("ada").refsOf(name)).as("refs of " + name).isEmpty();
             place.withdraw(name);
         }

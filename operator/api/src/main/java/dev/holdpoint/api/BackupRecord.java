@@ -1,6 +1,7 @@
 package dev.holdpoint.api;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Pattern;
 import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
@@ -12,21 +13,21 @@ import io.fabric8.generator.annotation.ValidationRule;
         value = "timestamp(self.taken) <= timestamp(self.restored)",
         message = "holdpoint/S1: a copy is made before it is brought back; give both moments as they were")
 public final class BackupRecord {
-    /** What it is and where, as the ARN of a snapshot or the URL of a dump: whoever needs it finds it by this. */
     @Required
     @Pattern("^[A-Za-z0-9][A-Za-z0-9._:/@+=,#?&%~-]*$")
     @Size(min = 3, max = 512)
+    @JsonPropertyDescription("Where the backup is, such as the ARN of a snapshot or the URL of a dump.")
     public String copy;
 
-    /** When it was made, as in 2026-12-20T02:00:00Z. It counts for plans of the three days after that. */
     @Required
     @Size(max = 20)
     @Pattern("^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}Z$")
+    @JsonPropertyDescription("When the backup was taken, in RFC 3339. It counts for three days.")
     public String taken;
 
-    /** When it was brought back beside the thing, and found whole. */
     @Required
     @Size(max = 20)
     @Pattern("^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}Z$")
+    @JsonPropertyDescription("When the backup was restored as a test, in RFC 3339.")
     public String restored;
 }

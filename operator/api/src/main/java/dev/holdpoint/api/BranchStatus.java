@@ -1,33 +1,34 @@
 package dev.holdpoint.api;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Pattern;
 import io.fabric8.generator.annotation.Size;
 
 /** The change in Git. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public final class BranchStatus {
-    /** Short branch name: holdpoint/NAMESPACE/NAME. */
     @Size(max = 255)
+    @JsonPropertyDescription("Branch name: holdpoint/NAMESPACE/NAME.")
     public String name;
 
-    /** The commit of the base branch that it stands on. */
     @Pattern("^[0-9a-f]{40}$")
     @Size(max = 40)
+    @JsonPropertyDescription("The commit of the base branch that the change is based on.")
     public String base;
 
-    /** The commit with the edits. */
     @Pattern("^[0-9a-f]{40}$")
     @Size(max = 40)
+    @JsonPropertyDescription("The commit with the edits.")
     public String changeCommit;
 
-    /** The signed commit with review and template; the head. */
     @Pattern("^[0-9a-f]{40}$")
     @Size(max = 40)
+    @JsonPropertyDescription("The signed commit with the review and the approval template.")
     public String previewCommit;
 
-    /** The pushed commit it was copied from. */
     @Pattern("^[0-9a-f]{40}$")
     @Size(max = 40)
+    @JsonPropertyDescription("The agent's commit that the edits were copied from.")
     public String sourceCommit;
 }

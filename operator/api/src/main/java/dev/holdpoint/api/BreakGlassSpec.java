@@ -1,6 +1,7 @@
 package dev.holdpoint.api;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Pattern;
 import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
@@ -8,30 +9,29 @@ import io.fabric8.generator.annotation.Size;
 /** A time-boxed, single-use exception that two people make. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public final class BreakGlassSpec {
-    /**
-     * What it is for: acknowledging that somebody had the rules in hand. A lock is freed and an object deleted by a
-     * confirmation on the object itself, and a guard is lifted by nothing of this kind.
-     */
     @Required
     @Pattern("^Acknowledge$")
     @Size(max = 16)
+    @JsonPropertyDescription("Must be Acknowledge: accepts that the admission policies were changed.")
     public String purpose;
 
-    /** What it speaks of: rules. */
     @Required
     @Size(max = 320)
+    @JsonPropertyDescription("Must be rules.")
     public String target;
 
-    /** The fingerprint of the rules that is acknowledged: its first 32 digits, as the canary says them. */
     @Required
     @Size(max = 36)
+    @JsonPropertyDescription("The 32-digit fingerprint that the canary reports.")
     public String uid;
 
     @Required
     @Size(min = 10, max = 1024)
+    @JsonPropertyDescription("Why the policies were changed.")
     public String reason;
 
     @Required
     @Size(max = 253)
+    @JsonPropertyDescription("Kubernetes user name of the person who creates this object.")
     public String requester;
 }

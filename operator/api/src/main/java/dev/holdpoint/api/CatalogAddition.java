@@ -1,6 +1,7 @@
 package dev.holdpoint.api;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
 import java.util.List;
@@ -8,18 +9,19 @@ import java.util.List;
 /** Says what a type, or the things at certain addresses, hold. May only tighten. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public final class CatalogAddition {
-    /** Resource type. */
     @Size(max = 128)
+    @JsonPropertyDescription("Resource type.")
     public String type;
 
-    /** Exact address, or a pattern with * within one name. */
     @Size(max = 512)
+    @JsonPropertyDescription("Exact address, or a pattern with * within one name.")
     public String address;
 
     @Required
+    @JsonPropertyDescription("What the resource contains.")
     public HoldsKind holds;
 
-    /** Attribute paths that must stay true. */
     @Size(max = 16)
+    @JsonPropertyDescription("Paths of attributes that must stay true.")
     public List<@Size(max = 128) String> protections;
 }

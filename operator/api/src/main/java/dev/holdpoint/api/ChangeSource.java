@@ -18,11 +18,11 @@ import java.util.List;
         message =
                 "holdpoint/F1: inline edits hold 256 KiB in all; push a branch with the edits and name it in source.git")
 public final class ChangeSource {
-    /** A branch or commit that the agent pushed. */
+    @JsonPropertyDescription("A branch or commit that the agent pushed.")
     public GitSource git;
 
-    /** Small edits inline, 64 files and 256 KiB in all. */
     @Size(min = 1, max = 64)
+    @JsonPropertyDescription("Inline edits: at most 64 files and 256 KiB in all.")
     public List<FileEditSpec> files;
 
     @JsonPropertyDescription("An uploaded state to import into a stack that has none. Set by `holdpoint state import`.")

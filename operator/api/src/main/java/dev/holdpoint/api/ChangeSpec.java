@@ -1,6 +1,7 @@
 package dev.holdpoint.api;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Pattern;
 import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
@@ -9,43 +10,45 @@ import java.util.List;
 /** What an agent asks for. Immutable, but for a one-way withdrawal. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public final class ChangeSpec {
-    /** One line that says what this is. */
     @Required
     @Size(min = 1, max = 200)
+    @JsonPropertyDescription("One-line summary of the change.")
     public String title;
 
-    /** Why it should be done, in the requester's words. Shown as a claim, never believed. */
     @Required
     @Size(min = 1, max = 8192)
+    @JsonPropertyDescription("Why the change is needed. Reviewers see it as an unverified claim.")
     public String reasoning;
 
-    /** The stack it changes: exactly one. */
     @Required
     @Size(min = 1, max = 1)
+    @JsonPropertyDescription("Name of the InfrastructureStack to change. Exactly one.")
     public List<@Size(max = 63) String> stacks;
 
-    /** The branch it is for; the repository's base branch when absent. */
     @Pattern("^[A-Za-z0-9._/-]+$")
     @Size(max = 200)
+    @JsonPropertyDescription("Must be the repository's base branch, which is the default.")
     public String baseBranch;
 
-    /** The edits. */
     @Required
+    @JsonPropertyDescription("The edits.")
     public ChangeSource source;
 
-    /** What the plan is expected to do. */
+    @JsonPropertyDescription(
+            "The effects that the plan is expected to have. Without it, any delete, replace or forget is" + " refused.")
     public DeclaredIntent intent;
 
-    /** Name of an earlier change of the same requester, namespace and stack, whose place this one takes. */
     @Size(max = 253)
     @Pattern("^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$")
+    @JsonPropertyDescription(
+            "Name of an earlier change that this one replaces. Requester, namespace and stack must match.")
     public String supersedes;
 
-    /** The user name of whoever asks, exactly as the API server knows it (rule A2). */
     @Required
     @Size(min = 1, max = 253)
+    @JsonPropertyDescription("Kubernetes user name of the creator of this object.")
     public String requester;
 
-    /** Set once to take the change back. */
+    @JsonPropertyDescription("Set this to withdraw the change. It cannot be unset.")
     public Withdrawal withdrawal;
 }

@@ -11,39 +11,41 @@ import java.util.List;
 /** What became of a change. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public final class ChangeStatus {
+    @JsonPropertyDescription("The generation that this status describes.")
     public Long observedGeneration;
 
-    /** Where it stands. */
+    @JsonPropertyDescription("Current phase of the change.")
     public Phase phase;
 
-    /** One plan put before the reviewers; only rises. */
     @Min(1)
     @Max(1000)
+    @JsonPropertyDescription("Number of the current round. Each new plan starts a new round.")
     public Integer round;
 
-    /** For the columns. */
     @Size(max = 63)
+    @JsonPropertyDescription("Name of the stack.")
     public String stack;
 
-    /** Planned effects as +create ~update -delete. */
     @Size(max = 64)
+    @JsonPropertyDescription("Planned effects, as +create ~update -delete.")
     public String summary;
 
-    /** For the columns. */
+    @JsonPropertyDescription("Risk tier of the current plan.")
     public TierName tier;
 
-    /** Counted of needed, as 1/2. */
     @Size(max = 16)
+    @JsonPropertyDescription("Approvals counted and required, as in 1/2.")
     public String approvals;
 
-    /** Who must act. */
     @Size(max = 64)
+    @JsonPropertyDescription("Who must act next.")
     public String nextActor;
 
-    /** What it is waiting for, in one sentence. */
     @Size(max = 2048)
+    @JsonPropertyDescription("What the change is waiting for, or how it ended.")
     public String message;
 
+    @JsonPropertyDescription("The change's Git branch.")
     public BranchStatus branch;
 
     @JsonPropertyDescription("The pull request, where the repository names a forge.")
@@ -53,25 +55,30 @@ public final class ChangeStatus {
     @JsonPropertyDescription("Where to review the change: the pull request's URL, or without a forge the branch.")
     public String reviewAt;
 
+    @JsonPropertyDescription("The plan of the current round.")
     public PlanStatus plan;
 
+    @JsonPropertyDescription("Set by the attestor when the quorum is reached.")
     public ApprovalStatus approval;
 
+    @JsonPropertyDescription("Set by the apply pod when it takes the lock.")
     public OrderStatus order;
 
+    @JsonPropertyDescription("Result of the apply.")
     public OutcomeStatus outcome;
 
+    @JsonPropertyDescription("Reserved. Holdpoint does not set this field.")
     public RunStatus run;
 
-    /** All findings, weightiest first. */
     @Size(max = 50)
+    @JsonPropertyDescription("Findings of the rules, most severe first.")
     public List<FindingStatus> findings;
 
-    /** All votes seen in this round, also those that do not count. */
     @Size(max = 64)
+    @JsonPropertyDescription("Approvals and rejections in this round, including those that do not count.")
     public List<VoteStatus> votes;
 
-    /** kstatus conditions. */
     @Size(max = 16)
+    @JsonPropertyDescription("Conditions that follow kstatus.")
     public List<Condition> conditions;
 }

@@ -1,6 +1,7 @@
 package dev.holdpoint.api;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Pattern;
 import io.fabric8.generator.annotation.Size;
 import java.util.List;
@@ -12,20 +13,18 @@ import java.util.List;
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public final class CloudSpec {
-    /**
-     * Audience of the account's token at /var/run/holdpoint-cloud/token; without one there is no token. Never one that
-     * the API server or Holdpoint takes.
-     */
     @Pattern(
             "^(sts[.]amazonaws[.]com([.]cn)?|api://AzureADTokenExchange|(https:)?//iam[.]googleapis[.]com/[A-Za-z0-9._/-]{1,300})$")
     @Size(max = 400)
+    @JsonPropertyDescription("Audience of the service account token at /var/run/holdpoint-cloud/token, such as"
+            + " sts.amazonaws.com. It must be a cloud's token service. Without it, no token is mounted.")
     public String tokenAudience;
 
-    /** Variables of plan runs: a role that can read and no more. */
     @Size(max = 32)
+    @JsonPropertyDescription("Environment variables of plan runs. Name a read-only role.")
     public List<CloudVariable> plan;
 
-    /** Variables of apply runs. */
     @Size(max = 32)
+    @JsonPropertyDescription("Environment variables of apply runs.")
     public List<CloudVariable> apply;
 }

@@ -1,6 +1,7 @@
 package dev.holdpoint.api;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
 import io.fabric8.generator.annotation.ValidationRule;
@@ -13,20 +14,20 @@ import io.fabric8.generator.annotation.ValidationRule;
         message =
                 "holdpoint/F1: Create and Replace take the whole new file in one of content (text, also an empty one) or contentBase64; Delete takes neither")
 public final class FileEditSpec {
-    /** Path from the root of the repository, with forward slashes. */
     @Required
     @Size(min = 1, max = 512)
+    @JsonPropertyDescription("Path from the repository's root, with forward slashes.")
     public String path;
 
-    /** What to do with the file. */
     @Required
+    @JsonPropertyDescription("What to do with the file.")
     public EditOperation operation;
 
-    /** New content as text; for Create and Replace. */
     @Size(max = 262144)
+    @JsonPropertyDescription("The whole new file as text, for Create and Replace.")
     public String content;
 
-    /** New content in base64, when it is not text. */
     @Size(max = 349528)
+    @JsonPropertyDescription("The whole new file in base64, instead of content.")
     public String contentBase64;
 }

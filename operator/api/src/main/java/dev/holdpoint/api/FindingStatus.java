@@ -1,6 +1,7 @@
 package dev.holdpoint.api;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Size;
 import java.util.List;
 
@@ -8,22 +9,26 @@ import java.util.List;
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public final class FindingStatus {
     @Size(max = 64)
+    @JsonPropertyDescription("Rule ID, as listed in docs/rules.md.")
     public String rule;
 
-    /** refuse, ask or note. */
     @Size(max = 16)
+    @JsonPropertyDescription("One of refuse, ask (requires approval) and note.")
     public String severity;
 
     @Size(max = 512)
+    @JsonPropertyDescription("The resource address or file that the finding is about.")
     public String address;
 
     @Size(max = 1024)
+    @JsonPropertyDescription("What the rule found.")
     public String saw;
 
-    /** Steps, in order. */
     @Size(max = 16)
+    @JsonPropertyDescription("Steps that resolve the finding, in order.")
     public List<@Size(max = 512) String> remedy;
 
     @Size(max = 32)
+    @JsonPropertyDescription("Who must take those steps.")
     public String nextActor;
 }

@@ -1,6 +1,7 @@
 package dev.holdpoint.api;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Size;
 import java.util.List;
 
@@ -11,7 +12,9 @@ import java.util.List;
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public final class FloorSpec {
     @Size(max = 5)
+    @JsonPropertyDescription("Minimum approvals per tier. Tiers that are not listed keep their default.")
     public List<TierRule> tiers;
 
+    @JsonPropertyDescription("Limits on mass destruction that no policy can raise.")
     public MassDestroySpec massDestroy;
 }

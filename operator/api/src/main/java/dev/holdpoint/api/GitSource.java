@@ -1,6 +1,7 @@
 package dev.holdpoint.api;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Pattern;
 import io.fabric8.generator.annotation.Size;
 import io.fabric8.generator.annotation.ValidationRule;
@@ -12,13 +13,13 @@ import io.fabric8.generator.annotation.ValidationRule;
         message =
                 "holdpoint/F1: this names nothing that was pushed; give ref (a branch under agents/), commit, or both (a commit of that branch)")
 public final class GitSource {
-    /** Full ref name under refs/heads/agents/. */
     @Pattern("^refs/heads/agents/[A-Za-z0-9._/-]+$")
     @Size(max = 255)
+    @JsonPropertyDescription("Full ref name under refs/heads/agents/.")
     public String ref;
 
-    /** An exact commit: of the ref if one is given, else of any branch under agents/. */
     @Pattern("^[0-9a-f]{40}$")
     @Size(max = 40)
+    @JsonPropertyDescription("An exact commit: of ref if that is given, otherwise of any branch under agents/.")
     public String commit;
 }

@@ -1,20 +1,21 @@
 package dev.holdpoint.api;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Size;
 import java.util.List;
 
 /** What a guard really protects. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public final class GuardStatus extends SettingsStatus {
-    /** How many things of the current state it covers. */
+    @JsonPropertyDescription("Number of resources in the current state that the guard covers.")
     public Integer covered;
 
-    /** Those of them that may go now, once people approve a change that is opened from now on. */
     @Size(max = 64)
+    @JsonPropertyDescription("Covered resources for which the guard is currently lifted.")
     public List<@Size(max = 512) String> lifted;
 
-    /** What the guard names and nothing in the current state fits: addresses, types, or a word of `holds`. */
     @Size(max = 64)
+    @JsonPropertyDescription("Entries of addresses, types and holds that match nothing in the current state.")
     public List<@Size(max = 512) String> missing;
 }

@@ -10,10 +10,12 @@ import io.fabric8.generator.annotation.Min;
 public final class MassDestroySpec {
     @Min(1)
     @Max(1000)
+    @JsonPropertyDescription("A plan that destroys more resources than this is refused. Default: 5.")
     public Integer count;
 
     @Min(1)
     @Max(100)
+    @JsonPropertyDescription("A plan that destroys a larger share of the stack than this is refused. Default: 20.")
     public Integer percent;
 
     @Min(1)

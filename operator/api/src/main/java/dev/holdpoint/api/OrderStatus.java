@@ -1,6 +1,7 @@
 package dev.holdpoint.api;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Min;
 import io.fabric8.generator.annotation.Size;
 
@@ -8,16 +9,18 @@ import io.fabric8.generator.annotation.Size;
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public final class OrderStatus {
     @Min(1)
+    @JsonPropertyDescription("Position in the stack's apply queue.")
     public Long number;
 
-    /** The pod that claimed it. */
     @Size(max = 36)
+    @JsonPropertyDescription("UID of the pod that claimed the order.")
     public String podUid;
 
-    /** The fencing token it got. */
     @Min(1)
+    @JsonPropertyDescription("The fencing token that the pod got.")
     public Long fence;
 
     @Size(max = 40)
+    @JsonPropertyDescription("When the pod took the lock, in RFC 3339.")
     public String claimedAt;
 }

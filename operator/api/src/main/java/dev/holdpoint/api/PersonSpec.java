@@ -10,21 +10,22 @@ import java.util.List;
 /** One human. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public final class PersonSpec {
-    /** Short name, used in tag names. */
     @Required
     @Pattern("^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$")
     @Size(max = 63)
+    @JsonPropertyDescription("Short name, used in tag names.")
     public String name;
 
     @Size(max = 200)
+    @JsonPropertyDescription("Display name.")
     public String fullName;
 
-    /** Addresses by which authors of commits are known. */
     @Size(max = 8)
+    @JsonPropertyDescription("Email addresses in this person's commits.")
     public List<@Size(max = 320) String> emails;
 
-    /** User names in the cluster. */
     @Size(max = 8)
+    @JsonPropertyDescription("This person's Kubernetes user names.")
     public List<@Size(max = 253) String> accounts;
 
     @Size(min = 1, max = 8)
@@ -35,10 +36,10 @@ public final class PersonSpec {
     @JsonPropertyDescription("Accounts whose pull request reviews count, on stacks with forgeReviews: Count.")
     public List<ForgeAccountSpec> forgeAccounts;
 
-    /** Stacks this person may vote on; all when absent. */
     @Size(max = 64)
+    @JsonPropertyDescription("Stacks whose changes this person may approve; all when absent.")
     public List<@Size(max = 63) String> stacks;
 
-    /** The highest tier; Critical when absent. */
+    @JsonPropertyDescription("The highest tier that this person may approve. Default: Critical.")
     public TierName maxTier;
 }

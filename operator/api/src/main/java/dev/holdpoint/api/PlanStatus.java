@@ -1,6 +1,7 @@
 package dev.holdpoint.api;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Max;
 import io.fabric8.generator.annotation.Min;
 import io.fabric8.generator.annotation.Pattern;
@@ -10,77 +11,78 @@ import java.util.List;
 /** The plan of the current round. Immutable within the round. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public final class PlanStatus {
-    /** The round it belongs to. */
     @Min(1)
+    @JsonPropertyDescription("The round that the plan belongs to.")
     public Integer round;
 
-    /** Name of its InfrastructurePlan. */
     @Size(max = 63)
+    @JsonPropertyDescription("Name of the InfrastructurePlan.")
     public String name;
 
-    /** SHA-256 of the plan bytes that apply will get. */
     @Pattern("^[0-9a-f]{64}$")
     @Size(max = 64)
+    @JsonPropertyDescription("SHA-256 of the plan that will be applied.")
     public String digest;
 
-    /** SHA-256 of REVIEW.md. */
     @Pattern("^[0-9a-f]{64}$")
     @Size(max = 64)
+    @JsonPropertyDescription("SHA-256 of REVIEW.md.")
     public String review;
 
-    /** SHA-256 of all that the plan was made from. */
     @Pattern("^[0-9a-f]{64}$")
     @Size(max = 64)
+    @JsonPropertyDescription("SHA-256 of everything that the plan was made from, except the state.")
     public String inputs;
 
-    /** SHA-256 of the specs in force. */
     @Pattern("^[0-9a-f]{64}$")
     @Size(max = 64)
+    @JsonPropertyDescription("SHA-256 of the settings in force.")
     public String settings;
 
-    /** The preview commit. */
     @Pattern("^[0-9a-f]{40}$")
     @Size(max = 40)
+    @JsonPropertyDescription("The preview commit.")
     public String head;
 
-    /** Lineage of the state that was planned against; empty before the first apply. */
     @Size(max = 64)
+    @JsonPropertyDescription("Lineage of the state that the plan was made on; empty before the first apply.")
     public String lineage;
 
-    /** Its serial. */
     @Min(0)
+    @JsonPropertyDescription("Serial of that state.")
     public Long serial;
 
-    /** SHA-256 of its bytes. */
     @Pattern("^[0-9a-f]{64}$")
     @Size(max = 64)
+    @JsonPropertyDescription("SHA-256 of that state.")
     public String stateDigest;
 
-    /** How much attention it needs. */
+    @JsonPropertyDescription("Risk tier of the plan.")
     public TierName tier;
 
-    /** How many people must approve. */
     @Min(0)
     @Max(16)
+    @JsonPropertyDescription("Number of approvals required.")
     public Integer required;
 
-    /** How many of them by a signed tag. */
     @Min(0)
     @Max(16)
+    @JsonPropertyDescription("Number of those approvals that must be signed tags.")
     public Integer signedTags;
 
-    /** People who may not vote: the requester and its chain. */
     @Size(max = 64)
+    @JsonPropertyDescription(
+            "People who cannot approve: the requester, the authors, and the owners of agents among them.")
     public List<@Size(max = 63) String> barred;
 
-    /** Planned effects. */
+    @JsonPropertyDescription("Number of planned effects of each kind.")
     public Counts counts;
 
-    /** When the review was pushed, RFC 3339. */
     @Size(max = 40)
+    @JsonPropertyDescription("When the review was pushed, in RFC 3339.")
     public String publishedAt;
 
-    /** When the round ends undecided, RFC 3339. */
     @Size(max = 40)
+    @JsonPropertyDescription("When the round expires if it is undecided, in RFC 3339.")
     public String expires;
 }

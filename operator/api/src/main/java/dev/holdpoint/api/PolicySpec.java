@@ -1,6 +1,7 @@
 package dev.holdpoint.api;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Max;
 import io.fabric8.generator.annotation.Min;
 import io.fabric8.generator.annotation.Required;
@@ -11,52 +12,53 @@ import java.util.List;
 /** Tiers, quorums and limits. A signed document; several combine as union of denials and maximum of minima. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public final class PolicySpec {
-    /** Rises by one with every edit. */
     @Required
     @Min(1)
     @Max(1000000000)
+    @JsonPropertyDescription("Version of these settings. Raise it by one with every edit.")
     public Long version;
 
-    /** SSHSIG signatures over the canonical JSON of kind, name, version and the spec without this field. */
     @Size(max = 32)
+    @JsonPropertyDescription("SSH signatures over these settings. Add one with holdpoint settings sign.")
     public List<@Size(max = 4096) String> signatures;
 
     @Size(max = 5)
+    @JsonPropertyDescription("Required approvals per tier. Tiers that are not listed keep their default.")
     public List<TierRule> tiers;
 
+    @JsonPropertyDescription("Limits on how much one plan may destroy.")
     public MassDestroySpec massDestroy;
 
     @Size(max = 256)
+    @JsonPropertyDescription("Additional or stricter entries for the catalog of resource types.")
     public List<CatalogAddition> catalog;
 
-    /**
-     * Where a stack has this, nothing is applied to it but by one of these releases of Holdpoint: during an upgrade by the
-     * former one and the next.
-     */
     @Size(min = 1, max = 4)
+    @JsonPropertyDescription("If set, only these Holdpoint releases may apply changes. See docs/releases.md.")
     public List<SignedRelease> releases;
 
-    /** When changes may be applied; none means at any time. Plans are made and reviewed all the same. */
     @Size(min = 1, max = 16)
+    @JsonPropertyDescription(
+            "Times when changes may be applied; any time when absent. Planning and review are not affected.")
     public List<WindowSpec> windows;
 
-    /** Times in which nothing is applied, whatever the windows say. */
     @Size(min = 1, max = 16)
+    @JsonPropertyDescription("Periods in which nothing is applied, even within a window.")
     public List<FreezeSpec> freezes;
 
-    /** Rules of your own. */
     @Size(min = 1, max = 64)
+    @JsonPropertyDescription("Custom rules, written in CEL.")
     public List<OwnRule> rules;
 
-    /** Harmless changes for which nobody is asked. What other policies and the stack's floor ask for stays. */
     @Size(min = 1, max = 16)
     @ValidationRule(
             value = "self.all(one, self.exists_one(other, other.name == one.name))",
             message = "holdpoint/S1: two standing rules have one name; give each its own")
+    @JsonPropertyDescription("Auto-approval rules. They do not override other policies or the stack's floor.")
     public List<StandingRuleSpec> standing;
 
-    /** Hours until an undecided round expires. */
     @Min(1)
     @Max(2160)
+    @JsonPropertyDescription("Hours until an undecided round expires. Default: 72.")
     public Integer roundHours;
 }

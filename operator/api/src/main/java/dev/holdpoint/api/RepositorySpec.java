@@ -12,42 +12,43 @@ import java.util.List;
 /** A Git repository and what proves it is the right one. A signed document. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public final class RepositorySpec {
-    /** Rises by one with every edit. */
     @Required
     @Min(1)
     @Max(1000000000)
+    @JsonPropertyDescription("Version of these settings. Raise it by one with every edit.")
     public Long version;
 
-    /** SSHSIG signatures over the canonical JSON of kind, name, version and the spec without this field. */
     @Size(max = 32)
+    @JsonPropertyDescription("SSH signatures over these settings. Add one with holdpoint settings sign.")
     public List<@Size(max = 4096) String> signatures;
 
-    /** https or ssh URL, without a user. */
     @Required
     @Pattern("^(https|ssh)://.+$")
     @Size(max = 1024)
+    @JsonPropertyDescription("The repository's https or ssh URL, without a user.")
     public String url;
 
-    /** PEM of the CA that signed an https remote. */
     @Size(max = 65536)
+    @JsonPropertyDescription("PEM certificates of the CA that signed an https server.")
     public String caBundle;
 
-    /** The one key by which the host of an ssh remote is known, a line {@code TYPE BASE64}. */
     @Size(max = 4096)
+    @JsonPropertyDescription("The public key of an ssh server, as TYPE BASE64. No other key is accepted.")
     public String hostKey;
 
     @Required
     @Size(min = 1, max = 200)
+    @JsonPropertyDescription("The branch that changes are planned against and merged into.")
     public String baseBranch;
 
-    /** Public key that signs previews, one OpenSSH line. */
     @Required
     @Size(max = 2048)
+    @JsonPropertyDescription("The OpenSSH public key that signs the operator's commits.")
     public String operatorKey;
 
-    /** Public key that signs the ledger, one OpenSSH line. */
     @Required
     @Size(max = 2048)
+    @JsonPropertyDescription("The OpenSSH public key that signs the ledger.")
     public String attestorKey;
 
     @JsonPropertyDescription("The forge that hosts the repository. With it, every change gets a pull request.")

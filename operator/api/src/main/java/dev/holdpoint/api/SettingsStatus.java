@@ -1,6 +1,7 @@
 package dev.holdpoint.api;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Size;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.util.List;
@@ -8,15 +9,17 @@ import java.util.List;
 /** Whether a settings document is in force. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public class SettingsStatus {
+    @JsonPropertyDescription("The generation that this status describes.")
     public Long observedGeneration;
 
-    /** The version in force. */
+    @JsonPropertyDescription("The version that is in force.")
     public Long inForce;
 
     @Size(max = 2048)
+    @JsonPropertyDescription("Whether these settings are in force, or what is missing.")
     public String message;
 
-    /** Ready and Stalled after kstatus, so that GitOps tools see what is not in force. */
     @Size(max = 16)
+    @JsonPropertyDescription("Conditions that follow kstatus. Ready means that the settings are in force.")
     public List<Condition> conditions;
 }

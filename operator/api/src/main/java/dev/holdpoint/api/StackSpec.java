@@ -16,75 +16,80 @@ import java.util.List;
         value = "!has(self.disposable) || self.stage != 'Production'",
         message = "holdpoint/S1: production is never disposable; take the mark off, or say which other stage this is")
 public final class StackSpec {
-    /** Rises by one with every edit. */
     @Required
     @Min(1)
     @Max(1000000000)
+    @JsonPropertyDescription("Version of these settings. Raise it by one with every edit.")
     public Long version;
 
-    /** SSHSIG signatures over the canonical JSON of kind, name, version and the spec without this field. */
     @Size(max = 32)
+    @JsonPropertyDescription("SSH signatures over these settings. Add one with holdpoint settings sign.")
     public List<@Size(max = 4096) String> signatures;
 
-    /** Name of a ChangeRepository. */
     @Required
     @Pattern("^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$")
     @Size(max = 63)
+    @JsonPropertyDescription("Name of the ChangeRepository.")
     public String repository;
 
-    /** Folder in the repository; empty for the root. */
     @Size(max = 512)
+    @JsonPropertyDescription("Folder of the root module in the repository; empty for the root.")
     public String path;
 
     @Required
+    @JsonPropertyDescription("The Terraform or OpenTofu version that runs use.")
     public EngineSpec engine;
 
-    /** The providers that runs may use. */
     @Size(max = 32)
+    @JsonPropertyDescription("The providers that runs may use.")
     public List<ProviderSpec> providers;
 
-    /** Modules from outside its folder that its configuration may call. */
     @Size(max = 64)
+    @JsonPropertyDescription("Git and registry modules that the configuration may call, each pinned to a commit.")
     public List<ModuleSpec> modules;
 
     @Required
+    @JsonPropertyDescription("The stack's environment. Production raises the tier of most changes.")
     public Stage stage;
 
-    /** User names that may ask; a name ending in :* stands for a whole namespace of service accounts. */
     @Required
     @Size(min = 1, max = 64)
+    @JsonPropertyDescription("Kubernetes user names that may open changes. A name that ends in :* matches all service"
+            + " accounts of a namespace.")
     public List<@Size(max = 253) String> requesters;
 
     @Required
+    @JsonPropertyDescription("The service accounts of the stack's runs.")
     public AccountsSpec accounts;
 
-    /** ChangePolicies that apply; all of them. */
     @Required
     @Size(min = 1, max = 8)
+    @JsonPropertyDescription("Names of the ChangePolicies that apply. The strictest value wins.")
     public List<@Size(max = 63) String> policies;
 
-    /** As what its runs act in the cloud; without it the engine has no credential at all. */
+    @JsonPropertyDescription("The cloud roles of plan and apply runs.")
     public CloudSpec cloud;
 
+    @JsonPropertyDescription("Whether the configuration may run programs.")
     public PermitsSpec permits;
 
+    @JsonPropertyDescription("Timeouts and memory of runs.")
     public RunLimits limits;
 
-    /**
-     * What the gate itself lives on, by address, exact or with `*`: where states and backups lie, its keys and its roles.
-     * Whoever changes one of them is asked about at the highest tier.
-     */
     @Size(min = 1, max = 64)
+    @JsonPropertyDescription(
+            "Addresses, exact or with *, of resources that Holdpoint itself depends on, such as its keys"
+                    + " and roles. Changing one is critical.")
     public List<@Size(max = 512) String> gate;
 
-    /** Its platform gives up what it holds: it may be destroyed with one approval. Never in production. */
+    @JsonPropertyDescription("Lets one approval destroy the stack, including its data. Not allowed in production.")
     public DisposableSpec disposable;
 
-    /** No policy asks for less than this on this stack. */
+    @JsonPropertyDescription("Minimum requirements that no policy can lower.")
     public FloorSpec floor;
 
-    /** Remote states that may be read, as backend type and address. */
     @Size(max = 16)
+    @JsonPropertyDescription("Remote states that the configuration may read, as backend type and address.")
     public List<@Size(max = 512) String> remoteStates;
 
     @Size(max = 32)

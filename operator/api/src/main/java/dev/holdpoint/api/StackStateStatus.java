@@ -1,35 +1,39 @@
 package dev.holdpoint.api;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Min;
 import io.fabric8.generator.annotation.Size;
 
 /** Lock, fence, last order, lineage, current version and ledger head, all in one object, because two objects cannot change atomically. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public final class StackStateStatus {
+    @JsonPropertyDescription("The current lock; absent when the stack is unlocked.")
     public LockStatus lock;
 
-    /** Rises with every holder. */
     @Min(0)
+    @JsonPropertyDescription("Rises by one each time the lock is taken.")
     public Long fence;
 
-    /** The last order that was claimed. */
     @Min(0)
+    @JsonPropertyDescription("The last order that took the lock.")
     public Long lastOrder;
 
-    /** The order whose edits are not merged yet; absent when none. */
     @Min(1)
+    @JsonPropertyDescription("The order whose edits are not merged yet, if any.")
     public Long unmerged;
 
-    /** Set once. */
     @Size(max = 64)
+    @JsonPropertyDescription("Lineage of the state. Set once.")
     public String lineage;
 
+    @JsonPropertyDescription("The current state.")
     public StateVersion current;
 
+    @JsonPropertyDescription("The latest ledger entry that this stack has seen, to detect a rollback.")
     public LedgerHead ledger;
 
-    /** Yes once the state ever held a managed address. */
     @Size(max = 3)
+    @JsonPropertyDescription("Yes once the state has contained a managed resource.")
     public String established;
 }

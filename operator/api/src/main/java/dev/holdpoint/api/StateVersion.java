@@ -1,6 +1,7 @@
 package dev.holdpoint.api;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Min;
 import io.fabric8.generator.annotation.Pattern;
 import io.fabric8.generator.annotation.Required;
@@ -12,29 +13,31 @@ import java.util.List;
 public final class StateVersion {
     @Required
     @Size(max = 64)
+    @JsonPropertyDescription("Lineage of the state.")
     public String lineage;
 
     @Required
     @Min(0)
+    @JsonPropertyDescription("Serial of the state.")
     public Long serial;
 
-    /** SHA-256 of its bytes. */
     @Required
     @Pattern("^[0-9a-f]{64}$")
     @Size(max = 64)
+    @JsonPropertyDescription("SHA-256 of the state.")
     public String digest;
 
-    /** Bytes. */
     @Min(0)
+    @JsonPropertyDescription("Size of the state in bytes.")
     public Long size;
 
-    /** Secrets that hold its bytes, in order. */
     @Required
     @Size(min = 1, max = 96)
+    @JsonPropertyDescription("The Secrets in holdpoint-state that store the state, in order.")
     public List<@Size(max = 253) String> secrets;
 
-    /** The fence it was written under. */
     @Required
     @Min(1)
+    @JsonPropertyDescription("The fencing token under which the state was written.")
     public Long fence;
 }

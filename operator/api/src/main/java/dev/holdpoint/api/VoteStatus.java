@@ -10,29 +10,29 @@ import io.fabric8.generator.annotation.Size;
 /** One vote, as the attestor saw it. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public final class VoteStatus {
-    /** Whose. */
     @Required
     @Size(max = 63)
+    @JsonPropertyDescription("Name of the person on the roster.")
     public String person;
 
-    /** approve, reject or withdraw; none when it does not count. */
     @Size(max = 16)
+    @JsonPropertyDescription("One of approve, reject and withdraw; none if the vote does not count.")
     public String decision;
 
-    /** Tag name. */
     @Size(max = 255)
+    @JsonPropertyDescription("Name of the Git tag.")
     public String tag;
 
-    /** Tag object id. */
     @Pattern("^[0-9a-f]{40}$")
     @Size(max = 40)
+    @JsonPropertyDescription("Object ID of the Git tag.")
     public String object;
 
     @Min(1)
     @JsonPropertyDescription("The id of the pull request review, for an approval or rejection made on the forge.")
     public Long review;
 
-    /** Why it does not count. */
     @Size(max = 512)
+    @JsonPropertyDescription("Why the vote does not count.")
     public String finding;
 }

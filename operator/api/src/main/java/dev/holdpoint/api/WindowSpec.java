@@ -1,6 +1,7 @@
 package dev.holdpoint.api;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Pattern;
 import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
@@ -17,28 +18,28 @@ public final class WindowSpec {
     private static final String KNOWN_ZONE = "self.matches('^(Z|(UTC|GMT|UT)([+-](0?[0-9]|1[0-8]))?)$')"
             + " || timestamp('2026-01-01T00:00:00Z').getHours(self) >= 0";
 
-    /** On which it opens; without them every day. */
     @Size(min = 1, max = 7)
+    @JsonPropertyDescription("Days on which the window opens; every day when absent.")
     public List<DayName> days;
 
-    /** As 09:00. */
     @Required
     @Size(max = 5)
     @Pattern("^([01]\\d|2[0-3]):[0-5]\\d$")
+    @JsonPropertyDescription("Opening time, as in 09:00.")
     public String from;
 
-    /** As 16:00; on the next day when it is not after `from`. */
     @Required
     @Size(max = 5)
     @Pattern("^([01]\\d|2[0-3]):[0-5]\\d$")
+    @JsonPropertyDescription("Closing time, as in 16:00. It is on the next day if it is not after from.")
     public String until;
 
-    /** Whose clocks count, as Europe/Berlin or UTC. One that Holdpoint does not know keeps everything closed. */
     @Required
     @Size(max = 64)
     @Pattern("^[A-Z][A-Za-z0-9_+/-]*$")
     @ValidationRule(
             value = KNOWN_ZONE,
             message = "holdpoint/S1: no clock shows the time of this zone; give one as Europe/Berlin, UTC or UTC+2")
+    @JsonPropertyDescription("Time zone, such as Europe/Berlin or UTC.")
     public String zone;
 }

@@ -6,7 +6,7 @@ import dev.holdpoint.app.port.RunKind;
 import java.util.Optional;
 
 /**
- * Gives apply runs what they read votes and settings with (docs/adr/0003), so that it lies in no Secret that a run mounts.
+ * Gives apply runs what they read votes and settings with, so that it lies in no Secret that a run mounts.
  * Other runs get nothing for Git. It is added here, at the edge: nothing that writes status, ledger or logs ever holds it.
  */
 record ReaderDesk(RunDesk desk, GitLogin reader) implements RunDesk {

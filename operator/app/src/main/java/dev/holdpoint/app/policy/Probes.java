@@ -5,7 +5,7 @@ import java.util.List;
 /**
  * What the canary tries each minute. A few rules stand for all: they are evaluated by the same part of the API server, and
  * {@link RuleText} compares the text of each, but for files beside the API server, which nobody can read: there a rule that is
- * not here is not missed (ADR 0005). The canary's permissions in {@code manifests/base} are exactly these.
+ * not here is not missed (docs/admission.md). The canary's permissions in {@code manifests/base} are exactly these.
  */
 public final class Probes {
     private static final String POD = """

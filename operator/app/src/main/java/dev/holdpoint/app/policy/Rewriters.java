@@ -6,7 +6,7 @@ import java.util.List;
 
 /**
  * Which MutatingAdmissionPolicies may rewrite a request of ours between its writer and the rules. Rule G2 judges webhooks so;
- * no rule that is an object of the API may judge a policy (ADR 0005), so the canary watches these.
+ * no rule that is an object of the API may judge a policy (docs/admission.md), so the canary watches these.
  */
 public final class Rewriters {
     private Rewriters() {}

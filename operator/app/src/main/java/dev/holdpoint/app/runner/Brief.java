@@ -30,7 +30,6 @@ import java.util.stream.Collectors;
  * @param engineSha256 digest that the engine's binary must have
  * @param planSha256 digest that the plan file must have; empty in a plan run
  * @param stackPath folder of the stack in the tree; empty for the root
- * @param providers whether there is a dependency lock
  * @param limitSeconds how long a plan or render may take
  * @param environment the stack's cloud settings and secret environment
  * @param options of the engine's commands
@@ -43,7 +42,6 @@ record Brief(
         String engineSha256,
         String planSha256,
         String stackPath,
-        boolean providers,
         int limitSeconds,
         Map<String, String> environment,
         Engine.Options options) {
@@ -54,7 +52,7 @@ record Brief(
 
     /** A brief that says there is nothing to do. */
     static Brief stop(String why) {
-        return new Brief(why.replace('\n', ' '), 0, "", "", "", "", "", false, 0, Map.of(), Engine.Options.NONE);
+        return new Brief(why.replace('\n', ' '), 0, "", "", "", "", "", 0, Map.of(), Engine.Options.NONE);
     }
 
     static Brief of(Assignment assignment, Engine.Options options, String statePassword, String controlToken) {
@@ -72,7 +70,6 @@ record Brief(
                         .map(bundle -> Sha256.of(bundle.planFile()).hex())
                         .orElse(""),
                 assignment.stackPath(),
-                !assignment.lockFile().isEmpty(),
                 assignment.limitSeconds(),
                 environment,
                 options);
@@ -87,7 +84,6 @@ record Brief(
                 engineSha256,
                 planSha256,
                 stackPath,
-                providers,
                 limitSeconds,
                 environment,
                 options);
@@ -98,7 +94,7 @@ record Brief(
         StringBuilder text = new StringBuilder("stop=" + stop + "\nport=" + port + "\nstatePassword=" + statePassword
                 + "\ncontrolToken="
                 + controlToken + "\nengineSha256=" + engineSha256 + "\nplanSha256=" + planSha256 + "\nstackPath="
-                + stackPath + "\nproviders=" + providers + "\nlimitSeconds=" + limitSeconds + "\n");
+                + stackPath + "\nlimitSeconds=" + limitSeconds + "\n");
         environment.forEach((name, value) -> text.append(VARIABLE)
                 .append(name)
                 .append('=')
@@ -141,7 +137,6 @@ record Brief(
                 words.get("engineSha256"),
                 words.get("planSha256"),
                 words.get("stackPath"),
-                Boolean.parseBoolean(words.get("providers")),
                 Integer.parseInt(words.get("limitSeconds")),
                 environment(words),
                 new Engine.Options(list(words.get("init")), list(words.get("plan")), list(words.get("apply"))));

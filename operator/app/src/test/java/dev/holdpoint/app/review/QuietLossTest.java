@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Updates that look like any other, and lose data or let somebody in (ADR 0050). Real plans of them are in {@link RealProvidersTest}. */
+/** Updates that look like any other, and lose data or let somebody in. Real plans of them are in {@link RealProvidersTest}. */
 class QuietLossTest {
     private static Case real(String folder) throws IOException {
         return DisguisedTest.read(Path.of(

@@ -43,7 +43,9 @@ class WordingTest {
         }
 
         assertThat(texts).hasSizeGreaterThan(1_000);
-        assertThat(texts.stream().filter(text -> THING.matcher(text.substring(text.indexOf(' ') + 1)).find()))
+        assertThat(texts.stream()
+                        .filter(text -> THING.matcher(text.substring(text.indexOf(' ') + 1))
+                                .find()))
                 .isEmpty();
     }
 }

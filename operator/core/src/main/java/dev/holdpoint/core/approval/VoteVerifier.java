@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Verifies votes of one round under one roster, in the ten steps of the design's page on approvals. Tagger name and
+ * Verifies votes of one round under one roster, in the ten steps of {@link VoteStep}. Tagger name and
  * date mean nothing; the clock is the caller's. Judging again later (other roster, other facts, other time) is what the
  * caller must do right before apply.
  */

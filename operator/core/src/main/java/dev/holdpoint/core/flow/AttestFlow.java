@@ -106,9 +106,7 @@ public final class AttestFlow {
         return switch (seen.ballot()) {
             case BallotView.Denied denied -> denied(seen, denied);
             case BallotView.Pending pending ->
-                waits(
-                        "waiting for approvals: " + pending.counted() + " of " + pending.required(),
-                        Actor.APPROVERS);
+                waits("waiting for approvals: " + pending.counted() + " of " + pending.required(), Actor.APPROVERS);
             case BallotView.Granted granted -> granting(seen, "approved");
             case BallotView.Covered(var by) -> granting(seen, "covered by " + by);
         };

@@ -16,7 +16,7 @@ import java.util.TreeSet;
 /**
  * What somebody who reads a change would notice, and no judgement of its plan does. A change without any needs no reader.
  *
- * <p>What data sources answered lies in the plan file, and nobody can compare it (ADR 0021). Where it gives a thing a value,
+ * <p>What data sources answered lies in the plan file, and nobody can compare it (docs/security-model.md). Where it gives a thing a value,
  * the plan shows that value; where it tells a provider its place, nothing shows it. So every provider has to be told its place
  * by what stands written; and a new provider, or one that is set otherwise, is somebody's to read.
  */

@@ -15,7 +15,7 @@ import java.util.Optional;
  * read, whether the root module reaches it or not: which files an engine loads is decided by more than their names.
  */
 public final class ConfigurationScan {
-    /** The rules, in the order in which the design lists the attacks. */
+    /** The rules. */
     private static final List<Rule> RULES = List.of(
             new EngineFiles(),
             new OverrideFiles(),

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Every attack of the design's table that files in a tree alone can make, and its innocent neighbour. */
+/** Every attack that files in a tree alone can make, and its innocent neighbour. */
 final class AttackCorpusTest {
     private static final String EMPTY = "locals {}\n";
 

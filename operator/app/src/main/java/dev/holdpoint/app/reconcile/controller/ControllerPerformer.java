@@ -138,7 +138,7 @@ final class ControllerPerformer {
     }
 
     /**
-     * What is refused before there is a plan has no branch (ADR 0028). One that stands then holds edits that are not the
+     * What is refused before there is a plan has no branch. One that stands then holds edits that are not the
      * change's any more, and goes; the next pass observes the refusal and says so.
      */
     private Outcome buildBranch(Scene scene, ControllerSeen seen) {

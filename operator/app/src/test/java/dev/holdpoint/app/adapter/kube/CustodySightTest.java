@@ -1,9 +1,10 @@
 package dev.holdpoint.app.adapter.kube;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
 
 class CustodySightTest {
     @Test

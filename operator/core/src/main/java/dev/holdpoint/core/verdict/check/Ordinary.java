@@ -7,7 +7,7 @@ import dev.holdpoint.core.verdict.evidence.Weighed;
 
 /**
  * What an action asks for when no rule objects: production or data-holding normal, else low; what changes nothing asks
- * nobody. From the table of tiers in 04.
+ * nobody.
  */
 final class Ordinary {
     private Ordinary() {}

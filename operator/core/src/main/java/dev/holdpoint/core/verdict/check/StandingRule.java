@@ -19,7 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Harmless changes for which people said beforehand that nobody has to be asked (04, tier none). It covers a plan as a whole
+ * Harmless changes for which people said beforehand that nobody has to be asked. It covers a plan as a whole
  * or not at all, and whatever asks goes before it.
  *
  * @param name in its policy

@@ -38,7 +38,7 @@ public enum Readers {
 
     /**
      * What a thing is called, where the catalog knows it by that; a user's name is half of a login. Teams make these of variables that
-     * they mark as sensitive, so they are asked about and not refused (ADR 0051).
+     * they mark as sensitive, so they are asked about and not refused.
      */
     private static final Pattern NAMES =
             Pattern.compile("bucket|(\\w+_)?identifier|(?!.*user)\\w+_name|(name|bucket|identifier)" + PREFIX);
