@@ -181,7 +181,9 @@ class InstallPageTest {
             return switch (court.settings("shop", (kind, name) -> Optional.empty())) {
                 case SettingsCourt.Finding.InForce<SettingsInForce>(var found) -> {
                     assertThat(StackLock.of("shop", found.stack().getSpec()).entries())
-                            .hasSize(1);
+                            .isEmpty();
+                    assertThat(StackLock.downloaded(found.stack().getSpec(), "hashicorp/aws"))
+                            .isPresent();
                     for (RunKind kind : List.of(RunKind.PLAN, RunKind.APPLY)) {
                         assertThat(CloudEnvironment.of(
                                         "shop", kind, found.stack().getSpec()))
