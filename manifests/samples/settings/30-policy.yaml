@@ -6,8 +6,8 @@ spec:
   version: 1
   tiers:
   - {tier: None, approvals: 0, signedTags: 0, touch: NotRequired}
-  - {tier: Low, approvals: 1, signedTags: 1, touch: NotRequired}
-  - {tier: Normal, approvals: 1, signedTags: 1, touch: NotRequired}
+  - {tier: Low, approvals: 1, signedTags: 0, touch: NotRequired}
+  - {tier: Normal, approvals: 1, signedTags: 0, touch: NotRequired}
   - {tier: High, approvals: 2, signedTags: 2, touch: NotRequired}
   # Needs a key on a FIDO2 device on the roster.
   - {tier: Critical, approvals: 2, signedTags: 2, touch: Required}

@@ -1,6 +1,7 @@
 package dev.holdpoint.app.cli;
 
 import dev.holdpoint.api.ChangeSpec;
+import dev.holdpoint.api.ForgeReviews;
 import dev.holdpoint.api.GuardSpec;
 import dev.holdpoint.api.PolicySpec;
 import dev.holdpoint.api.StackSpec;
@@ -160,7 +161,10 @@ final class PlanCase {
                 stackFile.map(SpecFile::name),
                 changed.map(file -> file.spec().requester),
                 verdict.tier(),
-                verdict instanceof Verdict.Refused ? Quorum.nobody() : quorum)));
+                verdict instanceof Verdict.Refused ? Quorum.nobody() : quorum,
+                stackFile
+                        .filter(file -> file.spec().forgeReviews == ForgeReviews.Count)
+                        .isPresent())));
         new StandingRemarks(policyFiles, stackFile.map(SpecFile::spec), now)
                 .of(seen, verdict).stream().map(redactor::ownSentence).forEach(remarks::add);
         Dossier dossier = new Dossier(

@@ -8,9 +8,11 @@ import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.VoteStatus;
 import dev.holdpoint.core.text.Excerpt;
 import dev.holdpoint.core.text.ForgeReferences;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -20,6 +22,9 @@ import java.util.stream.Stream;
  */
 public final class PullRequestText {
     private static final String REVIEW_MARKER = "<!-- holdpoint:review -->\n";
+    private static final String END_OF_REVIEW = "\n<!-- holdpoint:end -->\n";
+    private static final Set<Phase> ENDS =
+            EnumSet.of(Phase.Applied, Phase.Failed, Phase.Withdrawn, Phase.Superseded, Phase.Expired);
     private static final int MAX_TITLE = 160;
     private static final int MAX_FINDINGS = 20;
     private static final int MAX_IGNORED = 10;
@@ -88,19 +93,29 @@ public final class PullRequestText {
         if (review.isEmpty()) {
             return MarkdownCut.fit(head, limit, "More findings are in the change's status.");
         }
-        head += "\n" + REVIEW_MARKER;
+        // The review opens with a call to approve, which is outdated once the change has ended.
+        boolean ended = ENDS.contains(status.phase);
+        head += (ended ? "\n<details><summary>The plan as it was reviewed</summary>\n" : "") + "\n" + REVIEW_MARKER
+                + "\n";
+        String tail = ended ? END_OF_REVIEW + "\n</details>\n" : "";
         return head
                 + MarkdownCut.fit(
                         review.get(),
-                        limit - head.length(),
+                        limit - head.length() - tail.length(),
                         "**The review is too long for a comment. [Read all of it](" + fullReview
-                                + ") before you approve.**");
+                                + ") before you approve.**")
+                + tail;
     }
 
     /** The review in a comment that was written earlier. */
     public static Optional<String> reviewIn(String comment) {
-        int marker = comment.indexOf("\n" + REVIEW_MARKER);
-        return marker < 0 ? Optional.empty() : Optional.of(comment.substring(marker + 1 + REVIEW_MARKER.length()));
+        String start = "\n" + REVIEW_MARKER + "\n";
+        int from = comment.indexOf(start);
+        int to = comment.lastIndexOf(END_OF_REVIEW);
+        return from < 0
+                ? Optional.empty()
+                : Optional.of(
+                        comment.substring(from + start.length(), to < from + start.length() ? comment.length() : to));
     }
 
     private String state() {

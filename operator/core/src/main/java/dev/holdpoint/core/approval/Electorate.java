@@ -73,8 +73,7 @@ public record Electorate(List<String> people, Optional<String> lacking) {
         long signers =
                 people.stream().filter(person -> signs(person, asked, now)).count();
         if (signers < asked.quorum().signedTags()) {
-            return Optional.of(asked.quorum().signedTags() + " of them must sign a tag, and " + signers
-                    + " have a key that counts");
+            return Optional.of(asked.quorum().signedTags() + " of them must sign a tag, and " + signers + " can");
         }
         boolean touch = people.stream()
                 .flatMap(person -> person.keys().stream())

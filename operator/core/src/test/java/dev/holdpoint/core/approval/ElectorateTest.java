@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiFunction;
 import org.junit.jupiter.api.Test;
 
 /** The same people whose votes would count, known before they vote. */
@@ -71,5 +72,29 @@ class ElectorateTest {
                 .contains("one of them must sign with a security key, and none has one that counts");
         assertThat(who("shop", "mallory", Tier.LOW, ONE).lacking())
                 .hasValueSatisfying(why -> assertThat(why).contains("answers for the account mallory"));
+    }
+
+    @Test
+    void a_person_without_a_key_may_approve_only_where_reviews_count_and_cannot_sign() {
+        Person eve = new Person(
+                "eve",
+                Set.of(),
+                Set.of(),
+                List.of(),
+                Optional.empty(),
+                Tier.CRITICAL,
+                Set.of(new ForgeAccount("git.example.com", 7)));
+        List<Person> people = List.of(roster.person("ada").orElseThrow(), eve);
+        Roster two = Roster.of(new RosterContent(
+                        1, RosterContent.Profile.STANDARD, people, List.of(), Set.of("ada"), Map.of()))
+                .orThrow();
+        BiFunction<Quorum, Boolean, Electorate> who = (quorum, reviews) -> Electorate.of(
+                two,
+                new Electorate.Question(Optional.empty(), Optional.empty(), Tier.HIGH, quorum, reviews),
+                Scene.NOW);
+
+        assertThat(who.apply(TWO, false).people()).containsExactly("ada");
+        assertThat(who.apply(TWO, true)).isEqualTo(new Electorate(List.of("ada", "eve"), Optional.empty()));
+        assertThat(who.apply(new Quorum(2, 2, false), true).lacking()).contains("2 of them must sign a tag, and 1 can");
     }
 }
