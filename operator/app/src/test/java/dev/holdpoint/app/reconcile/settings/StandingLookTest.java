@@ -32,8 +32,8 @@ class StandingLookTest {
             assertThat(StandingLook.inForce(vain, later, world.ports()))
                     .isEqualTo(
                             "in force; the standing rule small-things never covers aws_db_instance, which holds data;"
-                                    + " the standing rule small-things never covers aws_ecs_servise, which is of a type that no"
-                                    + " catalog knows, unless another policy of the stack describes it");
+                                    + " the standing rule small-things never covers aws_ecs_servise, which is of a type that is"
++ " not in the catalog, unless another policy of the stack describes it");
         }
     }
 }
