@@ -34,7 +34,7 @@ import picocli.CommandLine;
 class ForgeApprovalTest extends OnGitea {
     private static final ApplyGate.Opening GO = new ApplyGate.Opening.Go(1, 1);
     private static final ApplyGate.Opening NO_APPROVAL =
-            new ApplyGate.Opening.Stop("the votes do not amount to an approval any more");
+            new ApplyGate.Opening.Stop("the change no longer has the required approvals");
 
     private static Consumer<HasMetadata> quorum(int approvals, int signedTags) {
         return settings -> {

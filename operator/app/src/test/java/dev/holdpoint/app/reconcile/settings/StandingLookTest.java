@@ -33,7 +33,7 @@ class StandingLookTest {
                     .isEqualTo(
                             "in force; the standing rule small-things never covers aws_db_instance, which holds data;"
                                     + " the standing rule small-things never covers aws_ecs_servise, which is of a type that is"
-+ " not in the catalog, unless another policy of the stack describes it");
+                                    + " not in the catalog, unless another policy of the stack describes it");
         }
     }
 }
