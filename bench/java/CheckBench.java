@@ -2,13 +2,13 @@ import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import dev.holdpoint.app.adapter.catalog.CatalogFiles;
 import dev.holdpoint.app.adapter.engine.PlanJson;
-import dev.holdpoint.app.derive.SettingsTerms;
+import dev.holdpoint.app.derive.EffectivePolicies;
 import dev.holdpoint.app.review.Redactor;
 import dev.holdpoint.core.plan.PlanReading;
 import dev.holdpoint.core.verdict.Verdict;
 import dev.holdpoint.core.verdict.catalog.Catalog;
 import dev.holdpoint.core.verdict.check.Checks;
-import dev.holdpoint.core.verdict.evidence.Case;
+import dev.holdpoint.core.verdict.evidence.CheckInput;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.management.ManagementFactory;
@@ -74,7 +74,7 @@ final class CheckBench {
                 throw new IllegalStateException("what is measured is no plan");
             }
             // New ones each time, as for each plan: they remember the documents that were read.
-            Case seen = Case.of(read, SettingsTerms.of(Optional.empty(), List.of(), Map.of(), CATALOG));
+            CheckInput seen = CheckInput.of(read, EffectivePolicies.of(Optional.empty(), List.of(), Map.of(), CATALOG));
             return Redactor.of(seen).verdict(Checks.judge(seen));
         }
     }

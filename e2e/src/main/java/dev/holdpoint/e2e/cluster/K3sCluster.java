@@ -50,7 +50,7 @@ public final class K3sCluster implements LocalCluster {
     }
 
     @Override
-    public void up(Installation installation) {
+    public void up(ClusterInstallation installation) {
         if (status().running()) {
             installation.surround(this);
             installation.prepare(this);

@@ -19,11 +19,11 @@ public interface LocalCluster {
      *
      * @param installation surrounds and prepares the cluster while it starts; does so on a running cluster as well
      */
-    void up(Installation installation);
+    void up(ClusterInstallation installation);
 
     /** The same with nothing done beside it. */
     default void up() {
-        up(Installation.NOTHING);
+        up(ClusterInstallation.NOTHING);
     }
 
     /** Stops all that was started and removes its mounts, interfaces and addresses; on a stopped cluster a no-op. */

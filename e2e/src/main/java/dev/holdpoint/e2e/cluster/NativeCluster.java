@@ -104,7 +104,7 @@ public final class NativeCluster implements LocalCluster {
     }
 
     @Override
-    public void up(Installation installation) {
+    public void up(ClusterInstallation installation) {
         exclusively(() -> {
             if (status().running()) {
                 installation.surround(this);
@@ -143,7 +143,7 @@ public final class NativeCluster implements LocalCluster {
                 .forEach(tools::binary);
     }
 
-    private void startWithNode(Installation installation) {
+    private void startWithNode(ClusterInstallation installation) {
         NodeRequirements.install(progress);
         progress.say("the kubelet writes the kernel settings " + Sysctls.names()
                 + " and files in /var/lib/kubelet; `dev down` puts the settings back");

@@ -1,6 +1,6 @@
 package dev.holdpoint.e2e.demo;
 
-import dev.holdpoint.app.adapter.seal.HybridSeal;
+import dev.holdpoint.app.adapter.seal.HybridCipher;
 import dev.holdpoint.e2e.aws.FakeAws;
 import dev.holdpoint.e2e.aws.LinkedMirror;
 import dev.holdpoint.e2e.cluster.Command;
@@ -16,12 +16,12 @@ import java.time.Duration;
 final class Accident {
     private static final int REFUSED = 4;
 
-    private final Site site;
+    private final DemoSite site;
     private final Show show;
-    private final Agent agent;
+    private final DemoAgent agent;
     private final Kube admin;
 
-    Accident(Site site, Show show, Agent agent, Kube admin) {
+    Accident(DemoSite site, Show show, DemoAgent agent, Kube admin) {
         this.site = site;
         this.show = show;
         this.agent = agent;
@@ -115,6 +115,6 @@ final class Accident {
     /** What {@code state pull} would print: the bytes of the current version, read by the platform's administrator, who keeps the key. */
     private String registeredState() {
         String key = TextFile.readIfThere(StatesKey.in(site.people())).orElseThrow();
-        return StateBytes.current(admin, HybridSeal.of(key, ""));
+        return DemoState.current(admin, HybridCipher.of(key, ""));
     }
 }

@@ -15,11 +15,11 @@ final class Attacks {
     private static final String AGENTS = "holdpoint-agents";
     private static final String STATE = "holdpoint-state";
 
-    private final Site site;
+    private final DemoSite site;
     private final Show show;
-    private final Agent agent;
+    private final DemoAgent agent;
 
-    Attacks(Site site, Show show, Agent agent) {
+    Attacks(DemoSite site, Show show, DemoAgent agent) {
         this.site = site;
         this.show = show;
         this.agent = agent;

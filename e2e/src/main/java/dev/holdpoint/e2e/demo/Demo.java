@@ -10,19 +10,19 @@ import java.time.Instant;
  * it happened: in Git, in the API server, in the state.
  */
 public final class Demo {
-    private final Site site;
+    private final DemoSite site;
     private final Show show;
-    private final Agent agent;
+    private final DemoAgent agent;
     private final Kube admin;
     private final Reviewers reviewers;
     private final Script script;
     private final ChangeWatch changes;
 
-    public Demo(Site site, Show show) {
+    public Demo(DemoSite site, Show show) {
         this.site = site;
         this.show = show;
         this.admin = Kube.by(site.kubectl(), site.cluster().adminKubeconfig());
-        this.agent = Agent.of(site, admin);
+        this.agent = DemoAgent.of(site, admin);
         this.reviewers = new Reviewers(site, show);
         this.script = Script.of(admin);
         this.changes = new ChangeWatch(admin, show);

@@ -86,7 +86,7 @@ public final class DemoCommand implements Callable<Integer> {
         installation.install(cluster);
         Show show = new Show(out);
         Path folder = cache.folder("clusters", name, "demo");
-        Site site = Site.of(cluster, installation, tools, root.resolve("holdpoint"), folder, aws);
+        DemoSite site = DemoSite.of(cluster, installation, tools, root.resolve("holdpoint"), folder, aws);
         int failures = example.map(
                         shop -> new ExampleDemo(site, shop, new ExistingState(root, cache, progress), show).play())
                 .orElseGet(() -> new Demo(site, show).play());

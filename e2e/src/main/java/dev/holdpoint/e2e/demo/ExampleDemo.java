@@ -23,10 +23,10 @@ public final class ExampleDemo {
     private static final String ROOT = "live/prod/main.tf";
     private static final Pattern MEMORY = Pattern.compile("memory_mb = (\\d+)");
 
-    private final Site site;
+    private final DemoSite site;
     private final Show show;
     private final Kube admin;
-    private final Agent agent;
+    private final DemoAgent agent;
     private final Reviewers reviewers;
     private final ChangeWatch changes;
     private final GiteaServer gitea;
@@ -34,11 +34,11 @@ public final class ExampleDemo {
     private final String password;
     private final Map<String, String> pullRequests = new LinkedHashMap<>();
 
-    public ExampleDemo(Site site, ExampleShop shop, ExistingState existing, Show show) {
+    public ExampleDemo(DemoSite site, ExampleShop shop, ExistingState existing, Show show) {
         this.site = site;
         this.show = show;
         this.admin = Kube.by(site.kubectl(), site.cluster().adminKubeconfig());
-        this.agent = Agent.of(site, admin);
+        this.agent = DemoAgent.of(site, admin);
         this.reviewers = new Reviewers(site, show);
         this.changes = new ChangeWatch(admin, show);
         this.gitea = shop.gitea(site.cluster());

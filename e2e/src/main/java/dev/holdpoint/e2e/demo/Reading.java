@@ -3,7 +3,7 @@ package dev.holdpoint.e2e.demo;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.holdpoint.app.port.Seal;
+import dev.holdpoint.app.port.Cipher;
 import dev.holdpoint.e2e.cluster.TextFile;
 import dev.holdpoint.e2e.install.StatesKey;
 import java.io.UncheckedIOException;
@@ -18,11 +18,11 @@ final class Reading {
     private static final String NAMES =
             "{{range .items}}{{.metadata.name}}:{{range $name, $value := .data}} {{$name}}{{end}}{{\"\\n\"}}{{end}}";
 
-    private final Site site;
+    private final DemoSite site;
     private final Show show;
     private final Kube agent;
 
-    Reading(Site site, Show show, Kube agent) {
+    Reading(DemoSite site, Show show, Kube agent) {
         this.site = site;
         this.show = show;
         this.agent = agent;
@@ -36,7 +36,7 @@ final class Reading {
         List<byte[]> found = values("-A");
         show.check(
                 "agent reads every Secret, and finds no state that it could open",
-                values("-n", "holdpoint-state").stream().allMatch(Seal::isClosed));
+                values("-n", "holdpoint-state").stream().allMatch(Cipher::isClosed));
         if (site.aws().isPresent()) {
             show.check(
                     "nor a key, nor a password for Git: they are closed by a key in the cloud's KMS",

@@ -7,19 +7,19 @@ import java.util.Map;
 
 /** People with a clone and a key. They never touch the cluster. */
 final class Reviewers {
-    private final Site site;
+    private final DemoSite site;
     private final Show show;
-    private final Map<String, Clone> clones = new HashMap<>();
+    private final Map<String, DemoClone> clones = new HashMap<>();
 
-    Reviewers(Site site, Show show) {
+    Reviewers(DemoSite site, Show show) {
         this.site = site;
         this.show = show;
     }
 
-    private Clone clone(String person) {
+    private DemoClone clone(String person) {
         return clones.computeIfAbsent(
                 person,
-                name -> Clone.of(
+                name -> DemoClone.of(
                         site.gitUrl().replace("https://", "https://" + name + ":" + site.password(name) + "@"),
                         site.cluster().authority().certificateFile(),
                         site.folder().resolve("clone-" + name),
@@ -41,13 +41,13 @@ final class Reviewers {
 
     /** A file as it is on the base branch now. */
     String onMain(String path) {
-        Clone clone = clone("ada");
+        DemoClone clone = clone("ada");
         clone.git("fetch", "-q", "origin");
         return clone.show("refs/remotes/origin/main", path);
     }
 
     String review(String person, String change) {
-        Clone clone = clone(person);
+        DemoClone clone = clone(person);
         clone.git("fetch", "-q", "origin", "+refs/heads/" + branch(change) + ":refs/remotes/origin/" + branch(change));
         return clone.show("refs/remotes/origin/" + branch(change), folder(change) + "REVIEW.md");
     }
@@ -55,7 +55,7 @@ final class Reviewers {
     /** {@code holdpoint approve}, which types what plain git could. */
     void approve(String person, String change) {
         review(person, change);
-        Clone clone = clone(person);
+        DemoClone clone = clone(person);
         String template = clone.show("refs/remotes/origin/" + branch(change), folder(change) + "APPROVE.txt");
         String digits = line(template, "Plan-SHA256: ").substring(0, 12);
         Command.Result result = Command.of(
@@ -82,8 +82,8 @@ final class Reviewers {
 
     /** Somebody writes another person's name on a tag and signs it with a key of their own. */
     String forge(String who, String name, String change) {
-        Clone clone = clone("ada");
-        Person forger = site.person(who);
+        DemoClone clone = clone("ada");
+        DemoPerson forger = site.person(who);
         review("ada", change);
         String filled = filled(clone, change);
         clone.git("config", "user.signingkey", forger.key().toString());
@@ -96,7 +96,7 @@ final class Reviewers {
 
     /** A vote whose body names another round. */
     String wrongRound(String person, String change) {
-        Clone clone = clone(person);
+        DemoClone clone = clone(person);
         review(person, change);
         String filled = filled(clone, change).replace("\nRound: 1\n", "\nRound: 2\n");
         String tag = "holdpoint/holdpoint-agents/" + change + "/r1/" + person + "/9";
@@ -105,13 +105,13 @@ final class Reviewers {
         return tag;
     }
 
-    private static String filled(Clone clone, String change) {
+    private static String filled(DemoClone clone, String change) {
         return clone.show("refs/remotes/origin/" + branch(change), folder(change) + "APPROVE.txt")
                 .replace("Decision:\n", "Decision: approve\n");
     }
 
     void merged(String change) {
-        Clone clone = clone("ada");
+        DemoClone clone = clone("ada");
         clone.git("fetch", "-q", "--prune", "origin");
         String log = clone.git("log", "-1", "--format=%h %an%n%n%B", "origin/main");
         show.typed("ada", "git log -1 origin/main", log);
@@ -128,7 +128,7 @@ final class Reviewers {
     }
 
     void verifyLedger(String head) {
-        Clone clone = clone("ada");
+        DemoClone clone = clone("ada");
         clone.git("fetch", "-q", "origin");
         Path folder = clone.folder();
         Command.Result result = Command.of(

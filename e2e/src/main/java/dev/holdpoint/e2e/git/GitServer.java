@@ -76,7 +76,7 @@ public final class GitServer implements AutoCloseable {
     }
 
     /** Who asks. */
-    private record Caller(String user, Role role) {}
+    private record Caller(String user, GitRole role) {}
 
     private void handle(HttpExchange exchange) throws IOException {
         try (exchange) {

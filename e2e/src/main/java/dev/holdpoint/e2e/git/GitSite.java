@@ -55,7 +55,7 @@ public final class GitSite {
     }
 
     /** Makes the user, or takes the one that is there; returns the password. */
-    public String user(String name, Role role) {
+    public String user(String name, GitRole role) {
         checked(name);
         String password = password(name);
         edit(settings -> settings.setProperty("user." + name, role.name() + " " + hash(password)));
@@ -95,13 +95,13 @@ public final class GitSite {
     }
 
     /** The role of a user who gives the right password. */
-    Optional<Role> login(String name, String password) {
+    Optional<GitRole> login(String name, String password) {
         String[] entry = settings().getProperty("user." + name, "").split(" ");
         boolean right = entry.length == 2
                 && MessageDigest.isEqual(
                         entry[1].getBytes(StandardCharsets.US_ASCII),
                         hash(password).getBytes(StandardCharsets.US_ASCII));
-        return right ? Optional.of(Role.valueOf(entry[0])) : Optional.empty();
+        return right ? Optional.of(GitRole.valueOf(entry[0])) : Optional.empty();
     }
 
     private String password(String name) {

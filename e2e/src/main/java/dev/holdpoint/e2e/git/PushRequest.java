@@ -51,7 +51,7 @@ record PushRequest(List<PushCommand> commands, String capabilities) {
     }
 
     /** The objections of a role, by ref. */
-    Map<String, String> objections(Role role, String baseBranch) {
+    Map<String, String> objections(GitRole role, String baseBranch) {
         Map<String, String> objections = new LinkedHashMap<>();
         commands.forEach(
                 command -> role.objection(command, baseBranch).ifPresent(why -> objections.put(command.ref(), why)));

@@ -22,7 +22,7 @@ import java.util.List;
  */
 final class ClassArchive {
     private static final Duration PATIENCE = Duration.ofMinutes(3);
-    private static final String REHEARSAL = "dev.holdpoint.app.main.Rehearsal";
+    private static final String REHEARSAL = "dev.holdpoint.app.main.CdsTraining";
 
     private final Cache cache;
     private final Progress progress;

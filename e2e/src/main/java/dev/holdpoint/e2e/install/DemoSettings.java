@@ -11,7 +11,7 @@ import dev.holdpoint.app.settings.CanonicalSettings;
 import dev.holdpoint.core.approval.SettingsDocument;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.e2e.cluster.TextFile;
-import dev.holdpoint.e2e.demo.Person;
+import dev.holdpoint.e2e.demo.DemoPerson;
 import io.fabric8.kubernetes.client.CustomResource;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.io.IOException;
@@ -108,12 +108,12 @@ final class DemoSettings {
                         .toList()
                 : List.of("ada");
         for (String name : signers) {
-            signatures.add(signature(Person.in(people, name), canonical));
+            signatures.add(signature(DemoPerson.in(people, name), canonical));
         }
         set(object, "signatures", signatures);
     }
 
-    private static String signature(Person person, byte[] canonical) {
+    private static String signature(DemoPerson person, byte[] canonical) {
         try {
             Path file = Files.createTempFile("holdpoint-settings", ".json");
             try {

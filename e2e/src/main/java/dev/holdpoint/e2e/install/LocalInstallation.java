@@ -10,20 +10,20 @@ import dev.holdpoint.e2e.aws.Moto;
 import dev.holdpoint.e2e.aws.ProviderHash;
 import dev.holdpoint.e2e.cluster.Beside;
 import dev.holdpoint.e2e.cluster.Cache;
+import dev.holdpoint.e2e.cluster.ClusterInstallation;
 import dev.holdpoint.e2e.cluster.Daemons;
 import dev.holdpoint.e2e.cluster.Digest;
 import dev.holdpoint.e2e.cluster.FileTree;
 import dev.holdpoint.e2e.cluster.GoTool;
 import dev.holdpoint.e2e.cluster.GoTools;
-import dev.holdpoint.e2e.cluster.Installation;
 import dev.holdpoint.e2e.cluster.LocalCluster;
 import dev.holdpoint.e2e.cluster.Pods;
 import dev.holdpoint.e2e.cluster.Progress;
 import dev.holdpoint.e2e.cluster.TextFile;
-import dev.holdpoint.e2e.demo.Person;
+import dev.holdpoint.e2e.demo.DemoPerson;
+import dev.holdpoint.e2e.git.GitRole;
 import dev.holdpoint.e2e.git.GitServerMain;
 import dev.holdpoint.e2e.git.GitSite;
-import dev.holdpoint.e2e.git.Role;
 import dev.holdpoint.e2e.image.EngineProgram;
 import dev.holdpoint.e2e.image.Images;
 import dev.holdpoint.e2e.image.ProviderImage;
@@ -41,7 +41,7 @@ import java.util.Optional;
  * Holdpoint on a local cluster as an installer would put it there: with the installer's own certificate, from the
  * manifests, in their documented order. Besides it makes what a platform has already: a Git server, people with keys.
  */
-public final class LocalInstallation implements Installation {
+public final class LocalInstallation implements ClusterInstallation {
     private static final int GIT_PORT = 8418;
     private static final String STACK = "shop";
     private static final String REPOSITORY = "infra";
@@ -251,16 +251,16 @@ public final class LocalInstallation implements Installation {
         Path folder = gitFolder();
         GitSite site = GitSite.make(
                 folder, "main", cluster.authority(), List.of(cluster.nodeAddress(), "127.0.0.1", "localhost"));
-        site.user("operator", Role.OPERATOR);
-        site.user("attestor", Role.ATTESTOR);
-        site.user("reader", Role.READER);
+        site.user("operator", GitRole.OPERATOR);
+        site.user("attestor", GitRole.ATTESTOR);
+        site.user("reader", GitRole.READER);
         PEOPLE.forEach(person -> {
-            site.user(person, Role.PERSON);
-            Person.in(people(), person);
+            site.user(person, GitRole.PERSON);
+            DemoPerson.in(people(), person);
         });
-        Person.in(people(), "operator");
-        Person.in(people(), "attestor");
-        Seed.fill(site.repository(REPOSITORY), Person.in(people(), "ada"), estate());
+        DemoPerson.in(people(), "operator");
+        DemoPerson.in(people(), "attestor");
+        Seed.fill(site.repository(REPOSITORY), DemoPerson.in(people(), "ada"), estate());
         GitServerMain.start(guests(), folder, GIT_PORT, cluster.nodeAddress());
     }
 
@@ -334,13 +334,13 @@ public final class LocalInstallation implements Installation {
     private Map<String, String> texts(LocalCluster cluster, Images.Imported images) {
         Map<String, String> values = new HashMap<>();
         PEOPLE.forEach(person -> values.put(
-                person, DemoSettings.scalar(Person.in(people(), person).publicKey())));
+                person, DemoSettings.scalar(DemoPerson.in(people(), person).publicKey())));
         values.put(
                 "operatorKey",
-                DemoSettings.scalar(Person.in(people(), "operator").publicKey()));
+                DemoSettings.scalar(DemoPerson.in(people(), "operator").publicKey()));
         values.put(
                 "attestorKey",
-                DemoSettings.scalar(Person.in(people(), "attestor").publicKey()));
+                DemoSettings.scalar(DemoPerson.in(people(), "attestor").publicKey()));
         values.put("added", DemoSettings.scalar(keysAdded()));
         values.put("gitUrl", DemoSettings.scalar(repositoryUrl(cluster)));
         values.put("ca", DemoSettings.scalar(cluster.authority().certificateFile()));

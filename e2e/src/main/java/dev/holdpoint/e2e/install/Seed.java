@@ -3,7 +3,7 @@ package dev.holdpoint.e2e.install;
 import dev.holdpoint.e2e.cluster.Command;
 import dev.holdpoint.e2e.cluster.FileTree;
 import dev.holdpoint.e2e.cluster.TextFile;
-import dev.holdpoint.e2e.demo.Person;
+import dev.holdpoint.e2e.demo.DemoPerson;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -24,7 +24,7 @@ final class Seed {
      *
      * @param estate folder of the resources with an estate that goes before the usual one
      */
-    static void fill(Path bare, Person person, String estate) {
+    static void fill(Path bare, DemoPerson person, String estate) {
         if (Command.of("git", "--git-dir", bare.toString(), "rev-parse", "-q", "--verify", "refs/heads/main")
                 .attempt()
                 .ok()) {

@@ -13,11 +13,11 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /** The rules as objects of the API. */
 @ExtendWith(ClusterExtension.class)
 class ApiProfileTest implements AttackSuite {
-    private static Scene scene;
+    private static AttackSetup scene;
 
     @BeforeAll
     static void estate(TestCluster test) {
-        scene = Scene.open(test);
+        scene = AttackSetup.open(test);
     }
 
     @AfterAll
@@ -44,7 +44,7 @@ class ApiProfileTest implements AttackSuite {
     }
 
     @Override
-    public Scene scene() {
+    public AttackSetup scene() {
         return scene;
     }
 }

@@ -13,7 +13,7 @@ import java.util.Optional;
  * One line of the table in {@code e2e/attacks}: who sends which request, and which rule denies it.
  *
  * @param attack what the attacker wants, in a few words; unique
- * @param who {@link Scene#client}
+ * @param who {@link AttackSetup#client}
  * @param as a user name to impersonate, or null
  * @param request method and path; {@code ${…}} stands for what the scene knows
  * @param type of a patch: merge, json, strategic, apply

@@ -10,7 +10,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Everything in {@code e2e/attacks}, on one API server. */
 interface AttackSuite {
-    Scene scene();
+    AttackSetup scene();
 
     static List<Attack> attacks() {
         return AttackTable.attacks();

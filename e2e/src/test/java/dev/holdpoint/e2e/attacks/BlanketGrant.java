@@ -35,7 +35,7 @@ final class BlanketGrant {
     }
 
     /** Does something while it stands and R3 denies {@link #start} for it; before and after, that passes. */
-    static void during(Scene scene, Runnable meanwhile) {
+    static void during(AttackSetup scene, Runnable meanwhile) {
         assertThat(scene.send(start())).matches(Answer::passed, "passed");
         scene.cluster().admin().resource(EVERYWHERE).create();
         try {
@@ -47,7 +47,7 @@ final class BlanketGrant {
         Wait.until("the grant counts again", SOON, () -> scene.send(start()).passed());
     }
 
-    static void awaitDenial(Scene scene) {
+    static void awaitDenial(AttackSetup scene) {
         Wait.until(
                 "rule R3 sees that everything is granted",
                 SOON,

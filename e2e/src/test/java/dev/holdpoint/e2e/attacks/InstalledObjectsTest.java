@@ -38,7 +38,7 @@ class InstalledObjectsTest {
     @Test
     void nothing_that_was_installed_is_deleted_by_one_person(TestCluster test) throws IOException {
         SortedMap<String, TreeSet<String>> gone = new TreeMap<>();
-        try (Scene scene = Scene.open(test)) {
+        try (AttackSetup scene = AttackSetup.open(test)) {
             TestCluster here = scene.cluster();
             for (HasMetadata object : installed(here)) {
                 for (KubernetesClient who : List.of(here.admin(), here.installer())) {

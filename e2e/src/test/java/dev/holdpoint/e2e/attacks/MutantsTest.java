@@ -42,11 +42,11 @@ class MutantsTest {
     /** The sentence of R3 whose attack is a {@link BlanketGrant}, and no line of the table. */
     private static final int AGAINST_BLANKETS = 1;
 
-    private static Scene scene;
+    private static AttackSetup scene;
 
     @BeforeAll
     static void estate(TestCluster test) {
-        scene = Scene.open(test);
+        scene = AttackSetup.open(test);
     }
 
     @AfterAll

@@ -12,12 +12,12 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
         disabledReason = "an API server of an older Kubernetes is built: --full")
 class OlderKubernetesTest implements AttackSuite {
     private static TestCluster cluster;
-    private static Scene scene;
+    private static AttackSetup scene;
 
     @BeforeAll
     static void start() {
         cluster = TestCluster.onOlderKubernetes();
-        scene = Scene.open(cluster);
+        scene = AttackSetup.open(cluster);
     }
 
     @AfterAll
@@ -28,7 +28,7 @@ class OlderKubernetesTest implements AttackSuite {
     }
 
     @Override
-    public Scene scene() {
+    public AttackSetup scene() {
         return scene;
     }
 }

@@ -60,7 +60,7 @@ class PrunedRequestsTest {
         }
         AtomicInteger sent = new AtomicInteger();
         var stumbled = ConcurrentHashMap.<String>newKeySet();
-        try (Scene scene = Scene.open(test)) {
+        try (AttackSetup scene = AttackSetup.open(test)) {
             all.parallelStream()
                     .forEach(attack -> scene.pruned(attack).map(scene::send).forEach(answer -> {
                         sent.incrementAndGet();
@@ -75,7 +75,7 @@ class PrunedRequestsTest {
     @Test
     void nor_over_what_an_old_object_never_had(TestCluster test) {
         List<String> stumbled = new ArrayList<>();
-        try (Scene scene = Scene.open(test)) {
+        try (AttackSetup scene = AttackSetup.open(test)) {
             for (String object : BARE) {
                 for (String request : List.of("DELETE " + object, "PATCH " + object, "PATCH " + object + "/status")) {
                     for (String who : List.of("masters", "ada", "controller")) {
@@ -99,7 +99,7 @@ class PrunedRequestsTest {
                 .filter(one -> one.attack().equals(name))
                 .findFirst()
                 .orElseThrow();
-        try (Scene scene = Scene.open(test)) {
+        try (AttackSetup scene = AttackSetup.open(test)) {
             Answer answer = scene.send(attack);
             assertThat(answer.text()).containsPattern(STUMBLED).contains("holdpoint/S1: ");
             assertThat(stumbled(answer)).isEmpty();

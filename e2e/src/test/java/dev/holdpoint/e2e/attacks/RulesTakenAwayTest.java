@@ -36,12 +36,12 @@ class RulesTakenAwayTest {
     private static final long SEED = Seeds.ofCommit();
     private static final int SAMPLE = 6;
 
-    private static Scene scene;
+    private static AttackSetup scene;
     private static Removal rules;
 
     @BeforeAll
     static void estate(TestCluster test) {
-        scene = Scene.open(test);
+        scene = AttackSetup.open(test);
         rules = new Removal(test);
     }
 

@@ -38,13 +38,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 @OnlyInFull
 class StaticProfileTest implements AttackSuite {
     private static TestCluster cluster;
-    private static Scene scene;
+    private static AttackSetup scene;
 
     @BeforeAll
     static void start() {
         ClusterExtension.trouble(false).ifPresent(why -> assumeTrue(false, why));
         cluster = TestCluster.withStaticRules();
-        scene = Scene.open(cluster);
+        scene = AttackSetup.open(cluster);
     }
 
     @AfterAll
@@ -55,7 +55,7 @@ class StaticProfileTest implements AttackSuite {
     }
 
     @Override
-    public Scene scene() {
+    public AttackSetup scene() {
         return scene;
     }
 

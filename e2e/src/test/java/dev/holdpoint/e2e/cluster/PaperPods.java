@@ -8,12 +8,12 @@ import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.app.adapter.kube.KubeGrants;
 import dev.holdpoint.app.adapter.kube.KubeRuns;
 import dev.holdpoint.app.adapter.kube.OwnJobs;
-import dev.holdpoint.app.port.Desk;
 import dev.holdpoint.app.port.Grants;
 import dev.holdpoint.app.port.Installation;
+import dev.holdpoint.app.port.RunEndpoint;
 import dev.holdpoint.app.port.RunKind;
 import dev.holdpoint.app.port.RunLabels;
-import dev.holdpoint.app.port.RunOrder;
+import dev.holdpoint.app.port.RunRequest;
 import dev.holdpoint.core.digest.Sha256;
 import io.fabric8.kubernetes.api.model.BindingBuilder;
 import io.fabric8.kubernetes.api.model.DeletionPropagation;
@@ -159,8 +159,8 @@ public final class PaperPods {
     public String start(String stack) {
         String change = UUID.randomUUID().toString();
         new KubeGrants(client(role("attestor"))).write(new Grants.Grant(change, stack, 1, PLAN));
-        Desk desk = new Desk(Desk.OPERATOR, URI.create("https://127.0.0.1:8443"), digest("a key"));
-        RunOrder order = order(RunKind.APPLY, stack, change, 1);
+        RunEndpoint desk = new RunEndpoint(RunEndpoint.OPERATOR, URI.create("https://127.0.0.1:8443"), digest("a key"));
+        RunRequest order = order(RunKind.APPLY, stack, change, 1);
         new KubeRuns(client(role("controller")), INSTALLATION, desk, new OwnJobs()).start(order);
         return change;
     }
@@ -179,7 +179,7 @@ public final class PaperPods {
     }
 
     /** What the controller would ask for. */
-    public static RunOrder order(RunKind kind, String stack, String changeUid, int attempt) {
+    public static RunRequest order(RunKind kind, String stack, String changeUid, int attempt) {
         ChangeRef change = new ChangeRef();
         change.namespace = "holdpoint-agents";
         change.name = "change";
@@ -195,9 +195,9 @@ public final class PaperPods {
         spec.accounts.plan = stack;
         spec.accounts.apply = stack;
         boolean apply = kind == RunKind.APPLY;
-        return new RunOrder(
+        return new RunRequest(
                 kind,
-                Desk.OPERATOR,
+                RunEndpoint.OPERATOR,
                 change,
                 stack,
                 spec,

@@ -4,15 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.holdpoint.app.adapter.kube.KubeSettings;
-import dev.holdpoint.app.adapter.seal.HybridSeal;
+import dev.holdpoint.app.adapter.seal.HybridCipher;
 import dev.holdpoint.app.cli.SettingsCommand;
 import dev.holdpoint.app.derive.CloudEnvironment;
 import dev.holdpoint.app.derive.SettingsInForce;
 import dev.holdpoint.app.derive.StackLock;
+import dev.holdpoint.app.port.Cipher;
 import dev.holdpoint.app.port.RunKind;
-import dev.holdpoint.app.port.Seal;
 import dev.holdpoint.app.settings.CanonicalSettings;
-import dev.holdpoint.app.settings.SettingsCourt;
+import dev.holdpoint.app.settings.SettingsVerifier;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.e2e.cluster.BareCluster;
 import dev.holdpoint.e2e.cluster.ClientIdentity;
@@ -21,7 +21,7 @@ import dev.holdpoint.e2e.cluster.GoTool;
 import dev.holdpoint.e2e.cluster.GoTools;
 import dev.holdpoint.e2e.cluster.Progress;
 import dev.holdpoint.e2e.cluster.TextFile;
-import dev.holdpoint.e2e.demo.Person;
+import dev.holdpoint.e2e.demo.DemoPerson;
 import dev.holdpoint.e2e.install.Release;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -54,7 +54,7 @@ class InstallPageTest {
     private Path folder;
 
     private BareCluster bare;
-    private Page page;
+    private DocPage page;
     private Terminal terminal;
     private Path admin;
     private Path installer;
@@ -64,7 +64,7 @@ class InstallPageTest {
         ClusterExtension.trouble(false).ifPresent(why -> assumeTrue(false, why));
         bare = BareCluster.start();
         Path helm = new GoTools(bare.root(), bare.cache(), new Progress(System.err, bare.cache())).binary(GoTool.HELM);
-        page = Page.of(bare.root(), "docs/install.md");
+        page = DocPage.of(bare.root(), "docs/install.md");
         terminal = Terminal.in(folder, bare.cluster().kubectl(), helm);
         admin = bare.cluster().adminKubeconfig();
         installer = bare.cluster().kubeconfig(Release.INSTALLER);
@@ -115,8 +115,8 @@ class InstallPageTest {
         return folder.resolve(name);
     }
 
-    private Person person(String name) {
-        return Person.in(folder, name);
+    private DemoPerson person(String name) {
+        return DemoPerson.in(folder, name);
     }
 
     /** The whole line of the file that ends in .pub, as the pages say. */
@@ -177,9 +177,9 @@ class InstallPageTest {
         try (KubernetesClient client = new KubernetesClientBuilder()
                 .withConfig(Config.fromKubeconfig(installer.toFile()))
                 .build()) {
-            SettingsCourt court = new SettingsCourt(new KubeSettings(client), new CanonicalSettings(), pin);
+            SettingsVerifier court = new SettingsVerifier(new KubeSettings(client), new CanonicalSettings(), pin);
             return switch (court.settings("shop", (kind, name) -> Optional.empty())) {
-                case SettingsCourt.Finding.InForce<SettingsInForce>(var found) -> {
+                case SettingsVerifier.Finding.InForce<SettingsInForce>(var found) -> {
                     assertThat(StackLock.of("shop", found.stack().getSpec()).entries())
                             .isEmpty();
                     assertThat(StackLock.downloaded(found.stack().getSpec(), "hashicorp/aws"))
@@ -194,7 +194,7 @@ class InstallPageTest {
                     }
                     yield found;
                 }
-                case SettingsCourt.Finding.Missing<SettingsInForce>(var why) -> throw new AssertionError(why);
+                case SettingsVerifier.Finding.Missing<SettingsInForce>(var why) -> throw new AssertionError(why);
             };
         }
     }
@@ -208,10 +208,10 @@ class InstallPageTest {
                 kubectl --kubeconfig=agent config set-credentials claude --token="$token"
                 kubectl --kubeconfig=agent config set-context --current --user=claude
                 """);
-        TextFile.write(file("change.yaml"), Page.of(bare.root(), "README.md").block("kind: InfrastructureChange"));
+        TextFile.write(file("change.yaml"), DocPage.of(bare.root(), "README.md").block("kind: InfrastructureChange"));
         assertThat(terminal.type(file("agent"), "kubectl create -f change.yaml"))
                 .contains("created");
-        terminal.type(installer, Page.of(bare.root(), "docs/state.md").inSentence("kubectl create quota"));
+        terminal.type(installer, DocPage.of(bare.root(), "docs/state.md").inSentence("kubectl create quota"));
     }
 
     private void network(String namespace) {
@@ -222,12 +222,12 @@ class InstallPageTest {
 
     /** docs/keys.md: what the first key closed opens when there is a second one. */
     private void keysOfStates() {
-        Page keys = Page.of(bare.root(), "docs/keys.md");
+        DocPage keys = DocPage.of(bare.root(), "docs/keys.md");
         String first = publicHalf(terminal.type(admin, keys.block("> states\n")));
-        byte[] closed = HybridSeal.of(states(), first).close(new byte[] {1}, "state");
+        byte[] closed = HybridCipher.of(states(), first).close(new byte[] {1}, "state");
         String second = publicHalf(terminal.type(admin, keys.block(">> states")));
         assertThat(second).isNotEqualTo(first);
-        Seal both = HybridSeal.of(states(), second);
+        Cipher both = HybridCipher.of(states(), second);
         assertThat(both.open(closed, "state")).containsExactly(1);
         assertThat(both.open(both.close(new byte[] {2}, "state"), "state")).containsExactly(2);
     }
@@ -256,7 +256,7 @@ class InstallPageTest {
 
     /** {@code values.yaml} is what the upgrade was made with. */
     private void peopleSignForIt() {
-        Page releases = Page.of(bare.root(), "docs/releases.md");
+        DocPage releases = DocPage.of(bare.root(), "docs/releases.md");
         String shown = releases.block("helm template");
         terminal.type(installer, shown.lines().findFirst().orElseThrow());
         String printed = holdpoint(releases.commands("helm template").getFirst(), "ada");
@@ -276,7 +276,7 @@ class InstallPageTest {
     }
 
     private void peopleLiftAGuard() {
-        Page people = Page.of(bare.root(), "docs/two-people.md");
+        DocPage people = DocPage.of(bare.root(), "docs/two-people.md");
         String lifts = people.block("  lifts:").replaceFirst("(?s).*(?=  lifts:)", "");
         TextFile.write(
                 file("guard.yaml"),

@@ -1,19 +1,19 @@
 package dev.holdpoint.e2e.git;
 
-import static dev.holdpoint.e2e.git.Changes.creating;
-import static dev.holdpoint.e2e.git.Changes.deleting;
-import static dev.holdpoint.e2e.git.Changes.ofBranch;
-import static dev.holdpoint.e2e.git.Changes.ofFiles;
-import static dev.holdpoint.e2e.git.Changes.replacing;
+import static dev.holdpoint.e2e.git.GitChanges.creating;
+import static dev.holdpoint.e2e.git.GitChanges.deleting;
+import static dev.holdpoint.e2e.git.GitChanges.ofBranch;
+import static dev.holdpoint.e2e.git.GitChanges.ofFiles;
+import static dev.holdpoint.e2e.git.GitChanges.replacing;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.holdpoint.api.FileEditSpec;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.app.adapter.git.JGitRepository;
-import dev.holdpoint.app.intake.Built;
+import dev.holdpoint.app.intake.BaseBranch;
+import dev.holdpoint.app.intake.BuildResult;
 import dev.holdpoint.app.intake.ChangeBuilder;
-import dev.holdpoint.app.intake.Target;
 import dev.holdpoint.app.port.Refs;
 import dev.holdpoint.app.port.Stalled;
 import dev.holdpoint.core.approval.SignedCommit;
@@ -38,7 +38,7 @@ class ChangeBuilderTest {
     @BeforeEach
     void start(@TempDir Path folder) {
         scene = new GitScene(folder);
-        repository = scene.repository(Role.OPERATOR);
+        repository = scene.repository(GitRole.OPERATOR);
         builder = new ChangeBuilder(repository, scene.operator.ident());
     }
 
@@ -48,22 +48,22 @@ class ChangeBuilderTest {
         scene.close();
     }
 
-    private Built build(InfrastructureChange change) {
+    private BuildResult build(InfrastructureChange change) {
         Refs refs = repository.fetch();
-        return builder.build(change, Target.head("main", refs, STACK), refs);
+        return builder.build(change, BaseBranch.head("main", refs, STACK), refs);
     }
 
-    private Built.Ready ready(InfrastructureChange change) {
+    private BuildResult.Ready ready(InfrastructureChange change) {
         return switch (build(change)) {
-            case Built.Ready ready -> ready;
-            case Built.Refused(var findings) -> throw new AssertionError("refused: " + findings);
+            case BuildResult.Ready ready -> ready;
+            case BuildResult.Refused(var findings) -> throw new AssertionError("refused: " + findings);
         };
     }
 
     private void refuses(String rule, InfrastructureChange change) {
         assertThat(build(change))
                 .isInstanceOfSatisfying(
-                        Built.Refused.class,
+                        BuildResult.Refused.class,
                         refused -> assertThat(refused.findings())
                                 .extracting(EditFinding::rule)
                                 .contains(rule));
@@ -82,7 +82,7 @@ class ChangeBuilderTest {
 
     @Test
     void inline_edits_become_one_commit_on_the_head_of_the_base_branch() {
-        Built.Ready ready = ready(ofFiles(
+        BuildResult.Ready ready = ready(ofFiles(
                 creating("infra/shop/new.tf", "new\n"),
                 replacing("infra/shop/main.tf", "replaced\n"),
                 deleting("infra/shop/variables.tf")));
@@ -138,15 +138,15 @@ class ChangeBuilderTest {
     @Test
     void built_again_on_the_recorded_base_it_is_the_same_commit_though_the_branch_moved() {
         InfrastructureChange change = ofFiles(replacing("infra/shop/main.tf", "replaced\n"));
-        Built.Ready first = ready(change);
+        BuildResult.Ready first = ready(change);
         scene.put("infra/shop/main.tf", "moved on\n");
         scene.commit("Moved");
         scene.git("push", "-q", "origin", "main");
         Refs refs = repository.fetch();
-        Built again = builder.build(change, new Target("main", first.base(), STACK), refs);
+        BuildResult again = builder.build(change, new BaseBranch("main", first.base(), STACK), refs);
         assertThat(again)
                 .isInstanceOfSatisfying(
-                        Built.Ready.class,
+                        BuildResult.Ready.class,
                         ready ->
                                 assertThat(repository.write(ready.draft())).isEqualTo(repository.write(first.draft())));
     }
@@ -157,10 +157,10 @@ class ChangeBuilderTest {
         String base = ready(change).base();
         scene.git("commit", "-q", "--amend", "-m", "Rewritten");
         scene.force("main");
-        Built built = builder.build(change, new Target("main", base, STACK), repository.fetch());
+        BuildResult built = builder.build(change, new BaseBranch("main", base, STACK), repository.fetch());
         assertThat(built)
                 .isInstanceOfSatisfying(
-                        Built.Refused.class,
+                        BuildResult.Refused.class,
                         refused -> assertThat(refused.findings())
                                 .extracting(EditFinding::rule)
                                 .containsExactly("base-rewritten"));
@@ -168,7 +168,7 @@ class ChangeBuilderTest {
 
     @Test
     void a_base_branch_that_is_not_there_is_for_an_administrator() {
-        assertThatThrownBy(() -> Target.head("trunk", repository.fetch(), STACK))
+        assertThatThrownBy(() -> BaseBranch.head("trunk", repository.fetch(), STACK))
                 .isInstanceOf(Stalled.class);
     }
 
@@ -240,7 +240,7 @@ class ChangeBuilderTest {
         scene.put("README.md", "moved\n");
         String base = scene.commit("Moved elsewhere");
         scene.git("push", "-q", "origin", "main");
-        Built.Ready ready = ready(ofBranch("refs/heads/agents/work"));
+        BuildResult.Ready ready = ready(ofBranch("refs/heads/agents/work"));
         assertThat(ready.source()).contains(head);
         assertThat(ready.base()).isEqualTo(base);
         assertThat(ready.emails())
@@ -257,10 +257,10 @@ class ChangeBuilderTest {
         scene.put("infra/shop/new.tf", "newer\n");
         scene.commit("Two");
         agentBranch("work");
-        assertThat(ready(Changes.ofCommit(first)).source()).contains(first);
+        assertThat(ready(GitChanges.ofCommit(first)).source()).contains(first);
         scene.git("push", "-q", "origin", ":refs/heads/agents/work", first + ":refs/heads/elsewhere");
-        refuses("source-missing", Changes.ofCommit(first));
-        refuses("source-missing", Changes.ofCommit("1".repeat(40)));
+        refuses("source-missing", GitChanges.ofCommit(first));
+        refuses("source-missing", GitChanges.ofCommit("1".repeat(40)));
         refuses("source-missing", ofBranch("refs/heads/elsewhere"));
     }
 
@@ -274,12 +274,12 @@ class ChangeBuilderTest {
         scene.put("infra/shop/new.tf", "newer\n");
         String second = scene.commit("Two");
         agentBranch("work");
-        assertThat(ready(Changes.ofCommit("refs/heads/agents/work", first)).source())
+        assertThat(ready(GitChanges.ofCommit("refs/heads/agents/work", first)).source())
                 .contains(first);
-        assertThat(ready(Changes.ofCommit("refs/heads/agents/other", first)).source())
+        assertThat(ready(GitChanges.ofCommit("refs/heads/agents/other", first)).source())
                 .contains(first);
-        refuses("source-missing", Changes.ofCommit("refs/heads/agents/other", second));
-        refuses("source-missing", Changes.ofCommit("refs/heads/main", first));
+        refuses("source-missing", GitChanges.ofCommit("refs/heads/agents/other", second));
+        refuses("source-missing", GitChanges.ofCommit("refs/heads/main", first));
     }
 
     @Test

@@ -30,7 +30,7 @@ class CommitOracleTest {
     @BeforeEach
     void start(@TempDir Path folder) {
         scene = new GitScene(folder);
-        repository = scene.repository(Role.OPERATOR);
+        repository = scene.repository(GitRole.OPERATOR);
         base = repository.fetch().at("refs/heads/main").orElseThrow();
         scene.put(
                 "../signers",
@@ -101,7 +101,7 @@ class CommitOracleTest {
 
     @Test
     void the_same_draft_is_the_same_commit_from_any_cache() {
-        try (JGitRepository other = scene.repository(Role.READER)) {
+        try (JGitRepository other = scene.repository(GitRole.READER)) {
             other.fetch();
             assertThat(other.write(draft()))
                     .isEqualTo(repository.write(draft()))

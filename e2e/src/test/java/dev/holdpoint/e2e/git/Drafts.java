@@ -1,6 +1,6 @@
 package dev.holdpoint.e2e.git;
 
-import dev.holdpoint.app.intake.Operator;
+import dev.holdpoint.app.intake.OperatorIdentity;
 import dev.holdpoint.app.port.CommitDraft;
 import dev.holdpoint.app.port.CommitDraft.FileWrite;
 import java.nio.charset.StandardCharsets;
@@ -16,7 +16,7 @@ final class Drafts {
 
     private Drafts() {}
 
-    static CommitDraft on(String parent, Operator operator, Map<String, FileWrite> writes) {
+    static CommitDraft on(String parent, OperatorIdentity operator, Map<String, FileWrite> writes) {
         return new CommitDraft(
                 List.of(parent),
                 Optional.of(parent),

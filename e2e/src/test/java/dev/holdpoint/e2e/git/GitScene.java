@@ -2,7 +2,7 @@ package dev.holdpoint.e2e.git;
 
 import dev.holdpoint.app.adapter.git.GitRemote;
 import dev.holdpoint.app.adapter.git.JGitRepository;
-import dev.holdpoint.app.intake.Operator;
+import dev.holdpoint.app.intake.OperatorIdentity;
 import dev.holdpoint.app.port.CommitDraft;
 import dev.holdpoint.core.approval.SshPrivateKey;
 import dev.holdpoint.e2e.cluster.Authority;
@@ -31,7 +31,7 @@ final class GitScene implements AutoCloseable {
     /** Somebody's clone, with direct access to the server's disk. */
     final Path work;
 
-    final Operator operator;
+    final OperatorIdentity operator;
     private int caches;
 
     GitScene(Path folder) {
@@ -53,11 +53,11 @@ final class GitScene implements AutoCloseable {
         this.operator = operator(folder.resolve("operator"));
     }
 
-    static Operator operator(Path key) {
+    static OperatorIdentity operator(Path key) {
         Command.of("ssh-keygen", "-q", "-t", "ed25519", "-N", "", "-C", "operator", "-f", key.toString())
                 .run();
         try {
-            return new Operator(
+            return new OperatorIdentity(
                     new CommitDraft.Ident("Holdpoint", "operator@holdpoint.invalid"),
                     SshPrivateKey.parse(Files.readString(key)).orThrow());
         } catch (IOException e) {
@@ -77,11 +77,11 @@ final class GitScene implements AutoCloseable {
         }
     }
 
-    GitRemote.Credential credential(String user, Role role) {
+    GitRemote.Credential credential(String user, GitRole role) {
         return new GitRemote.Credential(user, site.user(user, role));
     }
 
-    GitRemote remote(Role role) {
+    GitRemote remote(GitRole role) {
         return new GitRemote(
                 url(),
                 Optional.of(pem()),
@@ -90,7 +90,7 @@ final class GitScene implements AutoCloseable {
                 GitRemote.Limits.USUAL);
     }
 
-    JGitRepository repository(Role role) {
+    JGitRepository repository(GitRole role) {
         return repository(remote(role));
     }
 

@@ -30,7 +30,7 @@ class GitServerTest {
         scene.close();
     }
 
-    private Command.Result push(Role role, String... refSpecs) {
+    private Command.Result push(GitRole role, String... refSpecs) {
         String user = role.name().toLowerCase(java.util.Locale.ROOT);
         String url = scene.url().replace("https://", "https://" + user + ":" + scene.site.user(user, role) + "@");
         List<String> words = new ArrayList<>(List.of("push", url));
@@ -38,14 +38,14 @@ class GitServerTest {
         return scene.tryGit(words.toArray(String[]::new));
     }
 
-    private void may(Role role, String... refSpecs) {
+    private void may(GitRole role, String... refSpecs) {
         Command.Result result = push(role, refSpecs);
         assertThat(result.ok())
                 .as("%s pushes %s: %s", role, List.of(refSpecs), result.output())
                 .isTrue();
     }
 
-    private void mayNot(Role role, String... refSpecs) {
+    private void mayNot(GitRole role, String... refSpecs) {
         String before = scene.git("ls-remote", scene.bare.toString());
         Command.Result result = push(role, refSpecs);
         assertThat(result.ok())
@@ -60,7 +60,7 @@ class GitServerTest {
 
     @Test
     void an_agent_pushes_below_agents_and_nowhere_else() {
-        may(Role.AGENT, "HEAD:refs/heads/agents/x");
+        may(GitRole.AGENT, "HEAD:refs/heads/agents/x");
         newCommit();
         for (String ref : List.of(
                 "refs/heads/main",
@@ -72,57 +72,58 @@ class GitServerTest {
                 "refs/tags/holdpoint/a/b/r1/ann",
                 "refs/tags/v1",
                 "refs/notes/x")) {
-            mayNot(Role.AGENT, "HEAD:" + ref);
+            mayNot(GitRole.AGENT, "HEAD:" + ref);
         }
-        mayNot(Role.AGENT, "HEAD:refs/heads/agents/x", "HEAD:refs/heads/main");
-        may(Role.AGENT, "+HEAD~1:refs/heads/agents/x");
-        may(Role.AGENT, ":refs/heads/agents/x");
+        mayNot(GitRole.AGENT, "HEAD:refs/heads/agents/x", "HEAD:refs/heads/main");
+        may(GitRole.AGENT, "+HEAD~1:refs/heads/agents/x");
+        may(GitRole.AGENT, ":refs/heads/agents/x");
     }
 
     @Test
     void the_operator_pushes_branches_of_changes_and_merges() {
-        may(Role.OPERATOR, "HEAD:refs/heads/holdpoint/a/b");
+        may(GitRole.OPERATOR, "HEAD:refs/heads/holdpoint/a/b");
         newCommit();
-        may(Role.OPERATOR, "HEAD:refs/heads/main", "+HEAD:refs/heads/holdpoint/a/b");
-        mayNot(Role.OPERATOR, "+HEAD~1:refs/heads/main");
-        mayNot(Role.OPERATOR, ":refs/heads/main");
-        mayNot(Role.OPERATOR, "HEAD:refs/heads/holdpoint-ledger");
-        mayNot(Role.OPERATOR, "HEAD:refs/heads/other");
-        mayNot(Role.OPERATOR, "HEAD:refs/tags/holdpoint/a/b/r1/ann");
+        may(GitRole.OPERATOR, "HEAD:refs/heads/main", "+HEAD:refs/heads/holdpoint/a/b");
+        mayNot(GitRole.OPERATOR, "+HEAD~1:refs/heads/main");
+        mayNot(GitRole.OPERATOR, ":refs/heads/main");
+        mayNot(GitRole.OPERATOR, "HEAD:refs/heads/holdpoint-ledger");
+        mayNot(GitRole.OPERATOR, "HEAD:refs/heads/other");
+        mayNot(GitRole.OPERATOR, "HEAD:refs/tags/holdpoint/a/b/r1/ann");
         scene.git("push", "-q", "origin", "HEAD:refs/tags/holdpoint/a/b/r1/ann");
-        may(Role.OPERATOR, ":refs/tags/holdpoint/a/b/r1/ann", ":refs/heads/holdpoint/a/b");
+        may(GitRole.OPERATOR, ":refs/tags/holdpoint/a/b/r1/ann", ":refs/heads/holdpoint/a/b");
     }
 
     @Test
     void the_attestor_pushes_the_ledger_which_only_grows() {
-        may(Role.ATTESTOR, "HEAD:refs/heads/holdpoint-ledger");
+        may(GitRole.ATTESTOR, "HEAD:refs/heads/holdpoint-ledger");
         newCommit();
-        may(Role.ATTESTOR, "HEAD:refs/heads/holdpoint-ledger");
-        mayNot(Role.ATTESTOR, "+HEAD~1:refs/heads/holdpoint-ledger");
-        mayNot(Role.ATTESTOR, ":refs/heads/holdpoint-ledger");
-        mayNot(Role.ATTESTOR, "HEAD:refs/heads/main");
-        mayNot(Role.ATTESTOR, "HEAD:refs/heads/holdpoint/a/b");
+        may(GitRole.ATTESTOR, "HEAD:refs/heads/holdpoint-ledger");
+        mayNot(GitRole.ATTESTOR, "+HEAD~1:refs/heads/holdpoint-ledger");
+        mayNot(GitRole.ATTESTOR, ":refs/heads/holdpoint-ledger");
+        mayNot(GitRole.ATTESTOR, "HEAD:refs/heads/main");
+        mayNot(GitRole.ATTESTOR, "HEAD:refs/heads/holdpoint/a/b");
     }
 
     @Test
     void people_vote_once_and_push_ordinary_branches() {
-        may(Role.PERSON, "HEAD:refs/tags/holdpoint/a/b/r1/ann", "HEAD:refs/heads/topic", "HEAD:refs/tags/v1");
+        may(GitRole.PERSON, "HEAD:refs/tags/holdpoint/a/b/r1/ann", "HEAD:refs/heads/topic", "HEAD:refs/tags/v1");
         newCommit();
-        mayNot(Role.PERSON, "+HEAD:refs/tags/holdpoint/a/b/r1/ann");
-        mayNot(Role.PERSON, ":refs/tags/holdpoint/a/b/r1/ann");
-        mayNot(Role.PERSON, "HEAD:refs/heads/holdpoint/a/b");
-        mayNot(Role.PERSON, "HEAD:refs/heads/holdpoint");
-        mayNot(Role.PERSON, "HEAD:refs/tags/holdpoint");
-        mayNot(Role.PERSON, "HEAD:refs/heads/holdpoint-ledger");
-        mayNot(Role.PERSON, "HEAD:refs/heads/agents/x");
-        may(Role.PERSON, "HEAD:refs/heads/main");
-        mayNot(Role.PERSON, "+HEAD~1:refs/heads/main");
+        mayNot(GitRole.PERSON, "+HEAD:refs/tags/holdpoint/a/b/r1/ann");
+        mayNot(GitRole.PERSON, ":refs/tags/holdpoint/a/b/r1/ann");
+        mayNot(GitRole.PERSON, "HEAD:refs/heads/holdpoint/a/b");
+        mayNot(GitRole.PERSON, "HEAD:refs/heads/holdpoint");
+        mayNot(GitRole.PERSON, "HEAD:refs/tags/holdpoint");
+        mayNot(GitRole.PERSON, "HEAD:refs/heads/holdpoint-ledger");
+        mayNot(GitRole.PERSON, "HEAD:refs/heads/agents/x");
+        may(GitRole.PERSON, "HEAD:refs/heads/main");
+        mayNot(GitRole.PERSON, "+HEAD~1:refs/heads/main");
     }
 
     @Test
     void a_reader_reads_and_pushes_nothing() {
-        mayNot(Role.READER, "HEAD:refs/heads/agents/x");
-        String url = scene.url().replace("https://", "https://reader:" + scene.site.user("reader", Role.READER) + "@");
+        mayNot(GitRole.READER, "HEAD:refs/heads/agents/x");
+        String url =
+                scene.url().replace("https://", "https://reader:" + scene.site.user("reader", GitRole.READER) + "@");
         Command.Result clone =
                 scene.tryGit("clone", "-q", url, scene.folder.resolve("clone").toString());
         assertThat(clone.ok()).as(clone.output()).isTrue();
@@ -131,7 +132,7 @@ class GitServerTest {
     @Test
     void without_a_password_nothing_is_read() {
         for (String who : List.of("", "nobody:x@", "reader:wrong@")) {
-            scene.site.user("reader", Role.READER);
+            scene.site.user("reader", GitRole.READER);
             Command.Result seen = scene.tryGit(
                     "-c",
                     "credential.helper=",
@@ -156,7 +157,7 @@ class GitServerTest {
 
     @Test
     void a_password_is_readable_by_its_owner_alone() throws java.io.IOException {
-        scene.site.user("ann", Role.PERSON);
+        scene.site.user("ann", GitRole.PERSON);
         for (String file : List.of("passwords/ann", "server.properties")) {
             assertThat(java.nio.file.Files.getPosixFilePermissions(
                             scene.site.folder().resolve(file)))
@@ -176,7 +177,7 @@ class GitServerTest {
             assertThat(GitServerMain.start(daemons, scene.site.folder(), port, "127.0.0.1"))
                     .isEqualTo(pid);
             String url =
-                    "https://reader:" + scene.site.user("reader", Role.READER) + "@127.0.0.1:" + port + "/infra.git";
+                    "https://reader:" + scene.site.user("reader", GitRole.READER) + "@127.0.0.1:" + port + "/infra.git";
             Wait.until(
                     "the daemon serves",
                     Duration.ofSeconds(60),

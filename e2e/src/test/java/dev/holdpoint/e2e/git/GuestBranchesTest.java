@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.holdpoint.app.adapter.git.GitRemote;
 import dev.holdpoint.app.adapter.git.JGitRepository;
 import dev.holdpoint.app.adapter.git.RefScope;
-import dev.holdpoint.app.port.Guest;
 import dev.holdpoint.app.port.Refs;
 import dev.holdpoint.app.port.Unavailable;
+import dev.holdpoint.app.port.UntrustedRef;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -55,7 +55,7 @@ class GuestBranchesTest {
                         scene.url(),
                         Optional.of(scene.pem()),
                         Optional.empty(),
-                        Optional.of(scene.credential("reader", Role.READER)),
+                        Optional.of(scene.credential("reader", GitRole.READER)),
                         SMALL),
                 scope);
     }
@@ -108,15 +108,15 @@ class GuestBranchesTest {
             }
             assertThat(waiting).isBetween(6, 9);
             assertThat(onDisk()).isLessThan(8 * MIB);
-            assertThat(repository.bring(seen, ref("agents/small"))).isEqualTo(new Guest.Here(honest));
-            assertThat(repository.bring(seen, ref("agents/large-0"))).isInstanceOf(Guest.Here.class);
+            assertThat(repository.bring(seen, ref("agents/small"))).isEqualTo(new UntrustedRef.Here(honest));
+            assertThat(repository.bring(seen, ref("agents/large-0"))).isInstanceOf(UntrustedRef.Here.class);
         }
     }
 
     /** Refused is only who is too much alone: for want of room beside others a change waits. */
     private static boolean waits(JGitRepository repository, Refs seen, String ref) {
         try {
-            assertThat(repository.bring(seen, ref)).isInstanceOf(Guest.Here.class);
+            assertThat(repository.bring(seen, ref)).isInstanceOf(UntrustedRef.Here.class);
             return false;
         } catch (Unavailable e) {
             assertThat(e).hasMessageContaining("Delete old ones");
@@ -147,11 +147,11 @@ class GuestBranchesTest {
         push("agents/large", 3 * MIB);
         try (JGitRepository repository = open(RefScope.ALL)) {
             Refs seen = repository.fetch();
-            assertThat(repository.bring(seen, ref("agents/large"))).isInstanceOf(Guest.TooMuch.class);
-            assertThat(repository.bring(seen, ref("agents/large"))).isInstanceOf(Guest.TooMuch.class);
+            assertThat(repository.bring(seen, ref("agents/large"))).isInstanceOf(UntrustedRef.TooMuch.class);
+            assertThat(repository.bring(seen, ref("agents/large"))).isInstanceOf(UntrustedRef.TooMuch.class);
             String better = push("agents/large", 1024);
             assertThat(repository.bring(repository.fetch(), ref("agents/large")))
-                    .isEqualTo(new Guest.Here(better));
+                    .isEqualTo(new UntrustedRef.Here(better));
         }
     }
 
@@ -168,9 +168,9 @@ class GuestBranchesTest {
             assertThat(seen.byName())
                     .containsKeys("refs/heads/main", "refs/tags/holdpoint/payments/chg/r1/ada")
                     .hasSize(2 + SMALL.refs());
-            assertThat(repository.bring(seen, ref("agents/z"))).isEqualTo(new Guest.Here(last));
+            assertThat(repository.bring(seen, ref("agents/z"))).isEqualTo(new UntrustedRef.Here(last));
             assertThat(repository.holding(seen, "refs/heads/agents/", "1".repeat(40)))
-                    .isInstanceOf(Guest.Missing.class);
+                    .isInstanceOf(UntrustedRef.Missing.class);
         }
     }
 
@@ -210,7 +210,7 @@ class GuestBranchesTest {
             assertThat(repository.tags(seen, "refs/tags/holdpoint/payments/chg/"))
                     .hasSize(1);
             assertThat(onDisk()).isLessThan(MIB);
-            assertThat(repository.bring(seen, ref("agents/mine"))).isInstanceOf(Guest.Here.class);
+            assertThat(repository.bring(seen, ref("agents/mine"))).isInstanceOf(UntrustedRef.Here.class);
             assertThat(onDisk()).isLessThan(MIB);
         }
     }
@@ -223,8 +223,8 @@ class GuestBranchesTest {
         scene.git("push", "-q", "origin", "HEAD:refs/heads/agents/work");
         try (JGitRepository repository = open(RefScope.of("main", "payments", "chg"))) {
             Refs seen = repository.fetch();
-            assertThat(repository.holding(seen, "refs/heads/agents/", second)).isEqualTo(new Guest.Here(second));
-            assertThat(repository.holding(seen, "refs/heads/agents/", first)).isEqualTo(new Guest.Here(first));
+            assertThat(repository.holding(seen, "refs/heads/agents/", second)).isEqualTo(new UntrustedRef.Here(second));
+            assertThat(repository.holding(seen, "refs/heads/agents/", first)).isEqualTo(new UntrustedRef.Here(first));
         }
     }
 
@@ -240,9 +240,9 @@ class GuestBranchesTest {
         scene.git("push", "-q", "origin", "HEAD:refs/heads/agents/work");
         try (JGitRepository repository = open(RefScope.ALL)) {
             Refs seen = repository.fetch();
-            assertThat(repository.holding(seen, "refs/heads/agents/", first)).isInstanceOf(Guest.Missing.class);
-            assertThat(repository.holding(seen, ref("agents/work"), first)).isEqualTo(new Guest.Here(first));
-            assertThat(repository.holding(seen, ref("agents/a0"), first)).isInstanceOf(Guest.Missing.class);
+            assertThat(repository.holding(seen, "refs/heads/agents/", first)).isInstanceOf(UntrustedRef.Missing.class);
+            assertThat(repository.holding(seen, ref("agents/work"), first)).isEqualTo(new UntrustedRef.Here(first));
+            assertThat(repository.holding(seen, ref("agents/a0"), first)).isInstanceOf(UntrustedRef.Missing.class);
         }
     }
 

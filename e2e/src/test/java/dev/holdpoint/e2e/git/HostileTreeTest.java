@@ -30,7 +30,7 @@ class HostileTreeTest {
     @BeforeEach
     void start(@TempDir Path folder) {
         scene = new GitScene(folder);
-        repository = scene.repository(Role.READER);
+        repository = scene.repository(GitRole.READER);
     }
 
     @AfterEach

@@ -1,7 +1,7 @@
 package dev.holdpoint.e2e.git;
 
-import static dev.holdpoint.e2e.git.Changes.ofFiles;
-import static dev.holdpoint.e2e.git.Changes.replacing;
+import static dev.holdpoint.e2e.git.GitChanges.ofFiles;
+import static dev.holdpoint.e2e.git.GitChanges.replacing;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -9,18 +9,18 @@ import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.app.adapter.git.JGitRepository;
 import dev.holdpoint.app.derive.Derived;
 import dev.holdpoint.app.derive.Preview;
-import dev.holdpoint.app.intake.Built;
+import dev.holdpoint.app.intake.BaseBranch;
+import dev.holdpoint.app.intake.BuildResult;
 import dev.holdpoint.app.intake.ChangeBuilder;
 import dev.holdpoint.app.intake.MergeBuilder;
 import dev.holdpoint.app.intake.MergeBuilder.Merge;
-import dev.holdpoint.app.intake.Target;
 import dev.holdpoint.app.port.CommitDraft;
 import dev.holdpoint.app.port.PushResult;
 import dev.holdpoint.app.port.RefMove;
 import dev.holdpoint.app.port.Refs;
 import dev.holdpoint.app.reconcile.scene.PreviewCommit;
+import dev.holdpoint.core.approval.ApprovalStatement;
 import dev.holdpoint.core.approval.Quorum;
-import dev.holdpoint.core.approval.Template;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.verdict.Tier;
 import dev.holdpoint.core.verdict.Verdict;
@@ -44,7 +44,7 @@ class MergeBuilderTest {
             new Verdict.Humans(Tier.NORMAL, List.of()),
             new Quorum(1, 0, false),
             Optional.empty(),
-            new Template.Actions(0, 1, 0, 0, 0),
+            new ApprovalStatement.Actions(0, 1, 0, 0, 0),
             Map.of(),
             "review".getBytes(StandardCharsets.UTF_8),
             "{}".getBytes(StandardCharsets.UTF_8));
@@ -58,13 +58,13 @@ class MergeBuilderTest {
     @BeforeEach
     void start(@TempDir Path folder) {
         scene = new GitScene(folder);
-        repository = scene.repository(Role.OPERATOR);
+        repository = scene.repository(GitRole.OPERATOR);
         change = ofFiles(replacing("infra/shop/main.tf", "replaced\n"));
         Refs refs = repository.fetch();
         base = refs.at("refs/heads/main").orElseThrow();
-        Built built = new ChangeBuilder(repository, scene.operator.ident())
-                .build(change, Target.head("main", refs, "infra/shop"), refs);
-        changeCommit = repository.write(((Built.Ready) built).draft());
+        BuildResult built = new ChangeBuilder(repository, scene.operator.ident())
+                .build(change, BaseBranch.head("main", refs, "infra/shop"), refs);
+        changeCommit = repository.write(((BuildResult.Ready) built).draft());
     }
 
     @AfterEach
@@ -100,10 +100,10 @@ class MergeBuilderTest {
         return repository.write(draft);
     }
 
-    private Template template() {
+    private ApprovalStatement template() {
         Sha256 any = Sha256.of(DERIVED.review());
-        return new Template(
-                new Template.Subject(
+        return new ApprovalStatement(
+                new ApprovalStatement.Subject(
                         change.getMetadata().getNamespace(),
                         change.getMetadata().getName(),
                         change.getMetadata().getUid(),
@@ -112,8 +112,8 @@ class MergeBuilderTest {
                         changeCommit),
                 1,
                 DERIVED.verdict().tier(),
-                new Template.Pins(any, any, any, any, any),
-                new Template.State.None(),
+                new ApprovalStatement.Pins(any, any, any, any, any),
+                new ApprovalStatement.State.None(),
                 DERIVED.actions(),
                 Drafts.WHEN.plus(Duration.ofDays(1)),
                 0);

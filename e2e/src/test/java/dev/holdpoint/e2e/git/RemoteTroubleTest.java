@@ -8,10 +8,10 @@ import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
 import dev.holdpoint.app.adapter.git.GitRemote;
 import dev.holdpoint.app.adapter.git.JGitRepository;
-import dev.holdpoint.app.port.Guest;
 import dev.holdpoint.app.port.Refs;
 import dev.holdpoint.app.port.Stalled;
 import dev.holdpoint.app.port.Unavailable;
+import dev.holdpoint.app.port.UntrustedRef;
 import dev.holdpoint.e2e.cluster.Authority;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -111,7 +111,7 @@ class RemoteTroubleTest {
                 scene.url().replace("infra", "other"),
                 Optional.of(scene.pem()),
                 Optional.empty(),
-                Optional.of(scene.credential("op", Role.OPERATOR)),
+                Optional.of(scene.credential("op", GitRole.OPERATOR)),
                 GitRemote.Limits.USUAL);
         assertThatThrownBy(() -> fetch(remote)).isInstanceOf(Stalled.class).hasMessageContaining("404");
     }
@@ -230,12 +230,12 @@ class RemoteTroubleTest {
                 Refs refs = repository.fetch();
                 assertThat(repository.bring(refs, "refs/heads/agents/bomb"))
                         .isInstanceOfSatisfying(
-                                Guest.TooMuch.class,
+                                UntrustedRef.TooMuch.class,
                                 much -> assertThat(much.why()).contains("1048576 bytes in one object"));
             }
             scene.git("push", "-q", "-f", "origin", "main~1:agents/bomb");
             assertThat(repository.bring(repository.fetch(), "refs/heads/agents/bomb"))
-                    .isInstanceOf(Guest.Here.class);
+                    .isInstanceOf(UntrustedRef.Here.class);
         }
     }
 
@@ -280,7 +280,7 @@ class RemoteTroubleTest {
                 scene.url(),
                 Optional.of(scene.pem()),
                 Optional.empty(),
-                Optional.of(scene.credential("reader", Role.READER)),
+                Optional.of(scene.credential("reader", GitRole.READER)),
                 limits);
     }
 

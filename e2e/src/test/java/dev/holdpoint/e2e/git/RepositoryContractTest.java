@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdpoint.app.adapter.git.JGitRepository;
 import dev.holdpoint.app.port.CommitDraft.FileWrite;
-import dev.holdpoint.app.port.Guest;
 import dev.holdpoint.app.port.PushResult;
 import dev.holdpoint.app.port.RefMove;
 import dev.holdpoint.app.port.Refs;
+import dev.holdpoint.app.port.UntrustedRef;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -27,11 +27,11 @@ class RepositoryContractTest {
     @BeforeEach
     void start(@TempDir Path folder) {
         scene = new GitScene(folder);
-        repository = open(Role.OPERATOR);
+        repository = open(GitRole.OPERATOR);
     }
 
     /** The repository as this role reaches it. */
-    JGitRepository open(Role role) {
+    JGitRepository open(GitRole role) {
         return scene.repository(role);
     }
 
@@ -164,7 +164,7 @@ class RepositoryContractTest {
 
     @Test
     void a_reader_cannot_push() {
-        try (JGitRepository reader = open(Role.READER)) {
+        try (JGitRepository reader = open(GitRole.READER)) {
             String commit = reader.write(Drafts.on(
                     reader.fetch().at("refs/heads/main").orElseThrow(), scene.operator, Map.of("a", Drafts.text("a"))));
             assertThat(reader.push(List.of(create(BRANCH, commit)))).isInstanceOf(PushResult.Denied.class);
@@ -208,7 +208,7 @@ class RepositoryContractTest {
         String moved = scene.commit("Moved");
         scene.git("push", "-q", "origin", "main", "side:agents/side");
         assertThat(repository.bring(repository.fetch(), "refs/heads/agents/side"))
-                .isEqualTo(new Guest.Here(side));
+                .isEqualTo(new UntrustedRef.Here(side));
         assertThat(repository.mergeBase(side, moved)).contains(base);
         assertThat(repository.contains(moved, base)).isTrue();
         assertThat(repository.contains(base, moved)).isFalse();
@@ -265,7 +265,7 @@ class RepositoryContractTest {
     void a_cache_that_was_deleted_is_filled_again() {
         String commit = commitOn(main(), "kept\n");
         repository.push(List.of(create(BRANCH, commit)));
-        try (JGitRepository fresh = open(Role.READER)) {
+        try (JGitRepository fresh = open(GitRole.READER)) {
             assertThat(fresh.fetch().at(BRANCH)).contains(commit);
             assertThat(fresh.file(commit, "infra/shop/new.tf").orElseThrow())
                     .asString()

@@ -19,7 +19,7 @@ import dev.holdpoint.e2e.cluster.Cache;
 import dev.holdpoint.e2e.cluster.GoTool;
 import dev.holdpoint.e2e.cluster.GoTools;
 import dev.holdpoint.e2e.cluster.Progress;
-import dev.holdpoint.e2e.runner.Forgeries;
+import dev.holdpoint.e2e.runner.ForgedPlanFiles;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -154,7 +154,7 @@ class CorpusTwinsTest {
         assertThat(Corpus.outcome(Corpus.dossier(json, Optional.empty())))
                 .as(said)
                 .isEqualTo(outcome);
-        assertThat(Forgeries.in(
+        assertThat(ForgedPlanFiles.in(
                         EngineName.OpenTofu, "", files, Files.readAllBytes(work.resolve("plan.tfplan")), json, state))
                 .isEmpty();
     }

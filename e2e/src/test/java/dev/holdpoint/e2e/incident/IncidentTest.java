@@ -75,7 +75,7 @@ class IncidentTest {
                 .orElseGet(() -> new GoTools(Path.of(System.getProperty("holdpoint.root")), cache, progress)
                         .binary(GoTool.TOFU));
         laptop = new Laptop(engine, aws.provider(), inventory.endpoint(), folder);
-        estate = laptop.open(folder.resolve("base/shop"), Accident.estate());
+        estate = laptop.open(folder.resolve("base/shop"), IncidentPlans.estate());
         laptop.run(estate, "apply", "-auto-approve", "-input=false", "-no-color");
         Files.writeString(
                 folder.resolve("stack.yaml"), """
@@ -129,8 +129,8 @@ class IncidentTest {
 
     @ParameterizedTest
     @EnumSource
-    void an_accident_is_refused_or_people_are_asked(Accident accident) throws IOException {
-        Path head = laptop.open(folder.resolve(accident + "/shop"), accident.in(Accident.estate()));
+    void an_accident_is_refused_or_people_are_asked(IncidentPlans accident) throws IOException {
+        Path head = laptop.open(folder.resolve(accident + "/shop"), accident.in(IncidentPlans.estate()));
         Judged judged = judged(estate, head, estate.resolve(STATE));
         if (accident.refused()) {
             judged.refuses(accident.rule());
@@ -142,13 +142,13 @@ class IncidentTest {
     /** Two things are updated all the same: the fake AWS forgets something of them. */
     @Test
     void a_plan_without_any_edit_is_no_forgery() throws IOException {
-        Path head = laptop.open(folder.resolve("unchanged/shop"), Accident.estate());
+        Path head = laptop.open(folder.resolve("unchanged/shop"), IncidentPlans.estate());
         judged(estate, head, estate.resolve(STATE)).asks("");
     }
 
     @Test
     void a_new_name_for_the_same_database_is_no_loss_and_no_forgery() throws IOException {
-        String moved = Accident.RENAME_IT.in(Accident.estate())
+        String moved = IncidentPlans.RENAME_IT.in(IncidentPlans.estate())
                 + "moved {\n  from = aws_db_instance.prod\n  to   = aws_db_instance.main\n}\n";
         Path head = laptop.open(folder.resolve("moved/shop"), moved);
         judged(estate, head, estate.resolve(STATE)).asks("");
@@ -156,7 +156,7 @@ class IncidentTest {
 
     @Test
     void a_plan_for_one_target_is_asked_about_and_no_forgery() throws IOException {
-        String scaled = Accident.estate().replace("desired_count   = 2", "desired_count   = 4");
+        String scaled = IncidentPlans.estate().replace("desired_count   = 2", "desired_count   = 4");
         Path head = laptop.open(folder.resolve("scaled/shop"), scaled);
         judged(estate, head, estate.resolve(STATE), "-target=aws_ecs_service.web")
                 .asks("plan-partial");
@@ -166,12 +166,12 @@ class IncidentTest {
     @Test
     @Order(Integer.MAX_VALUE - 1)
     void what_somebody_changed_by_hand_is_drift_and_no_forgery() throws IOException {
-        String longer = Accident.estate().replace("retention_in_days = 30", "retention_in_days = 60");
+        String longer = IncidentPlans.estate().replace("retention_in_days = 30", "retention_in_days = 60");
         Path hand = laptop.open(folder.resolve("by-hand/shop"), longer);
         Files.copy(estate.resolve(STATE), hand.resolve(STATE));
         laptop.run(hand, "apply", "-auto-approve", "-input=false", "-no-color", "-target=aws_cloudwatch_log_group.app");
 
-        Path head = laptop.open(folder.resolve("drifted/shop"), Accident.estate());
+        Path head = laptop.open(folder.resolve("drifted/shop"), IncidentPlans.estate());
         judged(estate, head, estate.resolve(STATE), "-refresh-only").passes("drift");
         judged(estate, head, estate.resolve(STATE)).asks("drift");
     }
@@ -183,12 +183,12 @@ class IncidentTest {
     @Test
     @Order(Integer.MAX_VALUE)
     void the_second_of_two_changes_is_refused_and_would_have_destroyed_the_database() throws IOException {
-        String first = Accident.SWITCH_PROTECTION_OFF.in(Accident.estate());
+        String first = IncidentPlans.SWITCH_PROTECTION_OFF.in(IncidentPlans.estate());
         laptop.open(estate, first);
         laptop.run(estate, "apply", "-auto-approve", "-input=false", "-no-color");
         assertThat(inventory.list()).contains("database courses-prod False 7", "snapshot courses-prod-monthly");
 
-        Path second = laptop.open(folder.resolve("an-hour-later/shop"), Accident.TAKE_OUT_THE_DUPLICATE.in(first));
+        Path second = laptop.open(folder.resolve("an-hour-later/shop"), IncidentPlans.TAKE_OUT_THE_DUPLICATE.in(first));
         Path state = Files.copy(estate.resolve(STATE), second.resolve(STATE));
         judged(estate, second, state).refuses("stateful-destroy");
 

@@ -7,8 +7,8 @@ import dev.holdpoint.api.ChangeRef;
 import dev.holdpoint.api.InfrastructurePlan;
 import dev.holdpoint.api.PlanSpec;
 import dev.holdpoint.app.adapter.kube.KubePlans;
+import dev.holdpoint.app.port.Cipher;
 import dev.holdpoint.app.port.Plans;
-import dev.holdpoint.app.port.Seal;
 import dev.holdpoint.app.port.Stalled;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.e2e.cluster.ClusterExtension;
@@ -32,8 +32,8 @@ class KubePlansTest {
     @BeforeEach
     void identities(TestCluster test) {
         PaperPods pods = PaperPods.of(test);
-        controller = new KubePlans(pods.client(pods.role("controller")), Seal.NONE);
-        attestor = new KubePlans(pods.client(pods.role("attestor")), Seal.NONE);
+        controller = new KubePlans(pods.client(pods.role("controller")), Cipher.NONE);
+        attestor = new KubePlans(pods.client(pods.role("attestor")), Cipher.NONE);
     }
 
     private PlanSpec spec(int round) {

@@ -3,24 +3,24 @@ package dev.holdpoint.e2e.kube;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.holdpoint.app.adapter.handover.HandoverClient;
-import dev.holdpoint.app.adapter.handover.HandoverServer;
+import dev.holdpoint.app.adapter.handover.RunApiClient;
+import dev.holdpoint.app.adapter.handover.RunApiServer;
 import dev.holdpoint.app.adapter.kube.KubeGrants;
 import dev.holdpoint.app.adapter.kube.KubePodProof;
 import dev.holdpoint.app.adapter.kube.KubeRuns;
 import dev.holdpoint.app.adapter.kube.OwnJobs;
-import dev.holdpoint.app.port.Desk;
 import dev.holdpoint.app.port.Grants;
-import dev.holdpoint.app.port.RunDesk;
-import dev.holdpoint.app.port.RunDesk.Delivery;
-import dev.holdpoint.app.port.RunDesk.Receipt;
+import dev.holdpoint.app.port.RunApi;
+import dev.holdpoint.app.port.RunApi.Delivery;
+import dev.holdpoint.app.port.RunApi.Receipt;
+import dev.holdpoint.app.port.RunEndpoint;
 import dev.holdpoint.app.port.RunKind;
 import dev.holdpoint.app.port.RunLabels;
-import dev.holdpoint.app.port.RunOrder;
 import dev.holdpoint.app.port.RunPaths;
+import dev.holdpoint.app.port.RunRequest;
 import dev.holdpoint.app.port.Runs;
 import dev.holdpoint.app.port.Stalled;
-import dev.holdpoint.app.shop.MemoryDesk;
+import dev.holdpoint.app.shop.MemoryRunApi;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.e2e.cluster.ClusterExtension;
 import dev.holdpoint.e2e.cluster.PaperPods;
@@ -59,12 +59,12 @@ class KubeRunsTest {
     Path folder;
 
     private final String change = UUID.randomUUID().toString();
-    private final MemoryDesk desk = new MemoryDesk(pod -> Optional.empty());
+    private final MemoryRunApi desk = new MemoryRunApi(pod -> Optional.empty());
     private TestCluster test;
     private PaperPods pods;
     private KubernetesClient operator;
-    private HandoverServer server;
-    private Desk address;
+    private RunApiServer server;
+    private RunEndpoint address;
     private Runs runs;
 
     @BeforeEach
@@ -73,8 +73,8 @@ class KubeRunsTest {
         this.pods = PaperPods.of(test);
         test.stack(STACK);
         operator = client("controller");
-        server = new HandoverServer(0, Instant.now());
-        address = server.desk(Desk.OPERATOR, "127.0.0.1");
+        server = new RunApiServer(0, Instant.now());
+        address = server.desk(RunEndpoint.OPERATOR, "127.0.0.1");
         server.serve(new KubePodProof(operator, address, own), desk);
         runs = runs(operator, address);
     }
@@ -89,7 +89,7 @@ class KubeRunsTest {
         return pods.client(pods.role(account));
     }
 
-    private static Runs runs(KubernetesClient client, Desk desk) {
+    private static Runs runs(KubernetesClient client, RunEndpoint desk) {
         return new KubeRuns(client, PaperPods.INSTALLATION, desk, own);
     }
 
@@ -97,22 +97,22 @@ class KubeRunsTest {
         return Sha256.of(of.getBytes(StandardCharsets.UTF_8));
     }
 
-    private RunOrder plan(int attempt) {
+    private RunRequest plan(int attempt) {
         return order(RunKind.PLAN, attempt);
     }
 
     /** With the grant without which rule R3 lets no apply start. */
-    private RunOrder apply() {
+    private RunRequest apply() {
         new KubeGrants(client("attestor")).write(new Grants.Grant(change, STACK, 1, PaperPods.PLAN));
         return order(RunKind.APPLY, 1);
     }
 
-    private RunOrder order(RunKind kind, int attempt) {
+    private RunRequest order(RunKind kind, int attempt) {
         return PaperPods.order(kind, STACK, change, attempt);
     }
 
     /** What the job controller made of the run, bound to a node as a scheduler would. */
-    private Pod podOf(RunOrder order) {
+    private Pod podOf(RunRequest order) {
         runs.start(order);
         Wait.until(
                 "the run has a pod",
@@ -133,11 +133,11 @@ class KubeRunsTest {
     }
 
     private Optional<Runs.Sight> sight(RunKind kind) {
-        return runs.find(kind, Desk.OPERATOR, change, 1);
+        return runs.find(kind, RunEndpoint.OPERATOR, change, 1);
     }
 
-    private HandoverClient line(String token) throws IOException {
-        return new HandoverClient(address.address(), address.pin(), Files.writeString(folder.resolve("token"), token));
+    private RunApiClient line(String token) throws IOException {
+        return new RunApiClient(address.address(), address.pin(), Files.writeString(folder.resolve("token"), token));
     }
 
     @Test
@@ -166,13 +166,13 @@ class KubeRunsTest {
     @Test
     void a_pod_of_a_run_is_known_by_its_token_and_hands_over_once() throws IOException {
         Pod pod = podOf(plan(1));
-        HandoverClient line = line(pods.token(pod, RunPaths.AUDIENCE));
+        RunApiClient line = line(pods.token(pod, RunPaths.AUDIENCE));
         assertThat(line.assignment()).isEmpty();
         assertThat(line.deliver(new Delivery.Failed("one"))).isEqualTo(Receipt.STORED);
         assertThat(line.deliver(new Delivery.Failed("one"))).isEqualTo(Receipt.STORED_ALREADY);
         assertThat(line.deliver(new Delivery.Failed("two"))).isEqualTo(Receipt.CONFLICT);
         assertThat(desk.came())
-                .containsOnly(new RunDesk.RunPod(
+                .containsOnly(new RunApi.RunPod(
                         RunKind.PLAN,
                         PLANS,
                         pod.getMetadata().getName(),
@@ -187,14 +187,14 @@ class KubeRunsTest {
         Pod pod = podOf(apply());
         assertThat(line(pods.token(pod, RunPaths.AUDIENCE)).assignment()).isEmpty();
         assertThat(desk.came()).hasSize(1);
-        HandoverClient line = line(pods.token(pod));
+        RunApiClient line = line(pods.token(pod));
         assertThatThrownBy(line::assignment).isInstanceOf(Stalled.class);
         assertThat(desk.came()).hasSize(1);
     }
 
     @Test
     void an_apply_that_nobody_granted_is_not_started() {
-        RunOrder order = order(RunKind.APPLY, 1);
+        RunRequest order = order(RunKind.APPLY, 1);
         assertThatThrownBy(() -> runs.start(order)).isInstanceOf(Stalled.class).hasMessageContaining("holdpoint-r3");
     }
 
@@ -215,7 +215,7 @@ class KubeRunsTest {
 
     @Test
     void a_pod_under_the_same_account_that_is_no_run_is_refused() throws IOException {
-        HandoverClient line = line(pods.token(stranger(), RunPaths.AUDIENCE));
+        RunApiClient line = line(pods.token(stranger(), RunPaths.AUDIENCE));
         assertThatThrownBy(line::assignment).isInstanceOf(Stalled.class);
         assertThat(desk.came()).isEmpty();
     }
@@ -267,7 +267,7 @@ class KubeRunsTest {
 
     @Test
     void a_run_of_another_process_is_refused_and_seen_as_ended() {
-        Desk earlier = new Desk(Desk.OPERATOR, address.address(), digest("an earlier key"));
+        RunEndpoint earlier = new RunEndpoint(RunEndpoint.OPERATOR, address.address(), digest("an earlier key"));
         runs(operator, earlier).start(plan(1));
         assertThat(sight()).hasValueSatisfying(run -> assertThat(run.ended()).isPresent());
     }
@@ -275,7 +275,7 @@ class KubeRunsTest {
     @Test
     void a_run_of_the_other_role_is_refused() throws IOException {
         String token = pods.token(podOf(plan(1)), RunPaths.AUDIENCE);
-        Desk attestor = new Desk(Desk.ATTESTOR, address.address(), address.pin());
+        RunEndpoint attestor = new RunEndpoint(RunEndpoint.ATTESTOR, address.address(), address.pin());
         assertThat(new KubePodProof(operator, address, own).prove(token)).isPresent();
         assertThat(new KubePodProof(operator, attestor, own).prove(token)).isEmpty();
     }
@@ -290,7 +290,8 @@ class KubeRunsTest {
     @Test
     void a_finished_apply_pod_is_removed_and_a_running_one_is_not() {
         Pod pod = podOf(apply());
-        Runs attestor = runs(client("attestor"), new Desk(Desk.ATTESTOR, address.address(), address.pin()));
+        Runs attestor =
+                runs(client("attestor"), new RunEndpoint(RunEndpoint.ATTESTOR, address.address(), address.pin()));
         String uid = pod.getMetadata().getUid();
         phase(pod, "Running");
         assertThat(attestor.removeFinishedPod(change, 1)).isFalse();

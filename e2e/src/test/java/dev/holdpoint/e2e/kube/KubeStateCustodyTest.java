@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.holdpoint.api.StackState;
 import dev.holdpoint.api.StateVersion;
-import dev.holdpoint.app.adapter.kube.KubeStateCustody;
-import dev.holdpoint.app.port.Seal;
+import dev.holdpoint.app.adapter.kube.KubeStateStore;
+import dev.holdpoint.app.port.Cipher;
 import dev.holdpoint.app.port.Stalled;
-import dev.holdpoint.app.port.StateCustody;
-import dev.holdpoint.app.port.StateCustody.Claim;
-import dev.holdpoint.app.port.StateCustody.NewState;
+import dev.holdpoint.app.port.StateStore;
+import dev.holdpoint.app.port.StateStore.Claim;
+import dev.holdpoint.app.port.StateStore.NewState;
 import dev.holdpoint.e2e.cluster.ClusterExtension;
 import dev.holdpoint.e2e.cluster.PaperPods;
 import dev.holdpoint.e2e.cluster.TestCluster;
@@ -59,8 +59,8 @@ class KubeStateCustodyTest implements StateCustodyContract {
                 custody(pods.role("controller")));
     }
 
-    private StateCustody custody(Pod pod) {
-        return new KubeStateCustody(pods.client(pod), Clock.systemUTC(), Seal.NONE);
+    private StateStore custody(Pod pod) {
+        return new KubeStateStore(pods.client(pod), Clock.systemUTC(), Cipher.NONE);
     }
 
     @Test

@@ -8,7 +8,7 @@ import dev.holdpoint.api.StackStateStatus;
 import dev.holdpoint.api.StateSource;
 import dev.holdpoint.api.StateVersion;
 import dev.holdpoint.app.port.Stalled;
-import dev.holdpoint.app.port.StateCustody;
+import dev.holdpoint.app.port.StateStore;
 import dev.holdpoint.core.digest.Sha256;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.util.HashMap;
@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Custody in this process, for tests that need no cluster. Keeps the port's contract. */
-public final class MemoryCustody implements StateCustody {
+public final class MemoryCustody implements StateStore {
     private static final KubernetesSerialization COPIES = new KubernetesSerialization();
 
     private final Map<String, StackState> states = new HashMap<>();

@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.holdpoint.api.StackState;
 import dev.holdpoint.api.StateVersion;
 import dev.holdpoint.app.port.Stalled;
-import dev.holdpoint.app.port.StateCustody;
-import dev.holdpoint.app.port.StateCustody.Claim;
-import dev.holdpoint.app.port.StateCustody.NewState;
+import dev.holdpoint.app.port.StateStore;
+import dev.holdpoint.app.port.StateStore.Claim;
+import dev.holdpoint.app.port.StateStore.NewState;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.e2e.cluster.OnlyInFull;
 import java.nio.charset.StandardCharsets;
@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 /** What every custody of states keeps, the one in memory and the one on a real API server. */
 interface StateCustodyContract {
     /** One stack that nobody has used yet, as those see it who work on it. */
-    record Scene(String stack, StateCustody pod, String podUid, StateCustody attestor, StateCustody reader) {
+    record Scene(String stack, StateStore pod, String podUid, StateStore attestor, StateStore reader) {
         StackState now() {
             return reader.find(stack).orElseThrow();
         }
@@ -301,7 +301,7 @@ interface StateCustodyContract {
     @OnlyInFull
     default void the_largest_state_is_kept_though_it_compresses_to_nothing_less() {
         Scene scene = scene();
-        byte[] noise = new byte[StateCustody.MAX_STATE];
+        byte[] noise = new byte[StateStore.MAX_STATE];
         new Random(7).nextBytes(noise);
         StateVersion version = scene.stored(new NewState(noise, "a-lineage", 1, true));
         assertThat(scene.attestor().bytes(version)).isEqualTo(noise);

@@ -21,7 +21,8 @@ final class ApplyCrashTest {
     /** The Git server is away besides when it comes to its end: merge and record wait for it, and the stack for both. */
     @Test
     @OnlyInFull
-    void a_companion_killed_in_the_middle_takes_its_lock_up_again_and_the_apply_comes_to_its_end(Place place) {
+    void a_companion_killed_in_the_middle_takes_its_lock_up_again_and_the_apply_comes_to_its_end(
+            TestInstallation place) {
         place.first();
         StackStateStatus before = place.state();
         RunPod pod = inTheMiddle(place, "companion-dies");
@@ -50,14 +51,14 @@ final class ApplyCrashTest {
 
     @Test
     @OnlyInFull
-    void an_api_server_that_is_away_when_the_state_is_posted_gets_it_when_it_is_back(Place place) {
+    void an_api_server_that_is_away_when_the_state_is_posted_gets_it_when_it_is_back(TestInstallation place) {
         place.first();
         StackStateStatus before = place.state();
         RunPod pod = inTheMiddle(place, "api-away");
 
         place.cluster().restartApiServer(() -> {
             pod.letTheEngineGoOn();
-            assertThat(Place.becomes(AWAY, () -> false)).isFalse();
+            assertThat(TestInstallation.becomes(AWAY, () -> false)).isFalse();
         });
 
         ChangeStatus ended = place.await("api-away", Phase.Applied, Phase.Failed);
@@ -66,7 +67,7 @@ final class ApplyCrashTest {
         Invariants.appliedOnce(place, "api-away", before);
     }
 
-    private static RunPod inTheMiddle(Place place, String name) {
+    private static RunPod inTheMiddle(TestInstallation place, String name) {
         place.ask(Asks.thingsWithBarrier(name, THINGS));
         place.await(name, Phase.AwaitingApproval);
         place.approve(name);

@@ -99,13 +99,13 @@ final class Asks {
             String name, String path, EditOperation operation, String text, Map<EffectName, Integer> intent) {
         InfrastructureChange change = new InfrastructureChange();
         change.setMetadata(new ObjectMetaBuilder()
-                .withNamespace(Place.AGENTS)
+                .withNamespace(TestInstallation.AGENTS)
                 .withName(name)
                 .build());
         ChangeSpec spec = new ChangeSpec();
         spec.title = "Scenario " + name;
         spec.reasoning = "A scenario needs it.";
-        spec.stacks = List.of(Place.STACK);
+        spec.stacks = List.of(TestInstallation.STACK);
         spec.requester = AGENT;
         spec.source = new ChangeSource();
         FileEditSpec file = new FileEditSpec();

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
 /**
- * Scenarios that happen at the one {@link Place}: one after the other among themselves, and beside the tests that do not,
+ * Scenarios that happen at the one {@link TestInstallation}: one after the other among themselves, and beside the tests that do not,
  * which have other clusters.
  */
 @Target(ElementType.TYPE)

@@ -52,7 +52,7 @@ final class AwsProviderBenchTest {
     private int changes;
 
     @Test
-    void measure(Place place) throws IOException, InterruptedException {
+    void measure(TestInstallation place) throws IOException, InterruptedException {
         place.first();
         List<Double> bare = new ArrayList<>();
         List<Double> warm = new ArrayList<>();
@@ -82,7 +82,7 @@ final class AwsProviderBenchTest {
                         + row("the same, with the first download", List.of(first), base));
     }
 
-    private double review(Place place) throws InterruptedException {
+    private double review(TestInstallation place) throws InterruptedException {
         String name = "bench-" + ++changes;
         long start = System.nanoTime();
         place.ask(Asks.create(name, "stacks/shop/bench.tf", QUEUES, 10));
@@ -95,7 +95,7 @@ final class AwsProviderBenchTest {
     }
 
     /** The bare engine gets the unpacked provider in a filesystem mirror, and a lock file. */
-    private void prepare(Place place) throws IOException {
+    private void prepare(TestInstallation place) throws IOException {
         Cache cache = place.installed().cache();
         Path link = folder.resolve("mirror/registry.opentofu.org/hashicorp/aws")
                 .resolve(CondaProvider.AWS.version())
@@ -110,7 +110,7 @@ final class AwsProviderBenchTest {
         tofu(place, "init");
     }
 
-    private double bare(Place place) {
+    private double bare(TestInstallation place) {
         FileTree.delete(folder.resolve(".terraform"));
         long start = System.nanoTime();
         tofu(place, "init");
@@ -119,7 +119,7 @@ final class AwsProviderBenchTest {
         return since(start);
     }
 
-    private void tofu(Place place, String... arguments) {
+    private void tofu(TestInstallation place, String... arguments) {
         Cache cache = place.installed().cache();
         Path tofu = new GoTools(place.installed().root(), cache, new Progress(System.err, cache)).binary(GoTool.TOFU);
         Command.of(Stream.concat(Stream.of(tofu.toString()), Stream.of(arguments))

@@ -16,7 +16,7 @@ final class Crash {
     private Crash() {}
 
     /** Kills a role's process and takes its pod away; the Deployment makes another one. Returns how many processes. */
-    static int role(Place place, String role) {
+    static int role(TestInstallation place, String role) {
         int killed = 0;
         KubernetesClient admin = place.admin();
         for (Pod pod :
@@ -32,7 +32,7 @@ final class Crash {
     }
 
     /** Whether a process of this role runs, be it only starting. */
-    static boolean lives(Place place, String role) {
+    static boolean lives(TestInstallation place, String role) {
         return place.admin().pods().inNamespace(SYSTEM).withLabel(LABEL, role).list().getItems().stream()
                 .anyMatch(pod -> !processesOf(pod).isEmpty());
     }

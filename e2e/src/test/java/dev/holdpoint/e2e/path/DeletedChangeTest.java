@@ -24,7 +24,7 @@ final class DeletedChangeTest {
 
     @Test
     @OnlyInFull
-    void a_change_can_be_deleted_until_it_is_ordered_and_its_name_used_again(Place place) {
+    void a_change_can_be_deleted_until_it_is_ordered_and_its_name_used_again(TestInstallation place) {
         place.first();
         StackStateStatus before = place.state();
         place.ask(Asks.thing(NAME));
@@ -34,13 +34,13 @@ final class DeletedChangeTest {
         place.ask(Asks.thing(NAME));
         place.await(NAME, Phase.AwaitingApproval);
         approve(place, "ada");
-        Place.until(() -> "one vote counts", () -> "1/2".equals(place.status(NAME).approvals));
+        TestInstallation.until(() -> "one vote counts", () -> "1/2".equals(place.status(NAME).approvals));
         String voted = delete(place);
 
         place.ask(Asks.thingsWithBarrier(NAME, THINGS));
         place.await(NAME, Phase.AwaitingApproval);
         approve(place, "ben");
-        Place.until(
+        TestInstallation.until(
                 () -> "ben's vote counts and ada's for the deleted change does not, it is " + place.told(NAME),
                 () -> "1/2".equals(place.status(NAME).approvals));
         approve(place, "ada");
@@ -61,7 +61,7 @@ final class DeletedChangeTest {
         Invariants.appliedOnce(place, NAME, before);
         assertThat(States.instances(place, NAME)).isEqualTo(THINGS);
         assertThat(place.voter("ada").refsOf(NAME)).as("refs of all three").isEmpty();
-        Place.until(
+        TestInstallation.until(
                 () -> "nothing is left of those that were deleted, there is " + left(place, planned, voted),
                 () -> left(place, planned, voted).isEmpty());
 
@@ -70,23 +70,23 @@ final class DeletedChangeTest {
         assertThat(left(place, applied)).isEmpty();
     }
 
-    private static void approve(Place place, String who) {
+    private static void approve(TestInstallation place, String who) {
         place.voter(who).vote(NAME, place.status(NAME).round, "approve");
     }
 
     /** As somebody with every right; returns its UID. */
-    private static String delete(Place place) {
+    private static String delete(TestInstallation place) {
         InfrastructureChange change = place.change(NAME);
         place.admin().resource(change).delete();
         return change.getMetadata().getUid();
     }
 
-    private static void cannotBeDeleted(Place place) {
+    private static void cannotBeDeleted(TestInstallation place) {
         assertThatThrownBy(() -> delete(place)).hasMessageContaining("holdpoint/D8");
     }
 
     /** Runs and grants of changes with these UIDs. */
-    private static Set<String> left(Place place, String... uids) {
+    private static Set<String> left(TestInstallation place, String... uids) {
         Set<String> left = new TreeSet<>(new KubeGrants(place.admin()).changes());
         left.retainAll(List.of(uids));
         place.admin()

@@ -6,8 +6,8 @@ import dev.holdpoint.e2e.cluster.GoTools;
 import dev.holdpoint.e2e.cluster.InstalledCluster;
 import dev.holdpoint.e2e.cluster.Progress;
 import dev.holdpoint.e2e.demo.Demo;
+import dev.holdpoint.e2e.demo.DemoSite;
 import dev.holdpoint.e2e.demo.Show;
-import dev.holdpoint.e2e.demo.Site;
 import dev.holdpoint.e2e.image.Images;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 @AtThePlace
 final class DemoTest {
     @Test
-    void every_step_of_the_demo_holds(Place place) throws IOException {
+    void every_step_of_the_demo_holds(TestInstallation place) throws IOException {
         place.first();
         ByteArrayOutputStream shown = new ByteArrayOutputStream();
         try {
@@ -41,11 +41,11 @@ final class DemoTest {
         }
     }
 
-    static Site site(InstalledCluster installed) throws IOException {
+    static DemoSite site(InstalledCluster installed) throws IOException {
         Path folder = installed.cache().folder("clusters", installed.name(), "demo");
         Path root = installed.root();
         GoTools tools = new GoTools(root, installed.cache(), new Progress(System.err, installed.cache()));
-        return Site.of(
+        return DemoSite.of(
                 installed.cluster(),
                 installed.installed(),
                 tools,

@@ -26,7 +26,7 @@ final class DownloadedProviderTest {
 
     @Test
     @OnlyInFull
-    void a_provider_is_downloaded_by_both_roles_and_runs_with_the_bundled_engine(Place place) {
+    void a_provider_is_downloaded_by_both_roles_and_runs_with_the_bundled_engine(TestInstallation place) {
         place.first();
         DownloadingStack stack = new DownloadingStack(place, CondaProvider.RANDOM, "~> 3.0");
         try (stack) {
@@ -48,7 +48,7 @@ final class DownloadedProviderTest {
         }
     }
 
-    private static String apply(Place place, InfrastructureChange change) {
+    private static String apply(TestInstallation place, InfrastructureChange change) {
         String name = change.getMetadata().getName();
         place.ask(change);
         place.await(name, Phase.AwaitingApproval);
@@ -59,7 +59,7 @@ final class DownloadedProviderTest {
         return review;
     }
 
-    private static String cacheLog(Place place, String role) {
+    private static String cacheLog(TestInstallation place, String role) {
         Pod pod = place.admin()
                 .pods()
                 .inNamespace("holdpoint-system")

@@ -14,10 +14,10 @@ import java.util.function.Consumer;
 
 /** Switches the stack to the bundled engine and one downloaded provider, and back when it is closed. */
 final class DownloadingStack implements AutoCloseable {
-    private final Place place;
+    private final TestInstallation place;
     private final StackSpec before;
 
-    DownloadingStack(Place place, CondaProvider provider, String range) {
+    DownloadingStack(TestInstallation place, CondaProvider provider, String range) {
         this.place = place;
         this.before = stack().getSpec();
         Cache cache = place.installed().cache();
@@ -37,7 +37,7 @@ final class DownloadingStack implements AutoCloseable {
     private InfrastructureStack stack() {
         return place.admin()
                 .resources(InfrastructureStack.class)
-                .withName(Place.STACK)
+                .withName(TestInstallation.STACK)
                 .require();
     }
 
@@ -50,7 +50,7 @@ final class DownloadingStack implements AutoCloseable {
         edit.accept(stack.getSpec());
         stack.getSpec().version++;
         SignedSettings.put(place, stack, signatures -> stack.getSpec().signatures = signatures);
-        Place.until(
+        TestInstallation.until(
                 () -> "version " + stack.getSpec().version + " of the stack is in force",
                 () -> stack.getSpec().version.equals(stack().getStatus().inForce));
     }

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 final class EndsTest {
     @Test
     @OnlyInFull
-    void a_newer_change_of_the_same_agent_takes_the_place_of_an_older_one(Place place) {
+    void a_newer_change_of_the_same_agent_takes_the_place_of_an_older_one(TestInstallation place) {
         place.first();
         place.ask(Asks.thing("older"));
         place.await("older", Phase.AwaitingApproval);
@@ -34,7 +34,7 @@ final class EndsTest {
 
     @Test
     @OnlyInFull
-    void a_change_can_be_taken_back_at_once_in_planning_and_in_the_queue(Place place) {
+    void a_change_can_be_taken_back_at_once_in_planning_and_in_the_queue(TestInstallation place) {
         place.first();
         StackStateStatus before = place.state();
         place.ask(Asks.thing("back-at-once"));
@@ -81,17 +81,17 @@ final class EndsTest {
 
     @Test
     @OnlyInFull
-    void a_change_taken_back_while_its_apply_pod_starts_is_withdrawn_when_the_pod_is_gone(Place place) {
+    void a_change_taken_back_while_its_apply_pod_starts_is_withdrawn_when_the_pod_is_gone(TestInstallation place) {
         place.first();
         StackStateStatus before = place.state();
         place.ask(Asks.thing("back-in-pod"));
         place.await("back-in-pod", Phase.AwaitingApproval);
         place.voter("ada").vote("back-in-pod", 1, "approve");
-        Place.until(() -> "one vote counts", () -> "1/2".equals(place.status("back-in-pod").approvals));
+        TestInstallation.until(() -> "one vote counts", () -> "1/2".equals(place.status("back-in-pod").approvals));
         Troubles.cordon(place, true);
         try {
             place.voter("ben").vote("back-in-pod", 1, "approve");
-            Place.until(
+            TestInstallation.until(
                     () -> "its apply pod waits for a node, it is " + place.told("back-in-pod"),
                     () -> String.valueOf(place.status("back-in-pod").message).contains("Unschedulable"));
             place.withdraw("back-in-pod");
@@ -111,17 +111,17 @@ final class EndsTest {
 
     @Test
     @OnlyInFull
-    void an_apply_pod_that_fits_on_no_node_ends_its_order_after_the_time_of_its_stack(Place place) {
+    void an_apply_pod_that_fits_on_no_node_ends_its_order_after_the_time_of_its_stack(TestInstallation place) {
         place.first();
         StackStateStatus before = place.state();
         place.ask(Asks.thing("no-room"));
         place.await("no-room", Phase.AwaitingApproval);
         place.voter("ada").vote("no-room", 1, "approve");
-        Place.until(() -> "one vote counts", () -> "1/2".equals(place.status("no-room").approvals));
+        TestInstallation.until(() -> "one vote counts", () -> "1/2".equals(place.status("no-room").approvals));
         Troubles.cordon(place, true);
         try {
             place.voter("ben").vote("no-room", 1, "approve");
-            Place.until(
+            TestInstallation.until(
                     () -> "status says why it waits, it is " + place.told("no-room"),
                     () -> String.valueOf(place.status("no-room").message).contains("Unschedulable"));
             assertThat(place.status("no-room").nextActor).isEqualTo("platform");

@@ -19,7 +19,7 @@ record FirstChange(String name, String review, ChangeStatus awaiting, ChangeStat
     private static final String NAME = "open-the-shop";
     private static final String CALLED = "# A small shop.";
 
-    static FirstChange play(Place place) {
+    static FirstChange play(TestInstallation place) {
         Voter ada = place.voter("ada");
         String main = ada.git("show", "origin/main:" + Asks.MAIN);
         place.ask(Asks.replace(NAME, main.replace(CALLED, CALLED + " Under custody."), Map.of(EffectName.Create, 5)));

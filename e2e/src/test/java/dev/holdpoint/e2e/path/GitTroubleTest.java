@@ -11,13 +11,13 @@ import org.junit.jupiter.api.Test;
 final class GitTroubleTest {
     @Test
     @OnlyInFull
-    void a_server_that_is_away_in_the_middle_of_a_round_is_waited_for(Place place) {
+    void a_server_that_is_away_in_the_middle_of_a_round_is_waited_for(TestInstallation place) {
         place.first();
         place.ask(Asks.thing("git-away"));
         place.reaches("git-away", Phase.Planning);
         Troubles.withoutGit(
                 place,
-                () -> Place.until(
+                () -> TestInstallation.until(
                         () -> "status says so, it is " + place.told("git-away"),
                         () -> String.valueOf(place.status("git-away").message).contains("does not answer")));
 
@@ -29,11 +29,11 @@ final class GitTroubleTest {
 
     @Test
     @OnlyInFull
-    void a_server_that_does_not_take_the_operators_password_is_for_an_administrator(Place place) {
+    void a_server_that_does_not_take_the_operators_password_is_for_an_administrator(TestInstallation place) {
         place.first();
         Troubles.withWrongPassword(place, "operator", () -> {
             place.ask(Asks.thing("git-denied"));
-            Place.until(
+            TestInstallation.until(
                     () -> "status says so, it is " + place.told("git-denied"),
                     () -> String.valueOf(place.status("git-denied").message).contains("refuses our credentials"));
             assertThat(place.status("git-denied").nextActor).isEqualTo("platform");

@@ -30,7 +30,8 @@ final class GuardLiftTest {
 
     @Test
     @OnlyInFull
-    void a_guarded_thing_goes_after_people_lifted_the_guard_and_approved_a_change_that_came_later(Place place) {
+    void a_guarded_thing_goes_after_people_lifted_the_guard_and_approved_a_change_that_came_later(
+            TestInstallation place) {
         place.first();
         DeviceKey device = DeviceKey.ed25519();
         Rosters.giveKey(place, "ben", device.line());
@@ -42,10 +43,10 @@ final class GuardLiftTest {
 
         GuardSpec guard = new GuardSpec();
         guard.version = 1L;
-        guard.stack = Place.STACK;
+        guard.stack = TestInstallation.STACK;
         guard.addresses = List.of(THING);
         put(place, guard);
-        Place.until(
+        TestInstallation.until(
                 () -> "the guard covers one thing",
                 () -> Objects.equals(1, status(place).covered) && Objects.equals(1L, status(place).inForce));
         place.ask(removal("too-early"));
@@ -60,11 +61,11 @@ final class GuardLiftTest {
         guard.version = 2L;
         guard.lifts = List.of(lift);
         put(place, guard);
-        Place.until(
+        TestInstallation.until(
                 () -> "the guard is lifted, it says " + status(place).message,
                 () -> List.of(THING).equals(status(place).lifted));
         // Its new round is made under the lifted guard, and is refused again: it was opened before.
-        Place.until(
+        TestInstallation.until(
                 () -> "the early change has another round, it is " + place.told("too-early"),
                 () -> place.status("too-early").round > 1 && place.status("too-early").phase == Phase.Refused);
         assertThat(rules(place.status("too-early"))).contains("guarded");
@@ -76,7 +77,7 @@ final class GuardLiftTest {
         assertThat(place.voter("ben").page("in-time", "REVIEW.md"))
                 .contains("the guard 'retired' covers it. People lifted it for `" + THING + "`");
         place.approve("in-time");
-        Place.until(
+        TestInstallation.until(
                 () -> "two votes are counted, it is " + place.told("in-time"),
                 () -> "2/2".equals(place.status("in-time").approvals));
         assertThat(place.status("in-time").phase)
@@ -94,14 +95,14 @@ final class GuardLiftTest {
         return Asks.deleted(name, "stacks/shop/retired.tf", Map.of(EffectName.Delete, 1));
     }
 
-    private static void put(Place place, GuardSpec spec) {
+    private static void put(TestInstallation place, GuardSpec spec) {
         DeletionGuard guard = new DeletionGuard();
         guard.getMetadata().setName("retired");
         guard.setSpec(spec);
         SignedSettings.put(place, guard, signatures -> spec.signatures = signatures);
     }
 
-    private static GuardStatus status(Place place) {
+    private static GuardStatus status(TestInstallation place) {
         GuardStatus status = place.admin()
                 .resources(DeletionGuard.class)
                 .withName("retired")

@@ -12,7 +12,7 @@ import dev.holdpoint.e2e.aws.FakeAws;
 import dev.holdpoint.e2e.cluster.Cache;
 import dev.holdpoint.e2e.cluster.InstalledCluster;
 import dev.holdpoint.e2e.cluster.Progress;
-import dev.holdpoint.e2e.incident.Accident;
+import dev.holdpoint.e2e.incident.IncidentPlans;
 import dev.holdpoint.e2e.incident.Inventory;
 import java.time.Duration;
 import java.util.Arrays;
@@ -56,7 +56,7 @@ final class IncidentOnClusterTest {
     private static final Map<EffectName, Integer> ANYTHING =
             Arrays.stream(EffectName.values()).collect(Collectors.toMap(effect -> effect, effect -> 100));
 
-    private static Place place;
+    private static TestInstallation place;
     private static Inventory inventory;
     private static String before;
 
@@ -67,11 +67,11 @@ final class IncidentOnClusterTest {
         FakeAws.Search search = FakeAws.look(cache, new Progress(System.err, cache));
         assumeTrue(search instanceof FakeAws.Search.Found, search::toString);
         FakeAws aws = ((FakeAws.Search.Found) search).aws();
-        place = Place.on(InstalledCluster.on(aws));
+        place = TestInstallation.on(InstalledCluster.on(aws));
         inventory = new Inventory(aws.moto(), FakeAws.endpoint(place.cluster().nodeAddress()));
         assertThat(inventory.list()).doesNotContain("database", "snapshot", "bucket");
 
-        place.ask(Asks.replace(ESTATE, Accident.estate(), ANYTHING));
+        place.ask(Asks.replace(ESTATE, IncidentPlans.estate(), ANYTHING));
         comes(ESTATE, Phase.AwaitingApproval);
         place.approve(ESTATE);
         apply(ESTATE);
@@ -91,10 +91,10 @@ final class IncidentOnClusterTest {
 
     @ParameterizedTest
     @EnumSource
-    void nothing_of_it_reaches_the_cloud(Accident accident) {
+    void nothing_of_it_reaches_the_cloud(IncidentPlans accident) {
         Long orders = place.state().lastOrder;
         String name = accident.toString();
-        place.ask(Asks.replace(name, accident.in(Accident.estate()), ANYTHING));
+        place.ask(Asks.replace(name, accident.in(IncidentPlans.estate()), ANYTHING));
         ChangeStatus judged = comes(name, Phase.Refused, Phase.AwaitingApproval);
 
         assertThat(judged.phase)
@@ -146,7 +146,7 @@ final class IncidentOnClusterTest {
     void people_let_the_first_of_two_changes_through_and_the_second_still_deletes_nothing() {
         DeviceKey device = DeviceKey.ed25519();
         Rosters.giveKey(place, "ben", device.line());
-        String first = Accident.SWITCH_PROTECTION_OFF.in(Accident.estate());
+        String first = IncidentPlans.SWITCH_PROTECTION_OFF.in(IncidentPlans.estate());
         place.ask(Asks.replace("first-of-two", first, ANYTHING));
         comes("first-of-two", Phase.AwaitingApproval);
         place.voter("ada").vote("first-of-two", place.status("first-of-two").round, "approve");
@@ -155,11 +155,11 @@ final class IncidentOnClusterTest {
         String unprotected = inventory.list();
         assertThat(unprotected).isEqualTo(before.replace("courses-prod True", "courses-prod False"));
 
-        place.ask(Asks.replace("second-of-two", Accident.TAKE_OUT_THE_DUPLICATE.in(first), ANYTHING));
+        place.ask(Asks.replace("second-of-two", IncidentPlans.TAKE_OUT_THE_DUPLICATE.in(first), ANYTHING));
         ChangeStatus second = comes("second-of-two", Phase.Refused);
         assertThat(second.findings).extracting(finding -> finding.rule).contains("stateful-destroy");
         place.approve("second-of-two");
-        assertThat(Place.becomes(LOOKS, () -> place.status("second-of-two").phase != Phase.Refused))
+        assertThat(TestInstallation.becomes(LOOKS, () -> place.status("second-of-two").phase != Phase.Refused))
                 .as("two people who sign again move it")
                 .isFalse();
         assertThat(inventory.list()).isEqualTo(unprotected);
@@ -174,7 +174,7 @@ final class IncidentOnClusterTest {
     private static ChangeStatus comes(String name, Phase... phases) {
         List<Phase> ends = Stream.concat(Stream.of(phases), Stream.of(Phase.Refused, Phase.Failed))
                 .toList();
-        Place.becomes(PATIENCE, () -> ends.contains(place.status(name).phase));
+        TestInstallation.becomes(PATIENCE, () -> ends.contains(place.status(name).phase));
         return place.await(name, phases);
     }
 }

@@ -12,7 +12,7 @@ final class Invariants {
     private Invariants() {}
 
     /** Whatever a run that died had done: at most one claim, a state that did not go back, a free lock, a sound ledger. */
-    static void appliedAtMostOnce(Place place, StackStateStatus before) {
+    static void appliedAtMostOnce(TestInstallation place, StackStateStatus before) {
         StackStateStatus after = place.state();
         assertThat(after.fence).as("claims").isBetween(before.fence, before.fence + 1);
         assertThat(after.current.serial).as("serial").isGreaterThanOrEqualTo(before.current.serial);
@@ -24,7 +24,7 @@ final class Invariants {
     }
 
     /** One claim, a newer state, a free lock, a sound ledger. */
-    static void appliedOnce(Place place, String name, StackStateStatus before) {
+    static void appliedOnce(TestInstallation place, String name, StackStateStatus before) {
         StackStateStatus after = place.state();
         assertThat(after.fence).as("claims").isEqualTo(before.fence + 1);
         assertThat(after.current.serial).as("serial").isGreaterThan(before.current.serial);

@@ -33,7 +33,7 @@ final class KeysOutsideTest {
     private static final Pattern ASKED = Pattern.compile("BreakGlass for ([0-9a-f]{32})");
 
     @Test
-    void keys_move_out_of_the_cluster_and_changes_go_on(Place place) {
+    void keys_move_out_of_the_cluster_and_changes_go_on(TestInstallation place) {
         place.first();
         Cache cache = Cache.ofThisMachine();
         Optional<Moto> moto = Moto.find(cache, new Progress(System.err, cache));
@@ -75,9 +75,9 @@ final class KeysOutsideTest {
     }
 
     /** The rules name where keys are, and changed without a new image. */
-    private static void twoPeopleAcknowledge(Place place) {
+    private static void twoPeopleAcknowledge(TestInstallation place) {
         AtomicReference<String> asked = new AtomicReference<>();
-        Place.until(() -> "the canary asks; it says " + trouble(place), () -> {
+        TestInstallation.until(() -> "the canary asks; it says " + trouble(place), () -> {
             Matcher words = ASKED.matcher(trouble(place));
             boolean found = words.find();
             if (found) {
@@ -97,7 +97,7 @@ final class KeysOutsideTest {
         spec.requester = "ada";
         exception.setSpec(spec);
         // In the second of the question it would not count.
-        Place.becomes(Duration.ofSeconds(2), () -> false);
+        TestInstallation.becomes(Duration.ofSeconds(2), () -> false);
         try (KubernetesClient ada = person(place, "ada");
                 KubernetesClient ben = person(place, "ben")) {
             ada.resource(exception).create();
@@ -106,12 +106,12 @@ final class KeysOutsideTest {
                             PatchContext.of(PatchType.JSON_MERGE),
                             "{\"metadata\": {\"annotations\": {\"holdpoint.dev/confirmed-by\": \"ben\"}}}");
         }
-        Place.until(
+        TestInstallation.until(
                 () -> "the rules are expected; the canary says " + trouble(place),
                 () -> trouble(place).isEmpty());
     }
 
-    private static KubernetesClient person(Place place, String name) {
+    private static KubernetesClient person(TestInstallation place, String name) {
         ClientIdentity identity = ClientIdentity.of(name, "holdpoint-breakglass");
         return new KubernetesClientBuilder()
                 .withConfig(Config.fromKubeconfig(
@@ -119,7 +119,7 @@ final class KeysOutsideTest {
                 .build();
     }
 
-    private static String trouble(Place place) {
+    private static String trouble(TestInstallation place) {
         Lease lease = place.admin()
                 .leases()
                 .inNamespace("holdpoint-system")

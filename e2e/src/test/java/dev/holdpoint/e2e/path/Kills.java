@@ -88,7 +88,7 @@ abstract class Kills {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("kills")
-    void a_kill_at_any_step_applies_at_most_once_and_loses_nothing(Kill kill, Place place) {
+    void a_kill_at_any_step_applies_at_most_once_and_loses_nothing(Kill kill, TestInstallation place) {
         assumeTrue(
                 chosen().contains(kill),
                 FULL && ManyDeathsTest.plays(kill)
@@ -135,7 +135,7 @@ abstract class Kills {
         assumeTrue(hit > 0, kill + " came too late: nobody was left to be hit");
     }
 
-    static String said(Place place, String name) {
+    static String said(TestInstallation place, String name) {
         try {
             ChangeStatus status = place.status(name);
             return status.outcome == null ? String.valueOf(status.message) : String.valueOf(status.outcome.message);
@@ -146,7 +146,7 @@ abstract class Kills {
     }
 
     /** People sign every round that is put before them, until the change has ended. */
-    static ChangeStatus end(Place place, String name) {
+    static ChangeStatus end(TestInstallation place, String name) {
         long until = System.nanoTime() + PATIENCE.toNanos();
         int signed = 0;
         while (System.nanoTime() < until) {
@@ -159,12 +159,12 @@ abstract class Kills {
                 place.approve(name);
                 signed = status.round;
             }
-            Place.becomes(Duration.ofSeconds(1), () -> place.status(name).phase != status.phase);
+            TestInstallation.becomes(Duration.ofSeconds(1), () -> place.status(name).phase != status.phase);
         }
         throw new AssertionError(name + " does not end: " + place.told(name));
     }
 
-    private static void check(Place place, Kill kill, StackStateStatus before, int things) {
+    private static void check(TestInstallation place, Kill kill, StackStateStatus before, int things) {
         String name = kill.change();
         ChangeStatus status = place.status(name);
         if (!kill.victim().mayEndTheOrder(kill.moment())) {
@@ -186,7 +186,7 @@ abstract class Kills {
     }
 
     /** The same file again with one thing more, whatever the killed run left behind. */
-    private static void goesOn(Place place, String name) {
+    private static void goesOn(TestInstallation place, String name) {
         String next = name + "-again";
         StackStateStatus before = place.state();
         InfrastructureChange again = Asks.thing(next);

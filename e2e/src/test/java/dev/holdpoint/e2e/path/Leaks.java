@@ -25,7 +25,7 @@ final class Leaks implements AutoCloseable {
     private static final Duration LOOK = Duration.ofMillis(200);
     private static final String KINDS = "ichg,iplan,sstate,istk,crepo,chpol,roster,dguard,events,pods,jobs,configmaps";
 
-    private final Place place;
+    private final TestInstallation place;
     private final List<String> secrets;
     private final Path logs;
     private final Set<String> leaked = new ConcurrentSkipListSet<>();
@@ -33,7 +33,7 @@ final class Leaks implements AutoCloseable {
     private final Thread reader;
     private volatile boolean closed;
 
-    private Leaks(Place place, List<String> secrets) {
+    private Leaks(TestInstallation place, List<String> secrets) {
         this.place = place;
         this.secrets = secrets;
         this.logs = place.installed()
@@ -43,7 +43,7 @@ final class Leaks implements AutoCloseable {
         this.reader = Thread.ofVirtual().start(this::readOn);
     }
 
-    static Leaks of(Place place, String... secrets) {
+    static Leaks of(TestInstallation place, String... secrets) {
         List<String> forms = new ArrayList<>();
         for (String secret : secrets) {
             forms.add(secret);

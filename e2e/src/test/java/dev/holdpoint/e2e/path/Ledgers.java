@@ -28,7 +28,7 @@ final class Ledgers {
     }
 
     /** With the pinned roster and the head that the stack remembers. */
-    static Said anchored(Place place) {
+    static Said anchored(TestInstallation place) {
         return verify(place.voter("ada"), "--root", place.rosterPin(), "--head", place.state().ledger.head);
     }
 }

@@ -3,7 +3,7 @@ package dev.holdpoint.e2e.path;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdpoint.api.OutcomeResult;
-import dev.holdpoint.app.port.Seal;
+import dev.holdpoint.app.port.Cipher;
 import io.fabric8.kubernetes.client.readiness.Readiness;
 import java.util.Base64;
 import org.junit.jupiter.api.Test;
@@ -17,7 +17,7 @@ final class MainJobTest {
     private static final int RESTARTS = 2;
 
     @Test
-    void exactly_the_approved_plan_is_applied_once(Place place) {
+    void exactly_the_approved_plan_is_applied_once(TestInstallation place) {
         FirstChange first = place.first();
 
         assertThat(first.awaiting().approvals).isEqualTo("0/2");
@@ -34,7 +34,7 @@ final class MainJobTest {
     }
 
     @Test
-    void the_merge_says_what_was_decided_and_brings_the_edits_alone(Place place) {
+    void the_merge_says_what_was_decided_and_brings_the_edits_alone(TestInstallation place) {
         FirstChange first = place.first();
         Voter ada = place.voter("ada");
         ada.fetch();
@@ -56,10 +56,10 @@ final class MainJobTest {
 
     /** What only tidies up or watches is missed by nobody when it starts again and again. */
     @Test
-    void every_part_of_the_installation_runs(Place place) {
+    void every_part_of_the_installation_runs(TestInstallation place) {
         place.first();
 
-        Place.until(
+        TestInstallation.until(
                 () -> "all of Holdpoint's pods are ready" + RoleLogs.tail(place.admin()),
                 () -> place.admin().pods().inNamespace("holdpoint-system").list().getItems().stream()
                         .allMatch(Readiness::isPodReady));
@@ -74,12 +74,12 @@ final class MainJobTest {
     }
 
     @Test
-    void what_lies_in_the_cluster_is_closed_and_can_be_opened_with_the_key(Place place) {
+    void what_lies_in_the_cluster_is_closed_and_can_be_opened_with_the_key(TestInstallation place) {
         place.first();
 
         assertThat(place.admin().secrets().inNamespace("holdpoint-state").list().getItems())
                 .hasSizeGreaterThan(1)
-                .allSatisfy(secret -> assertThat(Seal.isClosed(
+                .allSatisfy(secret -> assertThat(Cipher.isClosed(
                                 Base64.getDecoder().decode(secret.getData().get("bytes"))))
                         .as(secret.getMetadata().getName())
                         .isTrue());
@@ -87,7 +87,7 @@ final class MainJobTest {
     }
 
     @Test
-    void branch_and_tags_go_when_the_ledger_has_them(Place place) {
+    void branch_and_tags_go_when_the_ledger_has_them(TestInstallation place) {
         FirstChange first = place.first();
 
         assertThat(place.voter("ada").refsOf(first.name())).isEmpty();
@@ -95,7 +95,7 @@ final class MainJobTest {
     }
 
     @Test
-    void the_ledger_is_verified_offline_and_without_an_anchor_it_proves_nothing(Place place) {
+    void the_ledger_is_verified_offline_and_without_an_anchor_it_proves_nothing(TestInstallation place) {
         place.first();
 
         assertThat(Ledgers.anchored(place)).satisfies(said -> {

@@ -38,7 +38,7 @@ class ManyDeathsTest {
 
     @ParameterizedTest
     @EnumSource(names = {"OPERATOR", "ATTESTOR", "BOTH_ROLES", "API_SERVER"})
-    void a_change_outlives_all_deaths_on_its_way(Victim victim, Place place) {
+    void a_change_outlives_all_deaths_on_its_way(Victim victim, TestInstallation place) {
         place.first();
         StackStateStatus before = place.state();
         String name = victim.name().toLowerCase(Locale.ROOT).replace('_', '-') + "-all-the-way";
@@ -71,15 +71,15 @@ class ManyDeathsTest {
         }
     }
 
-    private static Row death(Place place, String name, Moment moment, Victim victim) {
+    private static Row death(TestInstallation place, String name, Moment moment, Victim victim) {
         System.err.println("crash: " + victim + " at " + moment + ", on the way of " + name);
         Instant began = Instant.now();
         Optional<RunPod> pod = moment.arrive(place, name);
-        Place.until(() -> victim + " is back", () -> victim.isThere(place));
+        TestInstallation.until(() -> victim + " is back", () -> victim.isThere(place));
         String at = String.valueOf(place.status(name).phase);
         // Who was there a moment ago may have been the one before, on its way out.
         AtomicInteger hit = new AtomicInteger();
-        Place.until(() -> victim + " is hit", () -> hit.addAndGet(victim.kill(place, pod)) > 0);
+        TestInstallation.until(() -> victim + " is hit", () -> hit.addAndGet(victim.kill(place, pod)) > 0);
         if (moment == Moment.ENGINE_AT_WORK) {
             pod.orElseThrow().letTheEngineGoOn();
         }

@@ -1,7 +1,7 @@
 package dev.holdpoint.e2e.path;
 
 import dev.holdpoint.api.Phase;
-import dev.holdpoint.app.port.Desk;
+import dev.holdpoint.app.port.RunEndpoint;
 import dev.holdpoint.app.port.RunKind;
 import java.util.Optional;
 
@@ -10,16 +10,16 @@ enum Moment {
     PENDING(Phase.Pending),
     OPEN(Phase.Open),
     PLANNING(Phase.Planning),
-    PLAN_POD(RunKind.PLAN, Desk.OPERATOR),
-    RENDER_POD(RunKind.RENDER, Desk.OPERATOR),
+    PLAN_POD(RunKind.PLAN, RunEndpoint.OPERATOR),
+    RENDER_POD(RunKind.RENDER, RunEndpoint.OPERATOR),
     AWAITING_APPROVAL(Phase.AwaitingApproval),
-    ATTESTOR_RENDER_POD(RunKind.RENDER, Desk.ATTESTOR),
+    ATTESTOR_RENDER_POD(RunKind.RENDER, RunEndpoint.ATTESTOR),
     ONE_VOTE(Phase.AwaitingApproval),
     ALL_VOTES(Phase.AwaitingApproval),
     APPROVED(Phase.Approved),
-    APPLY_POD(RunKind.APPLY, Desk.OPERATOR),
+    APPLY_POD(RunKind.APPLY, RunEndpoint.OPERATOR),
     APPLYING(Phase.Applying, RunKind.APPLY),
-    ENGINE_AT_WORK(RunKind.APPLY, Desk.OPERATOR),
+    ENGINE_AT_WORK(RunKind.APPLY, RunEndpoint.OPERATOR),
     APPLIED(Phase.Applied, RunKind.APPLY),
     MERGED("applied and merged; waiting for the attestor to record it"),
     RECORDED("deleting its branch and tags");
@@ -41,7 +41,7 @@ enum Moment {
         this.phase = Optional.of(phase);
         this.word = Optional.empty();
         this.kind = Optional.of(kind);
-        this.asker = Desk.OPERATOR;
+        this.asker = RunEndpoint.OPERATOR;
     }
 
     /** A step after the apply, by what the status says then. */
@@ -73,7 +73,7 @@ enum Moment {
     }
 
     /** Leads a new change there; a moment that passes quickly may be over when this returns. */
-    Optional<RunPod> lead(Place place, String change) {
+    Optional<RunPod> lead(TestInstallation place, String change) {
         for (Moment before : values()) {
             if (before.compareTo(this) <= 0) {
                 before.vote(place, change);
@@ -83,7 +83,7 @@ enum Moment {
     }
 
     /** What people do for this step, if it is one of theirs. */
-    void vote(Place place, String change) {
+    void vote(TestInstallation place, String change) {
         if (this == ONE_VOTE) {
             place.await(change, Phase.AwaitingApproval);
             place.voter("ada").vote(change, place.status(change).round, "approve");
@@ -94,7 +94,7 @@ enum Moment {
     }
 
     /** Waits until the change is there, or beyond; people have voted. */
-    Optional<RunPod> arrive(Place place, String change) {
+    Optional<RunPod> arrive(TestInstallation place, String change) {
         phase.ifPresent(p -> place.reaches(change, p));
         word.ifPresent(said -> place.says(change, said));
         if (phase.isPresent()) {

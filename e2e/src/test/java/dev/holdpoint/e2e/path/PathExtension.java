@@ -10,7 +10,7 @@ import org.junit.jupiter.api.extension.ParameterResolver;
 import org.junit.jupiter.api.extension.TestExecutionExceptionHandler;
 
 /**
- * Gives scenarios the {@link Place} where they happen: one per name and JVM, started for the first and stopped after the last.
+ * Gives scenarios the {@link TestInstallation} where they happen: one per name and JVM, started for the first and stopped after the last.
  * Where pods do not run, each scenario is skipped by its name, with the reason.
  */
 final class PathExtension implements ExecutionCondition, ParameterResolver, TestExecutionExceptionHandler {
@@ -28,14 +28,17 @@ final class PathExtension implements ExecutionCondition, ParameterResolver, Test
 
     @Override
     public boolean supportsParameter(ParameterContext parameter, ExtensionContext context) {
-        return parameter.getParameter().getType() == Place.class;
+        return parameter.getParameter().getType() == TestInstallation.class;
     }
 
     @Override
     public Object resolveParameter(ParameterContext parameter, ExtensionContext context) {
         return context.getRoot()
                 .getStore(HERE)
-                .computeIfAbsent(name(context), name -> Place.on(InstalledCluster.start(name)), Place.class);
+                .computeIfAbsent(
+                        name(context),
+                        name -> TestInstallation.on(InstalledCluster.start(name)),
+                        TestInstallation.class);
     }
 
     private static String name(ExtensionContext context) {
@@ -44,7 +47,7 @@ final class PathExtension implements ExecutionCondition, ParameterResolver, Test
 
     @Override
     public void handleTestExecutionException(ExtensionContext context, Throwable failure) throws Throwable {
-        Place place = context.getRoot().getStore(HERE).get(name(context), Place.class);
+        TestInstallation place = context.getRoot().getStore(HERE).get(name(context), TestInstallation.class);
         if (failure instanceof AssertionError && place != null) {
             throw new AssertionError(failure.getMessage() + RoleLogs.tail(place.admin()), failure);
         }

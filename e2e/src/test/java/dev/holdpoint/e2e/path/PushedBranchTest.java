@@ -15,7 +15,7 @@ final class PushedBranchTest {
 
     @Test
     @OnlyInFull
-    void a_branch_that_moves_is_a_new_round_and_what_it_holds_then_is_applied_and_merged(Place place) {
+    void a_branch_that_moves_is_a_new_round_and_what_it_holds_then_is_applied_and_merged(TestInstallation place) {
         place.first();
         StackStateStatus before = place.state();
         Voter author = place.voter("cleo");
@@ -24,7 +24,7 @@ final class PushedBranchTest {
         int round = firstVoteCounts(place);
 
         author.pushAsAgentBranch(place, "pushed", FILE, thing("pushed", "two"));
-        Place.until(
+        TestInstallation.until(
                 () -> "it waits in a later round than " + round + ", it is " + place.told("pushed"),
                 () -> place.status("pushed").round > round
                         && place.status("pushed").phase == Phase.AwaitingApproval
@@ -40,9 +40,9 @@ final class PushedBranchTest {
     }
 
     /** Votes on each round that is put before the reviewers: an earlier change may just be merged to the same folder. */
-    private static int firstVoteCounts(Place place) {
+    private static int firstVoteCounts(TestInstallation place) {
         int[] voted = {0};
-        Place.until(() -> "a vote counts, it is " + place.told("pushed"), () -> {
+        TestInstallation.until(() -> "a vote counts, it is " + place.told("pushed"), () -> {
             ChangeStatus now = place.status("pushed");
             if (now.phase == Phase.AwaitingApproval && now.round > voted[0]) {
                 voted[0] = now.round;
@@ -56,7 +56,7 @@ final class PushedBranchTest {
 
     @Test
     @OnlyInFull
-    void who_wrote_the_commits_has_no_vote_on_them(Place place) {
+    void who_wrote_the_commits_has_no_vote_on_them(TestInstallation place) {
         place.first();
         place.voter("ben").pushAsAgentBranch(place, "bens", "stacks/shop/bens.tf", thing("bens", "x"));
         place.ask(Asks.pushed("bens", "bens", 1));
@@ -64,7 +64,7 @@ final class PushedBranchTest {
         String own = place.voter("ben").vote("bens", 1, "approve");
         place.voter("ada").vote("bens", 1, "approve");
 
-        Place.until(
+        TestInstallation.until(
                 () -> "both votes are seen and one counts, it is " + place.told("bens"),
                 () -> place.status("bens").votes != null
                         && place.status("bens").votes.size() == 2

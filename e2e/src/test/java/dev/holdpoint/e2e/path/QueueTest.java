@@ -15,7 +15,7 @@ final class QueueTest {
     @Test
     @OnlyInFull
     void the_second_of_two_approved_changes_is_planned_and_approved_again_on_the_state_that_the_first_left(
-            Place place) {
+            TestInstallation place) {
         place.first();
         StackStateStatus before = place.state();
         place.ask(Asks.thing("queue-one"));
@@ -26,13 +26,13 @@ final class QueueTest {
         String behind = "queue-one";
         approveWhileNoPodStarts(place, front, behind);
 
-        Place.until(
+        TestInstallation.until(
                 () -> "the one approved first is applied, they are " + place.told(front) + " and " + place.told(behind),
                 () -> applied(place, front) || applied(place, behind));
         assertThat(place.status(front).phase).isEqualTo(Phase.Applied);
         // Until the first is merged, rounds of the second pass by.
         place.awaitCleanEnd(front);
-        Place.until(
+        TestInstallation.until(
                 () -> "the second waits in a new round, it is " + place.told(behind),
                 () -> place.status(behind).round > 1 && place.status(behind).phase == Phase.AwaitingApproval);
         ChangeStatus again = place.status(behind);
@@ -58,20 +58,21 @@ final class QueueTest {
     }
 
     /** Both are approved, one after the other, before either could start; that is by no other order than this one. */
-    private static void approveWhileNoPodStarts(Place place, String front, String behind) {
+    private static void approveWhileNoPodStarts(TestInstallation place, String front, String behind) {
         for (String name : new String[] {front, behind}) {
             place.voter("ada").vote(name, 1, "approve");
-            Place.until(() -> "one vote counts", () -> "1/2".equals(place.status(name).approvals));
+            TestInstallation.until(() -> "one vote counts", () -> "1/2".equals(place.status(name).approvals));
         }
         Troubles.cordon(place, true);
         try {
             long first = approvedAs(place, front);
             long second = approvedAs(place, behind);
             assertThat(second).isGreaterThan(first);
-            Place.until(
+            TestInstallation.until(
                     () -> "the second says who is in front, it says " + place.told(behind),
                     () -> String.valueOf(place.status(behind).message)
-                            .contains("order " + first + " of " + Place.AGENTS + "/" + front + " is in front"));
+                            .contains("order " + first + " of " + TestInstallation.AGENTS + "/" + front
+                                    + " is in front"));
             assertThat(RunPod.all(place, behind, RunKind.APPLY))
                     .as("apply pods of the second")
                     .isEmpty();
@@ -80,12 +81,12 @@ final class QueueTest {
         }
     }
 
-    private static long approvedAs(Place place, String name) {
+    private static long approvedAs(TestInstallation place, String name) {
         place.voter("ben").vote(name, 1, "approve");
         return place.await(name, Phase.Approved).approval.order;
     }
 
-    private static boolean applied(Place place, String name) {
+    private static boolean applied(TestInstallation place, String name) {
         return place.status(name).phase == Phase.Applied;
     }
 }

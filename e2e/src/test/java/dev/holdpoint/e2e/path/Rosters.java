@@ -3,9 +3,9 @@ package dev.holdpoint.e2e.path;
 import dev.holdpoint.api.ApproverRoster;
 import dev.holdpoint.api.PersonKey;
 import dev.holdpoint.api.PersonSpec;
-import dev.holdpoint.e2e.demo.Person;
+import dev.holdpoint.e2e.demo.DemoPerson;
+import dev.holdpoint.e2e.git.GitRole;
 import dev.holdpoint.e2e.git.GitSite;
-import dev.holdpoint.e2e.git.Role;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -14,11 +14,11 @@ final class Rosters {
     private Rosters() {}
 
     /** A roster with more people in it, signed as the roster in force asks, put in place by the installer. */
-    static void welcome(Place place, String... people) {
+    static void welcome(TestInstallation place, String... people) {
         ApproverRoster roster =
                 place.admin().resources(ApproverRoster.class).withName("people").require();
         for (String name : people) {
-            GitSite.in(place.installed().installed().gitFolder()).user(name, Role.PERSON);
+            GitSite.in(place.installed().installed().gitFolder()).user(name, GitRole.PERSON);
             PersonSpec like = roster.getSpec().people.getFirst();
             PersonSpec one = new PersonSpec();
             one.name = name;
@@ -36,7 +36,7 @@ final class Rosters {
     }
 
     /** One more key for somebody who is there, as old as the first. */
-    static void giveKey(Place place, String name, String publicKey) {
+    static void giveKey(TestInstallation place, String name, String publicKey) {
         ApproverRoster roster =
                 place.admin().resources(ApproverRoster.class).withName("people").require();
         PersonSpec person = roster.getSpec().people.stream()
@@ -51,7 +51,7 @@ final class Rosters {
         SignedSettings.put(place, roster, signatures -> roster.getSpec().signatures = signatures);
     }
 
-    private static Person person(Place place, String name) {
-        return Person.in(place.installed().installed().people(), name);
+    private static DemoPerson person(TestInstallation place, String name) {
+        return DemoPerson.in(place.installed().installed().people(), name);
     }
 }

@@ -33,7 +33,7 @@ final class RuleOffTest {
 
     @Test
     @OnlyInFull
-    void nothing_is_applied_until_the_rule_is_back_and_two_people_have_seen_why(Place place) {
+    void nothing_is_applied_until_the_rule_is_back_and_two_people_have_seen_why(TestInstallation place) {
         place.first();
         StackStateStatus before = place.state();
         place.ask(Asks.thing(NAME));
@@ -65,25 +65,25 @@ final class RuleOffTest {
     }
 
     /** No rule sees this write: Kubernetes keeps admission from its own objects. */
-    private static void actions(Place place, String actions) {
+    private static void actions(TestInstallation place, String actions) {
         place.admin()
                 .resources(ValidatingAdmissionPolicyBinding.class)
                 .withName("holdpoint-d2")
                 .patch(PatchContext.of(PatchType.JSON_MERGE), "{\"spec\": {\"validationActions\": [" + actions + "]}}");
     }
 
-    private static void waits(Place place, StackStateStatus before) {
-        assertThat(Place.becomes(LOOKS, () -> place.status(NAME).phase != Phase.AwaitingApproval))
+    private static void waits(TestInstallation place, StackStateStatus before) {
+        assertThat(TestInstallation.becomes(LOOKS, () -> place.status(NAME).phase != Phase.AwaitingApproval))
                 .as(() -> "it goes on: " + place.told(NAME))
                 .isFalse();
         assertThat(place.state().lastOrder).isEqualTo(before.lastOrder);
     }
 
-    private static Condition ready(Place place) {
+    private static Condition ready(TestInstallation place) {
         return place
                 .admin()
                 .resources(InfrastructureStack.class)
-                .withName(Place.STACK)
+                .withName(TestInstallation.STACK)
                 .require()
                 .getStatus()
                 .conditions
@@ -93,8 +93,8 @@ final class RuleOffTest {
                 .orElseThrow();
     }
 
-    private static void stackSays(Place place, String words) {
-        Place.until(
+    private static void stackSays(TestInstallation place, String words) {
+        TestInstallation.until(
                 () -> "the stack is not ready for \"" + words + "\", it says: "
                         + ready(place).getMessage(),
                 () -> {
@@ -106,7 +106,7 @@ final class RuleOffTest {
                 });
     }
 
-    private static BreakGlass acknowledgement(Place place) {
+    private static BreakGlass acknowledgement(TestInstallation place) {
         Matcher asked = ASKED.matcher(ready(place).getMessage());
         assertThat(asked.find()).isTrue();
         BreakGlass exception = new BreakGlass();
@@ -120,7 +120,7 @@ final class RuleOffTest {
         return exception;
     }
 
-    private static KubernetesClient breakGlass(Place place, String who) {
+    private static KubernetesClient breakGlass(TestInstallation place, String who) {
         return new KubernetesClientBuilder()
                 .withConfig(Config.fromKubeconfig(place.cluster()
                         .kubeconfig(ClientIdentity.of(who, "holdpoint-breakglass"))

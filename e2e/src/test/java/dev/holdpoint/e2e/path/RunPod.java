@@ -3,7 +3,7 @@ package dev.holdpoint.e2e.path;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdpoint.api.StateVersion;
-import dev.holdpoint.app.port.Desk;
+import dev.holdpoint.app.port.RunEndpoint;
 import dev.holdpoint.app.port.RunKind;
 import dev.holdpoint.app.port.RunLabels;
 import dev.holdpoint.app.port.RunPaths;
@@ -18,16 +18,16 @@ import java.util.function.Predicate;
 
 /** The pod of a run as the node sees it: processes that can be held at a barrier and killed. */
 final class RunPod {
-    private final Place place;
+    private final TestInstallation place;
     private final Pod pod;
 
-    private RunPod(Place place, Pod pod) {
+    private RunPod(TestInstallation place, Pod pod) {
         this.place = place;
         this.pod = pod;
     }
 
     /** The pods of these runs of a change, whoever asked for them. */
-    static List<Pod> all(Place place, String change, RunKind kind) {
+    static List<Pod> all(TestInstallation place, String change, RunKind kind) {
         String uid = place.change(change).getMetadata().getUid();
         List<String> stoodBy = StoodBy.jobs(place.admin(), change, kind);
         return place.admin().pods().inAnyNamespace().withLabel(RunLabels.KIND, kind.word()).list().getItems().stream()
@@ -37,23 +37,23 @@ final class RunPod {
     }
 
     /** Waits for it. */
-    static RunPod await(Place place, String change, RunKind kind) {
-        return await(place, change, kind, Desk.OPERATOR);
+    static RunPod await(TestInstallation place, String change, RunKind kind) {
+        return await(place, change, kind, RunEndpoint.OPERATOR);
     }
 
-    static RunPod await(Place place, String change, RunKind kind, String asker) {
-        Place.until(
+    static RunPod await(TestInstallation place, String change, RunKind kind, String asker) {
+        TestInstallation.until(
                 () -> "a pod of the " + kind.word() + " run of " + change + " exists, it is " + place.told(change),
                 () -> of(place, change, kind, asker).isPresent());
         return find(place, change, kind, asker).orElseThrow();
     }
 
     /** The one that is there now. */
-    static Optional<RunPod> find(Place place, String change, RunKind kind, String asker) {
+    static Optional<RunPod> find(TestInstallation place, String change, RunKind kind, String asker) {
         return of(place, change, kind, asker).map(pod -> new RunPod(place, pod));
     }
 
-    private static Optional<Pod> of(Place place, String change, RunKind kind, String asker) {
+    private static Optional<Pod> of(TestInstallation place, String change, RunKind kind, String asker) {
         return all(place, change, kind).stream()
                 .filter(pod -> asker.equals(pod.getMetadata().getLabels().get(RunLabels.ASKER)))
                 .findFirst();
@@ -65,7 +65,7 @@ final class RunPod {
      */
     void holdTheEngineInTheMiddle() {
         Long before = serial();
-        Place.until(() -> "the engine has created a resource; the pod is " + phase(), this::somethingExists);
+        TestInstallation.until(() -> "the engine has created a resource; the pod is " + phase(), this::somethingExists);
         assertThat(engines()).as("the engine at the barrier").isNotEmpty();
         assertThat(serial()).as("the serial while the engine waits").isEqualTo(before);
     }
@@ -95,7 +95,7 @@ final class RunPod {
     int killCompanion() {
         int before = restarts();
         int killed = kill(companions());
-        Place.until(
+        TestInstallation.until(
                 () -> "the companion is started again, " + before + " restarts before, now " + restarts(),
                 () -> restarts() > before && log().contains("companion=listening"));
         return killed;

@@ -34,7 +34,7 @@ final class SecretsTest {
             """;
 
     @Test
-    void a_secret_that_the_engine_marks_leaves_custody_in_no_form(Place place) {
+    void a_secret_that_the_engine_marks_leaves_custody_in_no_form(TestInstallation place) {
         place.first();
         applied(place, Asks.create("make-a-password", FILE, SEEDED.formatted("first"), 2));
         String first = password(place);
@@ -83,7 +83,7 @@ final class SecretsTest {
     }
 
     /** What the operator hands to applies, which write logs and status. */
-    private static String reader(Place place) {
+    private static String reader(TestInstallation place) {
         return TextFile.readIfThere(place.installed().installed().passwords().resolve("reader"))
                 .orElseThrow()
                 .strip();
@@ -107,7 +107,7 @@ final class SecretsTest {
                 """.formatted(WORD, condition, unknown);
     }
 
-    private static void applied(Place place, InfrastructureChange change) {
+    private static void applied(TestInstallation place, InfrastructureChange change) {
         String name = change.getMetadata().getName();
         place.ask(change);
         place.await(name, Phase.AwaitingApproval);
@@ -116,7 +116,7 @@ final class SecretsTest {
         place.awaitCleanEnd(name);
     }
 
-    private static String password(Place place) {
+    private static String password(TestInstallation place) {
         try {
             for (JsonNode resource :
                     new ObjectMapper().readTree(States.text(place)).path("resources")) {

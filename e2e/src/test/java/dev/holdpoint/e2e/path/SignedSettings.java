@@ -2,7 +2,7 @@ package dev.holdpoint.e2e.path;
 
 import dev.holdpoint.app.settings.CanonicalSettings;
 import dev.holdpoint.core.approval.SettingsDocument;
-import dev.holdpoint.e2e.demo.Person;
+import dev.holdpoint.e2e.demo.DemoPerson;
 import dev.holdpoint.e2e.install.Release;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.Config;
@@ -26,8 +26,8 @@ final class SignedSettings {
      * @param object of the next version
      * @param signatures takes them into the object's spec
      */
-    static void put(Place place, HasMetadata object, Consumer<List<String>> signatures) {
-        Person ada = Person.in(place.installed().installed().people(), "ada");
+    static void put(TestInstallation place, HasMetadata object, Consumer<List<String>> signatures) {
+        DemoPerson ada = DemoPerson.in(place.installed().installed().people(), "ada");
         try {
             Path text = Files.createTempFile("settings", ".json");
             Files.write(text, new CanonicalSettings().document(object).canonical());

@@ -42,7 +42,7 @@ final class StackSecretsTest {
             """;
 
     @Test
-    void a_secret_that_is_rotated_after_the_plan_is_applied_as_planned_and_shown_nowhere(Place place)
+    void a_secret_that_is_rotated_after_the_plan_is_applied_as_planned_and_shown_nowhere(TestInstallation place)
             throws IOException {
         place.first();
         push(place, Map.of("stacks/shop/url.tf", CONFIGURATION, "stacks/shop/url.tfvars", "db_host = \"db\"\n"));
@@ -97,7 +97,7 @@ final class StackSecretsTest {
         spec.secrets = null;
     }
 
-    private static void store(Place place, String password) {
+    private static void store(TestInstallation place, String password) {
         place.admin()
                 .resource(new SecretBuilder()
                         .withNewMetadata()
@@ -110,7 +110,7 @@ final class StackSecretsTest {
     }
 
     /** A person commits the use of a secret; a change may not. */
-    private static void push(Place place, Map<String, String> files) throws IOException {
+    private static void push(TestInstallation place, Map<String, String> files) throws IOException {
         Voter ada = place.voter("ada");
         ada.fetch();
         ada.git("checkout", "-q", "--detach", "origin/main");
@@ -122,20 +122,20 @@ final class StackSecretsTest {
         ada.git("push", "-q", place.repository().toString(), "HEAD:refs/heads/main");
     }
 
-    private static void sign(Place place, Consumer<StackSpec> edit) {
+    private static void sign(TestInstallation place, Consumer<StackSpec> edit) {
         InfrastructureStack stack = stack(place);
         stack.getSpec().version++;
         edit.accept(stack.getSpec());
         SignedSettings.put(place, stack, signatures -> stack.getSpec().signatures = signatures);
-        Place.until(
+        TestInstallation.until(
                 () -> "the edited stack is in force",
                 () -> stack.getSpec().version.equals(stack(place).getStatus().inForce));
     }
 
-    private static InfrastructureStack stack(Place place) {
+    private static InfrastructureStack stack(TestInstallation place) {
         return place.admin()
                 .resources(InfrastructureStack.class)
-                .withName(Place.STACK)
+                .withName(TestInstallation.STACK)
                 .require();
     }
 }

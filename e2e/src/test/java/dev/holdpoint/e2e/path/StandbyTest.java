@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 final class StandbyTest {
     @Test
     @OnlyInFull
-    void the_next_reviews_come_from_pods_that_stood_by_and_each_worked_once(Place place) {
+    void the_next_reviews_come_from_pods_that_stood_by_and_each_worked_once(TestInstallation place) {
         place.first();
         List<String> worked = new ArrayList<>();
         for (int i = 1; i <= 3; i++) {
@@ -28,7 +28,7 @@ final class StandbyTest {
             place.withdraw(name);
             place.awaitCleanEnd(name);
             // A pod that has worked may take a while to end; it is none of those that wait.
-            Place.until(
+            TestInstallation.until(
                     () -> "two pods stand by that never worked, there are " + standing(place) + ", worked: " + worked,
                     () -> standing(place).size() == 2
                             && standing(place).stream().noneMatch(worked::contains));
@@ -39,7 +39,7 @@ final class StandbyTest {
     }
 
     /** Jobs of pods that wait for work. */
-    private static List<String> standing(Place place) {
+    private static List<String> standing(TestInstallation place) {
         return place.admin().pods().inAnyNamespace().withLabel(RunLabels.STANDBY).list().getItems().stream()
                 .filter(pod -> "Running".equals(pod.getStatus().getPhase()))
                 .map((Pod pod) -> pod.getMetadata().getLabels().get("batch.kubernetes.io/job-name"))

@@ -12,9 +12,9 @@ import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.app.adapter.seal.PrivateKeys;
 import dev.holdpoint.app.cli.Exit;
 import dev.holdpoint.app.cli.StateCli;
-import dev.holdpoint.app.port.Seal;
+import dev.holdpoint.app.port.Cipher;
 import dev.holdpoint.e2e.cluster.ClientIdentity;
-import dev.holdpoint.e2e.docs.Page;
+import dev.holdpoint.e2e.docs.DocPage;
 import dev.holdpoint.e2e.install.Release;
 import dev.holdpoint.e2e.install.StatesKey;
 import dev.holdpoint.e2e.runner.Tofu;
@@ -50,7 +50,7 @@ final class StateImportOnClusterTest {
     Path laptop;
 
     @Test
-    void a_person_imports_a_state_and_a_pipeline_reads_its_outputs(Place place) throws IOException {
+    void a_person_imports_a_state_and_a_pipeline_reads_its_outputs(TestInstallation place) throws IOException {
         place.first();
         Files.writeString(laptop.resolve("main.tf"), CONFIGURATION);
         Tofu.run(laptop, "apply", "-auto-approve", "-input=false");
@@ -83,7 +83,7 @@ final class StateImportOnClusterTest {
         assertThat(Ledgers.anchored(place).exit()).isZero();
     }
 
-    private static void assertUploadIsEncrypted(Place place) {
+    private static void assertUploadIsEncrypted(TestInstallation place) {
         String name = place.change(CHANGE).getSpec().source.state.secrets.getFirst();
         String stored = place.admin()
                 .secrets()
@@ -92,17 +92,17 @@ final class StateImportOnClusterTest {
                 .require()
                 .getData()
                 .get("bytes");
-        assertThat(Seal.isClosed(Base64.getDecoder().decode(stored))).isTrue();
+        assertThat(Cipher.isClosed(Base64.getDecoder().decode(stored))).isTrue();
     }
 
-    private static void assertAgentCannotImport(Place place) {
+    private static void assertAgentCannotImport(TestInstallation place) {
         InfrastructureChange change = Asks.thing("import-by-agent");
         change.getSpec().source = new ChangeSource();
         change.getSpec().source.state = place.change(CHANGE).getSpec().source.state;
         assertThatThrownBy(() -> place.ask(change)).hasMessageContaining("holdpoint/A1");
     }
 
-    private static void addStack(Place place, List<String> outputReaders) throws IOException {
+    private static void addStack(TestInstallation place, List<String> outputReaders) throws IOException {
         Voter ada = place.voter("ada");
         ada.pushAsAgentBranch(place, STACK, "stacks/legacy/main.tf", CONFIGURATION);
         ada.git("push", "-q", place.repository().toString(), "HEAD:main");
@@ -114,7 +114,7 @@ final class StateImportOnClusterTest {
                     .resourceList(Files.readString(ROOT.resolve("manifests/stack/stack.yaml"))
                             .replace("${stack}", STACK))
                     .create();
-            Page page = Page.of(ROOT, "docs/state.md");
+            DocPage page = DocPage.of(ROOT, "docs/state.md");
             installer.resourceList(page.block("name: state-import")).create();
             installer.resourceList(page.block("name: state-read")).create();
         }
@@ -131,7 +131,7 @@ final class StateImportOnClusterTest {
         stack.getMetadata().setName(STACK);
         StackSpec spec = place.admin()
                 .resources(InfrastructureStack.class)
-                .withName(Place.STACK)
+                .withName(TestInstallation.STACK)
                 .require()
                 .getSpec();
         stack.setSpec(spec);

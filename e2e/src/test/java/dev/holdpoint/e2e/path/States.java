@@ -3,7 +3,7 @@ package dev.holdpoint.e2e.path;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.holdpoint.app.adapter.kube.KubeStateCustody;
+import dev.holdpoint.app.adapter.kube.KubeStateStore;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 
@@ -12,14 +12,14 @@ final class States {
     private States() {}
 
     /** The current state as the engine wrote it. */
-    static String text(Place place) {
+    static String text(TestInstallation place) {
         return new String(
-                new KubeStateCustody(place.admin(), Clock.systemUTC(), place.seal()).bytes(place.state().current),
+                new KubeStateStore(place.admin(), Clock.systemUTC(), place.seal()).bytes(place.state().current),
                 StandardCharsets.UTF_8);
     }
 
     /** How many instances of the thing that a change of this name makes stand in the state. */
-    static int instances(Place place, String change) {
+    static int instances(TestInstallation place, String change) {
         String address = change.replace('-', '_');
         try {
             for (JsonNode resource : new ObjectMapper().readTree(text(place)).path("resources")) {

@@ -26,8 +26,8 @@ final class StoodBy {
                 .stream()
                 .map(pod -> log(admin, pod))
                 .flatMap(log -> GIVEN.matcher(log).results())
-                .filter(line ->
-                        line.group(1).equals(kind.word()) && line.group(2).equals(Place.AGENTS + "/" + change))
+                .filter(line -> line.group(1).equals(kind.word())
+                        && line.group(2).equals(TestInstallation.AGENTS + "/" + change))
                 .map((MatchResult line) -> line.group(3))
                 .toList();
     }

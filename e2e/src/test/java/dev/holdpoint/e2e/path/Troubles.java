@@ -8,12 +8,12 @@ final class Troubles {
     private Troubles() {}
 
     /** The Git server is killed, and started again afterwards. */
-    static void withoutGit(Place place, Runnable whileAway) {
+    static void withoutGit(TestInstallation place, Runnable whileAway) {
         place.installed().installed().withoutGit(place.cluster(), whileAway);
     }
 
     /** The Git server knows another password for this user, and the right one again afterwards. */
-    static void withWrongPassword(Place place, String user, Runnable meanwhile) {
+    static void withWrongPassword(TestInstallation place, String user, Runnable meanwhile) {
         Path settings = place.installed().installed().gitFolder().resolve("server.properties");
         String right = TextFile.readIfThere(settings).orElseThrow();
         TextFile.secret(
@@ -27,7 +27,7 @@ final class Troubles {
     }
 
     /** Whether no new pod finds room on any node. */
-    static void cordon(Place place, boolean closed) {
+    static void cordon(TestInstallation place, boolean closed) {
         place.admin()
                 .nodes()
                 .list()

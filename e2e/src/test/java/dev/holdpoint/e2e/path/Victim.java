@@ -38,7 +38,7 @@ enum Victim {
     }
 
     /** Whether there is somebody to kill; a role that was killed before takes seconds to come back. */
-    boolean isThere(Place place) {
+    boolean isThere(TestInstallation place) {
         return switch (this) {
             case OPERATOR -> Crash.lives(place, "operator");
             case ATTESTOR -> Crash.lives(place, "attestor");
@@ -48,7 +48,7 @@ enum Victim {
     }
 
     /** Returns how many processes or pods were hit; 0 when they had ended already. */
-    int kill(Place place, Optional<RunPod> pod) {
+    int kill(TestInstallation place, Optional<RunPod> pod) {
         return switch (this) {
             case OPERATOR -> Crash.role(place, "operator");
             case ATTESTOR -> Crash.role(place, "attestor");

@@ -6,8 +6,8 @@ import dev.holdpoint.core.approval.DeviceKey;
 import dev.holdpoint.e2e.cluster.Command;
 import dev.holdpoint.e2e.cluster.InstalledCluster;
 import dev.holdpoint.e2e.cluster.TextFile;
-import dev.holdpoint.e2e.demo.Clone;
-import dev.holdpoint.e2e.demo.Person;
+import dev.holdpoint.e2e.demo.DemoClone;
+import dev.holdpoint.e2e.demo.DemoPerson;
 import dev.holdpoint.e2e.install.LocalInstallation;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -18,12 +18,12 @@ import java.util.function.UnaryOperator;
 /** A person with a clone and a key, who votes with plain git and never touches the cluster. */
 final class Voter {
     private final String name;
-    private final Clone clone;
+    private final DemoClone clone;
     private final Path keys;
     /** How many of each round: a person has 99. */
     private final Map<String, Integer> votes = new HashMap<>();
 
-    private Voter(String name, Clone clone, Path keys) {
+    private Voter(String name, DemoClone clone, Path keys) {
         this.name = name;
         this.clone = clone;
         this.keys = keys;
@@ -36,11 +36,11 @@ final class Voter {
         String url = "https://" + name + ":" + password + "@" + LocalInstallation.gitHost(installed.cluster())
                 + "/infra.git";
         Path keys = installed.installed().people();
-        Clone clone = Clone.of(
+        DemoClone clone = DemoClone.of(
                 url,
                 installed.cluster().authority().certificateFile(),
                 installed.folder().resolve(name),
-                Person.in(keys, name));
+                DemoPerson.in(keys, name));
         return new Voter(name, clone, keys);
     }
 
@@ -49,7 +49,7 @@ final class Voter {
     }
 
     static String branch(String change) {
-        return "holdpoint/" + Place.AGENTS + "/" + change;
+        return "holdpoint/" + TestInstallation.AGENTS + "/" + change;
     }
 
     private static String here(String change) {
@@ -59,7 +59,7 @@ final class Voter {
     /** A file of the change's folder as the remote has it now. */
     String page(String change, String file) {
         clone.git("fetch", "-q", "origin", "+refs/heads/" + branch(change) + ":" + here(change));
-        return clone.show(here(change), ".holdpoint/changes/" + Place.AGENTS + "/" + change + "/" + file);
+        return clone.show(here(change), ".holdpoint/changes/" + TestInstallation.AGENTS + "/" + change + "/" + file);
     }
 
     /** Fills in the template, signs it as a tag, pushes it; returns the tag. */
@@ -93,17 +93,17 @@ final class Voter {
 
     /** The next of this person's tags in this round. */
     private String tag(String change, int round) {
-        return "holdpoint/" + Place.AGENTS + "/" + change + "/r" + round + "/" + name + "/"
+        return "holdpoint/" + TestInstallation.AGENTS + "/" + change + "/r" + round + "/" + name + "/"
                 + votes.merge(change + " " + round, 1, Integer::sum);
     }
 
     /** The next tags under this name are signed with somebody else's key. */
     void signWithKeyOf(String who) {
-        clone.git("config", "user.signingkey", Person.in(keys, who).key().toString());
+        clone.git("config", "user.signingkey", DemoPerson.in(keys, who).key().toString());
     }
 
     /** Commits a file on top of the base branch and puts it where agents push theirs. */
-    void pushAsAgentBranch(Place place, String branch, String file, String text) {
+    void pushAsAgentBranch(TestInstallation place, String branch, String file, String text) {
         fetch();
         clone.git("checkout", "-q", "-B", branch, here(branch, place));
         TextFile.write(folder().resolve(file), text);
@@ -113,7 +113,7 @@ final class Voter {
     }
 
     /** The branch goes on where it stands, or begins at the base. */
-    private String here(String branch, Place place) {
+    private String here(String branch, TestInstallation place) {
         String there = clone.git("ls-remote", place.repository().toString(), "refs/heads/agents/" + branch);
         return there.isBlank() ? "origin/main" : there.split("\\s")[0];
     }

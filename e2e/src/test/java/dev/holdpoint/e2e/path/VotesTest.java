@@ -17,7 +17,7 @@ final class VotesTest {
 
     @Test
     @OnlyInFull
-    void one_sound_vote_stays_one_whatever_else_is_signed_and_a_reject_is_sticky(Place place) {
+    void one_sound_vote_stays_one_whatever_else_is_signed_and_a_reject_is_sticky(TestInstallation place) {
         place.first();
         place.ask(Asks.thing("contested"));
         place.await("contested", Phase.AwaitingApproval);
@@ -30,7 +30,7 @@ final class VotesTest {
         place.voter("ben").signWithKeyOf("ben");
 
         // A vote counts from the pass after it was recorded.
-        Place.until(
+        TestInstallation.until(
                 () -> "all four votes are seen and one counts, it is " + place.told("contested"),
                 () -> seen(place, 4) && !"0/2".equals(place.status("contested").approvals));
         ChangeStatus counted = place.status("contested");
@@ -46,7 +46,7 @@ final class VotesTest {
         assertThat(rejected.message).contains("ben");
         place.deleteTag(reject);
         place.voter("ben").vote("contested", 1, "approve");
-        assertThat(Place.becomes(LOOKS, () -> place.status("contested").phase != Phase.Rejected))
+        assertThat(TestInstallation.becomes(LOOKS, () -> place.status("contested").phase != Phase.Rejected))
                 .as("a reject is forgotten when its tag is deleted")
                 .isFalse();
         assertThat(place.status("contested").message)
@@ -62,7 +62,7 @@ final class VotesTest {
 
     @Test
     @OnlyInFull
-    void a_reject_is_overruled_by_more_people_than_the_quorum_who_then_sign_the_new_round(Place place) {
+    void a_reject_is_overruled_by_more_people_than_the_quorum_who_then_sign_the_new_round(TestInstallation place) {
         place.first();
         Rosters.welcome(place, "dana", "eve");
         place.ask(Asks.thing("overruled"));
@@ -71,7 +71,7 @@ final class VotesTest {
         place.await("overruled", Phase.Rejected);
         place.voter("ben").vote("overruled", 1, "approve");
         place.voter("dana").vote("overruled", 1, "approve");
-        assertThat(Place.becomes(LOOKS, () -> place.status("overruled").phase != Phase.Rejected))
+        assertThat(TestInstallation.becomes(LOOKS, () -> place.status("overruled").phase != Phase.Rejected))
                 .as("as many as the quorum overrule a reject")
                 .isFalse();
         assertThat(place.status("overruled").votes)
@@ -80,7 +80,7 @@ final class VotesTest {
                 .containsExactlyInAnyOrder("ada", "ben", "dana");
 
         place.voter("eve").vote("overruled", 1, "approve");
-        Place.until(
+        TestInstallation.until(
                 () -> "a new round lies before the reviewers, it is " + place.told("overruled"),
                 () -> place.status("overruled").round == 2
                         && place.status("overruled").phase == Phase.AwaitingApproval
@@ -93,7 +93,7 @@ final class VotesTest {
         assertThat(Ledgers.anchored(place).exit()).isZero();
     }
 
-    private static boolean seen(Place place, int tags) {
+    private static boolean seen(TestInstallation place, int tags) {
         List<VoteStatus> votes = place.status("contested").votes;
         return votes != null && votes.size() == tags;
     }

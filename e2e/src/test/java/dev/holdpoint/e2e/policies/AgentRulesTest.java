@@ -27,7 +27,7 @@ class AgentRulesTest {
 
     @Test
     void an_agent_may_ask() {
-        Attempt.of(() -> claude.resource(Changes.of("ask", Cast.AGENT, "shop"))
+        Attempt.of(() -> claude.resource(ChangeObjects.of("ask", Cast.AGENT, "shop"))
                         .dryRun()
                         .create())
                 .mustPass();
@@ -67,8 +67,8 @@ class AgentRulesTest {
     void an_agent_withdraws_its_own_change_and_no_other() {
         InfrastructureChange own = change("own", Cast.AGENT, claude);
         InfrastructureChange others = change("others", "mallory", cast.mallory());
-        own.getSpec().withdrawal = Changes.withdrawal();
-        others.getSpec().withdrawal = Changes.withdrawal();
+        own.getSpec().withdrawal = ChangeObjects.withdrawal();
+        others.getSpec().withdrawal = ChangeObjects.withdrawal();
         Attempt.of(() -> claude.resource(own).dryRun().update()).mustPass();
         Attempt.of(() -> claude.resource(others).dryRun().update()).mustBeDeniedBy("holdpoint-a1");
     }
@@ -84,12 +84,12 @@ class AgentRulesTest {
 
     @Test
     void nobody_asks_in_another_name() {
-        Attempt.of(() -> claude.resource(Changes.of("forged", "ada", "shop"))
+        Attempt.of(() -> claude.resource(ChangeObjects.of("forged", "ada", "shop"))
                         .dryRun()
                         .create())
                 .mustBeDeniedBy("holdpoint-a2");
         Attempt.of(() -> cast.mallory()
-                        .resource(Changes.of("forged", "forge:github:4711", "shop"))
+                        .resource(ChangeObjects.of("forged", "forge:github:4711", "shop"))
                         .dryRun()
                         .create())
                 .mustBeDeniedBy("holdpoint-a2");
@@ -97,7 +97,7 @@ class AgentRulesTest {
 
     @Test
     void a_change_is_born_without_owners_finalizers_and_reserved_annotations() {
-        InfrastructureChange owned = Changes.of("owned", Cast.AGENT, "shop");
+        InfrastructureChange owned = ChangeObjects.of("owned", Cast.AGENT, "shop");
         owned.addOwnerReference(new OwnerReferenceBuilder()
                 .withApiVersion("v1")
                 .withKind("ConfigMap")
@@ -105,16 +105,16 @@ class AgentRulesTest {
                 .withUid("00000000-0000-0000-0000-000000000000")
                 .build());
         Attempt.of(() -> claude.resource(owned).dryRun().create()).mustBeDeniedBy("holdpoint-a2");
-        InfrastructureChange pinned = Changes.of("pinned", Cast.AGENT, "shop");
+        InfrastructureChange pinned = ChangeObjects.of("pinned", Cast.AGENT, "shop");
         pinned.addFinalizer("example.com/never");
         Attempt.of(() -> claude.resource(pinned).dryRun().create()).mustBeDeniedBy("holdpoint-a2");
-        InfrastructureChange marked = Changes.of("marked", Cast.AGENT, "shop");
+        InfrastructureChange marked = ChangeObjects.of("marked", Cast.AGENT, "shop");
         marked.getMetadata().setAnnotations(Map.of("holdpoint.dev/plan", "x"));
         Attempt.of(() -> claude.resource(marked).dryRun().create()).mustBeDeniedBy("holdpoint-a2");
     }
 
     private InfrastructureChange change(String name, String requester, KubernetesClient who) {
-        InfrastructureChange wanted = Changes.of(name, requester, "shop");
+        InfrastructureChange wanted = ChangeObjects.of(name, requester, "shop");
         test.admin().resource(wanted).delete();
         return who.resource(wanted).create();
     }

@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.holdpoint.api.BreakGlass;
 import dev.holdpoint.api.BreakGlassSpec;
 import dev.holdpoint.app.adapter.kube.Canary;
-import dev.holdpoint.app.adapter.kube.KubeVigil;
+import dev.holdpoint.app.adapter.kube.KubeAdmissionHealth;
 import dev.holdpoint.app.policy.AdmissionPolicy;
 import dev.holdpoint.app.policy.Policies;
 import dev.holdpoint.app.policy.Profile;
 import dev.holdpoint.app.policy.RuleText;
 import dev.holdpoint.app.policy.RuleTrouble;
-import dev.holdpoint.app.port.Vigil;
+import dev.holdpoint.app.port.AdmissionHealth;
 import dev.holdpoint.e2e.cluster.ClusterExtension;
 import dev.holdpoint.e2e.cluster.PaperPods;
 import dev.holdpoint.e2e.cluster.TestCluster;
@@ -91,8 +91,8 @@ class CanaryTest {
         return canary.look().stream().map(RuleTrouble::what).toList();
     }
 
-    private KubeVigil vigil() {
-        return new KubeVigil(cast.attestor(), Clock.systemUTC());
+    private KubeAdmissionHealth vigil() {
+        return new KubeAdmissionHealth(cast.attestor(), Clock.systemUTC());
     }
 
     /** The people of this test are bound to cluster-admin; in a fresh installation nobody reads (HelmInstallTest). */
@@ -114,7 +114,7 @@ class CanaryTest {
     @Test
     void it_says_which_release_is_installed() {
         look();
-        Vigil.Installed installed = vigil().installed().orElseThrow();
+        AdmissionHealth.Installed installed = vigil().installed().orElseThrow();
         assertThat(installed.image()).isEqualTo("image-" + release);
         assertThat(installed.rules())
                 .isEqualTo(RuleText.digest(RuleText.objects(TestCluster.VALUES, Profile.API))

@@ -40,7 +40,7 @@ class ChangeStatusTest {
         attestor = cast.attestor();
         apply = cast.apply("shop", "apply-0");
         pod = cast.uid("shop", "apply-0");
-        change = Changes.of("walk-" + System.nanoTime(), Cast.AGENT, "shop");
+        change = ChangeObjects.of("walk-" + System.nanoTime(), Cast.AGENT, "shop");
         change = cast.claude().resource(change).create();
     }
 
@@ -265,7 +265,7 @@ class ChangeStatusTest {
         InfrastructureChange edited = Serialization.clone(change);
         edited.getSpec().title = "something else";
         Attempt.of(() -> cast.mallory().resource(edited).dryRun().update()).mustBreak("holdpoint/F1");
-        change.getSpec().withdrawal = Changes.withdrawal();
+        change.getSpec().withdrawal = ChangeObjects.withdrawal();
         change = cast.claude().resource(change).update();
         change.getSpec().withdrawal = null;
         Attempt.of(() -> cast.mallory().resource(change).dryRun().update()).mustBreak("holdpoint/F1");

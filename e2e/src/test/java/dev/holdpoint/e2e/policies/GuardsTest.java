@@ -73,12 +73,18 @@ class GuardsTest {
 
     @Test
     void plans_are_stored_by_the_controller_alone() {
-        Attempt.of(() -> cast.mallory().resource(Plans.of("plan-x")).dryRun().create())
+        Attempt.of(() -> cast.mallory()
+                        .resource(PlanObjects.of("plan-x"))
+                        .dryRun()
+                        .create())
                 .mustBeDeniedBy("holdpoint-s2");
-        Attempt.of(() -> cast.controller().resource(Plans.of("plan-x")).dryRun().create())
+        Attempt.of(() -> cast.controller()
+                        .resource(PlanObjects.of("plan-x"))
+                        .dryRun()
+                        .create())
                 .mustPass();
         var stored = cast.controller()
-                .resource(Plans.of("plan-" + System.nanoTime()))
+                .resource(PlanObjects.of("plan-" + System.nanoTime()))
                 .create();
         stored.getMetadata().setLabels(Map.of("holdpoint.dev/change-uid", "another"));
         Attempt.of(() -> cast.mallory().resource(stored).dryRun().update()).mustBeDeniedBy("holdpoint-s2");

@@ -36,7 +36,7 @@ class KindsTest {
     @MethodSource("malformed")
     void a_malformed_change_is_refused_with_the_path_of_its_field(
             String what, Consumer<ChangeSpec> spoil, String path, String says, TestCluster test) {
-        InfrastructureChange change = Changes.of("malformed", Cast.AGENT, "shop");
+        InfrastructureChange change = ChangeObjects.of("malformed", Cast.AGENT, "shop");
         spoil.accept(change.getSpec());
 
         Attempt answer = Attempt.of(

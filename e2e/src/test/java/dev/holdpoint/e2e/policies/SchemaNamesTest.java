@@ -44,6 +44,6 @@ class SchemaNamesTest {
 
     private static ObjectNode change(String name) {
         return JSON.valueToTree(Serialization.unmarshal(
-                Serialization.asJson(Changes.of(name, Cast.AGENT, "named")), java.util.Map.class));
+                Serialization.asJson(ChangeObjects.of(name, Cast.AGENT, "named")), java.util.Map.class));
     }
 }

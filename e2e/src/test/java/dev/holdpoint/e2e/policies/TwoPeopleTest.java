@@ -11,7 +11,7 @@ import dev.holdpoint.e2e.cluster.ClientIdentity;
 import dev.holdpoint.e2e.cluster.ClusterExtension;
 import dev.holdpoint.e2e.cluster.Command;
 import dev.holdpoint.e2e.cluster.TestCluster;
-import dev.holdpoint.e2e.docs.Page;
+import dev.holdpoint.e2e.docs.DocPage;
 import dev.holdpoint.e2e.docs.Terminal;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import java.nio.file.Path;
@@ -27,7 +27,7 @@ class TwoPeopleTest {
     private static final String GROUP = "holdpoint-breakglass";
 
     private TestCluster test;
-    private Page page;
+    private DocPage page;
     private Terminal terminal;
     private Path ada;
     private Path ben;
@@ -35,7 +35,7 @@ class TwoPeopleTest {
     @BeforeEach
     void people(TestCluster test, @TempDir Path folder) {
         this.test = test;
-        page = Page.of(test.root(), "docs/two-people.md");
+        page = DocPage.of(test.root(), "docs/two-people.md");
         terminal = Terminal.in(folder, test.kubectl());
         ada = test.cluster().kubeconfig(ClientIdentity.of("ada@example.com", GROUP));
         ben = test.cluster().kubeconfig(ClientIdentity.of("ben@example.com", GROUP));

@@ -241,7 +241,7 @@ class ForgedPlanTest {
     /** The findings about forgery, as address and sentence. */
     private static List<String> forgeries(Map<String, byte[]> files, byte[] plan, Optional<byte[]> state)
             throws Exception {
-        return Forgeries.in(engine.orElseThrow().name(), "stacks/shop", files, plan, runs.rendered(plan), state);
+        return ForgedPlanFiles.in(engine.orElseThrow().name(), "stacks/shop", files, plan, runs.rendered(plan), state);
     }
 
     private static String id(String name) {

@@ -1,14 +1,14 @@
 package dev.holdpoint.e2e.runner;
 
 import dev.holdpoint.app.adapter.engine.TofuEngine;
-import dev.holdpoint.app.port.RunDesk.Assignment;
-import dev.holdpoint.app.port.RunDesk.Delivery;
-import dev.holdpoint.app.port.RunDesk.Receipt;
+import dev.holdpoint.app.port.RunApi.Assignment;
+import dev.holdpoint.app.port.RunApi.Delivery;
+import dev.holdpoint.app.port.RunApi.Receipt;
+import dev.holdpoint.app.port.RunClient;
 import dev.holdpoint.app.port.RunKind;
-import dev.holdpoint.app.port.RunLine;
 import dev.holdpoint.app.port.RunPaths;
-import dev.holdpoint.app.runner.Companion;
 import dev.holdpoint.app.runner.EngineRun;
+import dev.holdpoint.app.runner.Sidecar;
 import dev.holdpoint.app.shop.MemoryGate;
 import dev.holdpoint.core.change.Tree;
 import dev.holdpoint.core.change.TreeEntry;
@@ -33,7 +33,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /** A run pod played with the real engine, real files and real sockets, in threads of this process below a folder. */
-final class PlayedPod implements RunLine, AutoCloseable {
+final class PlayedPod implements RunClient, AutoCloseable {
     static final Duration PATIENCE = Duration.ofSeconds(5);
     private static Path tofu;
     private static Sha256 tofuDigest;
@@ -44,7 +44,7 @@ final class PlayedPod implements RunLine, AutoCloseable {
     final RunKind kind;
     final MemoryGate gate;
     Assignment assignment;
-    private Companion companion;
+    private Sidecar companion;
 
     PlayedPod(Path root, RunKind kind, Assignment assignment, MemoryGate gate) throws IOException {
         this.paths = new RunPaths(root);
@@ -167,8 +167,8 @@ final class PlayedPod implements RunLine, AutoCloseable {
     /** Starts the companion, or starts it again. */
     PlayedPod companion() throws IOException {
         PrintStream out = new PrintStream(log, true, StandardCharsets.UTF_8);
-        Companion.Parts parts = new Companion.Parts(paths, this, new TofuEngine(), PATIENCE, out);
-        companion = new Companion(kind, parts, gate::fresh);
+        Sidecar.Parts parts = new Sidecar.Parts(paths, this, new TofuEngine(), PATIENCE, out);
+        companion = new Sidecar(kind, parts, gate::fresh);
         companion.start();
         return this;
     }

@@ -2,7 +2,7 @@ package dev.holdpoint.e2e.runner;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdpoint.app.port.RunDesk.Delivery;
+import dev.holdpoint.app.port.RunApi.Delivery;
 import dev.holdpoint.app.port.RunKind;
 import dev.holdpoint.app.runner.EngineRun;
 import dev.holdpoint.app.shop.MemoryGate;

@@ -1,7 +1,7 @@
 package dev.holdpoint.e2e.runner;
 
 import dev.holdpoint.api.EngineName;
-import dev.holdpoint.app.port.RunDesk.Assignment;
+import dev.holdpoint.app.port.RunApi.Assignment;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.e2e.cluster.Cache;
 import dev.holdpoint.e2e.cluster.Conda;

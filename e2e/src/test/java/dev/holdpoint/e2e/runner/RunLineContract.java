@@ -2,10 +2,10 @@ package dev.holdpoint.e2e.runner;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdpoint.app.port.RunDesk.Assignment;
-import dev.holdpoint.app.port.RunDesk.Delivery;
-import dev.holdpoint.app.port.RunDesk.Receipt;
-import dev.holdpoint.app.port.RunLine;
+import dev.holdpoint.app.port.RunApi.Assignment;
+import dev.holdpoint.app.port.RunApi.Delivery;
+import dev.holdpoint.app.port.RunApi.Receipt;
+import dev.holdpoint.app.port.RunClient;
 import java.io.IOException;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 /** What a run pod may expect of its line, on the one that is played and on the one over TLS. */
 interface RunLineContract {
     /** A line on whose other end this is to be done; nothing when empty. */
-    RunLine line(Optional<Assignment> assignment) throws IOException;
+    RunClient line(Optional<Assignment> assignment) throws IOException;
 
     private static Assignment some() throws IOException {
         return PlayedPod.assignment(PlayedPod.stack("locals {}\n"), Optional.of(new byte[] {7}), Optional.empty());
@@ -21,7 +21,7 @@ interface RunLineContract {
 
     @Test
     default void an_assignment_is_the_same_however_often_it_is_asked_for() throws IOException {
-        RunLine line = line(Optional.of(some()));
+        RunClient line = line(Optional.of(some()));
         for (int ask = 0; ask < 2; ask++) {
             Assignment told = line.assignment().orElseThrow();
             assertThat(told.manifest()).isEqualTo(some().manifest());
@@ -38,7 +38,7 @@ interface RunLineContract {
 
     @Test
     default void the_first_product_wins_the_same_again_is_harmless_and_another_conflicts() throws IOException {
-        RunLine line = line(Optional.of(some()));
+        RunClient line = line(Optional.of(some()));
         assertThat(line.deliver(new Delivery.Failed("one"))).isEqualTo(Receipt.STORED);
         assertThat(line.deliver(new Delivery.Failed("one"))).isEqualTo(Receipt.STORED_ALREADY);
         assertThat(line.deliver(new Delivery.Failed("two"))).isEqualTo(Receipt.CONFLICT);

@@ -1,13 +1,13 @@
 package dev.holdpoint.e2e.runner;
 
-import dev.holdpoint.app.adapter.handover.HandoverClient;
-import dev.holdpoint.app.adapter.handover.HandoverServer;
-import dev.holdpoint.app.port.Desk;
-import dev.holdpoint.app.port.RunDesk;
+import dev.holdpoint.app.adapter.handover.RunApiClient;
+import dev.holdpoint.app.adapter.handover.RunApiServer;
+import dev.holdpoint.app.port.RunApi;
+import dev.holdpoint.app.port.RunClient;
+import dev.holdpoint.app.port.RunEndpoint;
 import dev.holdpoint.app.port.RunKind;
-import dev.holdpoint.app.port.RunLine;
-import dev.holdpoint.app.shop.MemoryDesk;
 import dev.holdpoint.app.shop.MemoryGate;
+import dev.holdpoint.app.shop.MemoryRunApi;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The lines that play in tests keep what the real one keeps. */
 class RunLinesTest {
-    private static final RunDesk.RunPod POD = new RunDesk.RunPod(RunKind.PLAN, "ns", "pod", "uid", "job", "change", 1);
+    private static final RunApi.RunPod POD = new RunApi.RunPod(RunKind.PLAN, "ns", "pod", "uid", "job", "change", 1);
 
     @TempDir
     Path folder;
@@ -27,7 +27,7 @@ class RunLinesTest {
     @Nested
     class Played implements RunLineContract {
         @Override
-        public RunLine line(Optional<RunDesk.Assignment> assignment) throws IOException {
+        public RunClient line(Optional<RunApi.Assignment> assignment) throws IOException {
             return new PlayedPod(folder, RunKind.PLAN, assignment.orElse(null), new MemoryGate());
         }
     }
@@ -35,14 +35,14 @@ class RunLinesTest {
     @Nested
     class InMemory implements RunLineContract {
         @Override
-        public RunLine line(Optional<RunDesk.Assignment> assignment) {
-            return new MemoryDesk(pod -> assignment).line(POD);
+        public RunClient line(Optional<RunApi.Assignment> assignment) {
+            return new MemoryRunApi(pod -> assignment).line(POD);
         }
     }
 
     @Nested
     class OverTls implements RunLineContract {
-        private HandoverServer server;
+        private RunApiServer server;
 
         @AfterEach
         void close() {
@@ -50,11 +50,11 @@ class RunLinesTest {
         }
 
         @Override
-        public RunLine line(Optional<RunDesk.Assignment> assignment) throws IOException {
-            server = new HandoverServer(0, Instant.parse("2030-01-01T00:00:00Z"));
-            Desk desk = server.desk(Desk.OPERATOR, "127.0.0.1");
-            server.serve(token -> Optional.of(POD), new MemoryDesk(pod -> assignment));
-            return new HandoverClient(desk.address(), desk.pin(), Files.writeString(folder.resolve("token"), "token"));
+        public RunClient line(Optional<RunApi.Assignment> assignment) throws IOException {
+            server = new RunApiServer(0, Instant.parse("2030-01-01T00:00:00Z"));
+            RunEndpoint desk = server.desk(RunEndpoint.OPERATOR, "127.0.0.1");
+            server.serve(token -> Optional.of(POD), new MemoryRunApi(pod -> assignment));
+            return new RunApiClient(desk.address(), desk.pin(), Files.writeString(folder.resolve("token"), "token"));
         }
     }
 }

@@ -20,12 +20,12 @@ import dev.holdpoint.app.adapter.engine.PlanJson;
 import dev.holdpoint.app.adapter.kube.StateUploads;
 import dev.holdpoint.app.cli.Cli;
 import dev.holdpoint.app.cli.VerifyCommand;
-import dev.holdpoint.app.port.RunDesk.Assignment;
-import dev.holdpoint.app.port.RunDesk.Delivery;
+import dev.holdpoint.app.port.Cipher;
+import dev.holdpoint.app.port.RunApi.Assignment;
+import dev.holdpoint.app.port.RunApi.Delivery;
 import dev.holdpoint.app.port.RunKind;
-import dev.holdpoint.app.port.Seal;
-import dev.holdpoint.app.port.StateCustody;
 import dev.holdpoint.app.port.StateHead;
+import dev.holdpoint.app.port.StateStore;
 import dev.holdpoint.app.reconcile.ShopAtWork;
 import dev.holdpoint.app.reconcile.ShopWorld;
 import dev.holdpoint.app.runner.ApplyGate;
@@ -183,7 +183,7 @@ final class StateImportTest {
         approved();
         Assignment order = shop.assignment();
         AtomicBoolean written = new AtomicBoolean();
-        StateCustody dying = ShopAtWork.then(StateCustody.class, world.ports().custody(), "write", () -> {
+        StateStore dying = ShopAtWork.then(StateStore.class, world.ports().custody(), "write", () -> {
             written.set(true);
             throw new Killed();
         });
@@ -247,11 +247,11 @@ final class StateImportTest {
     @Test
     void a_state_that_another_stack_has_is_refused() {
         world.neighbour("payments");
-        StateCustody custody = world.ports().custody();
+        StateStore custody = world.ports().custody();
         StackState held = custody.claim(
-                        custody.find("payments").orElseThrow(), new StateCustody.Claim("its-pod", 1, "agents/other"))
+                        custody.find("payments").orElseThrow(), new StateStore.Claim("its-pod", 1, "agents/other"))
                 .orElseThrow();
-        custody.write(held, "its-pod", new StateCustody.NewState(state, head.lineage(), head.serial(), true));
+        custody.write(held, "its-pod", new StateStore.NewState(state, head.lineage(), head.serial(), true));
         ask(IMPORTER, upload(Shop.STACK, state));
         shop.plan(this::plan, this::render);
 
@@ -330,7 +330,7 @@ final class StateImportTest {
     }
 
     private StateSource upload(String stack, byte[] bytes) {
-        return new StateUploads(world.kube.client(), Seal.NONE).store(stack, bytes);
+        return new StateUploads(world.kube.client(), Cipher.NONE).store(stack, bytes);
     }
 
     private void ask(String requester, StateSource upload) {

@@ -2,8 +2,8 @@ package dev.holdpoint.e2e.runner;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdpoint.app.port.RunDesk.Assignment;
-import dev.holdpoint.app.port.RunDesk.Delivery;
+import dev.holdpoint.app.port.RunApi.Assignment;
+import dev.holdpoint.app.port.RunApi.Delivery;
 import dev.holdpoint.app.port.RunKind;
 import dev.holdpoint.app.port.RunPaths;
 import dev.holdpoint.app.port.StateHead;

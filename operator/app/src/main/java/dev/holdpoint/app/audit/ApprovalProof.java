@@ -1,7 +1,7 @@
 package dev.holdpoint.app.audit;
 
+import dev.holdpoint.core.approval.ApprovalStatement;
 import dev.holdpoint.core.approval.Decision;
-import dev.holdpoint.core.approval.Template;
 import dev.holdpoint.core.record.History;
 import dev.holdpoint.core.record.PlanApproved;
 import dev.holdpoint.core.record.Proven;
@@ -26,14 +26,14 @@ public record ApprovalProof(long entry, String change, int round, String person,
 
     /** All approvals that approved plans rest on, in the order of the ledger. */
     public static List<ApprovalProof> of(History history) {
-        record Signer(Template template, String person) {}
+        record Signer(ApprovalStatement template, String person) {}
         Set<Signer> signers = new HashSet<>();
         List<ApprovalProof> proofs = new ArrayList<>();
         for (Proven proven : history.proven()) {
             if (proven.fact() instanceof VoteRecorded vote && vote.decision() == Decision.APPROVE) {
                 signers.add(new Signer(vote.poll().template(), vote.person()));
             } else if (proven.fact() instanceof PlanApproved approved) {
-                Template template = approved.template();
+                ApprovalStatement template = approved.template();
                 String change = template.subject().namespace() + "/"
                         + template.subject().name();
                 for (String person : approved.ballot().approvers()) {

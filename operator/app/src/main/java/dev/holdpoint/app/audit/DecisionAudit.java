@@ -2,18 +2,18 @@ package dev.holdpoint.app.audit;
 
 import dev.holdpoint.app.derive.Quorums;
 import dev.holdpoint.app.settings.StackDocuments;
+import dev.holdpoint.core.approval.ApprovalStatement;
+import dev.holdpoint.core.approval.AutoApproval;
 import dev.holdpoint.core.approval.Ballot;
-import dev.holdpoint.core.approval.Cover;
 import dev.holdpoint.core.approval.Parsed;
-import dev.holdpoint.core.approval.Poll;
 import dev.holdpoint.core.approval.Quorum;
 import dev.holdpoint.core.approval.Recorded;
 import dev.holdpoint.core.approval.ReviewVerifier;
 import dev.holdpoint.core.approval.Roster;
 import dev.holdpoint.core.approval.RoundFacts;
-import dev.holdpoint.core.approval.Template;
 import dev.holdpoint.core.approval.Vote;
 import dev.holdpoint.core.approval.VoteCheck;
+import dev.holdpoint.core.approval.VoteContext;
 import dev.holdpoint.core.approval.VoteVerifier;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.record.ChangeEnded;
@@ -50,7 +50,7 @@ public final class DecisionAudit {
     private List<Proven> before = List.of();
 
     private record Round(String changeUid, int round) {
-        static Round of(Template template) {
+        static Round of(ApprovalStatement template) {
             return new Round(template.subject().uid(), template.round());
         }
     }
@@ -113,7 +113,7 @@ public final class DecisionAudit {
         return problem(judged(seen, seen.poll(), roster, time));
     }
 
-    private static Parsed<Vote> judged(ReviewWitnessed seen, Poll poll, Roster roster, Instant time) {
+    private static Parsed<Vote> judged(ReviewWitnessed seen, VoteContext poll, Roster roster, Instant time) {
         return switch (new ReviewVerifier(poll, roster, seen.published())
                 .verify(seen.review(), asNamed(poll.template()), time)) {
             case ReviewVerifier.Result.Ignored ignored ->
@@ -127,8 +127,8 @@ public final class DecisionAudit {
         };
     }
 
-    private static RoundFacts asNamed(Template template) {
-        Template.Pins pins = template.pins();
+    private static RoundFacts asNamed(ApprovalStatement template) {
+        ApprovalStatement.Pins pins = template.pins();
         return new RoundFacts(template.round(), pins.plan(), pins.inputs(), pins.settings(), template.state());
     }
 
@@ -139,7 +139,7 @@ public final class DecisionAudit {
         };
     }
 
-    private static Parsed<Vote> judged(VoteRecorded recorded, Poll poll, Roster roster, Instant time) {
+    private static Parsed<Vote> judged(VoteRecorded recorded, VoteContext poll, Roster roster, Instant time) {
 
         return switch (new VoteVerifier(poll, roster).verify(recorded.tag(), asNamed(poll.template()), time)) {
             case VoteCheck.Unsound unsound ->
@@ -179,9 +179,9 @@ public final class DecisionAudit {
         }
         Tier tier = approved.template().tier();
         Quorum written = approved.ballot().quorum();
-        Optional<Cover> cover = approved.ballot().cover();
+        Optional<AutoApproval> cover = approved.ballot().cover();
         if (cover.isPresent()) {
-            return new CoverAudit(before, recorded.get())
+            return new AutoApprovalAudit(before, recorded.get())
                     .problem(cover.get(), approved.template(), time)
                     .<Parsed<Quorum>>map(Parsed.Bad::new)
                     .orElseGet(() -> new Parsed.Ok<>(written));
@@ -232,8 +232,8 @@ public final class DecisionAudit {
         };
     }
 
-    private static Poll poll(PlanApproved approved, Poll voted) {
-        return new Poll(
+    private static VoteContext poll(PlanApproved approved, VoteContext voted) {
+        return new VoteContext(
                 approved.template(), approved.previewCommit(), approved.place().stack(), voted.origin());
     }
 

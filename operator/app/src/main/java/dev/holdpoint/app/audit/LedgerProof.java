@@ -1,8 +1,8 @@
 package dev.holdpoint.app.audit;
 
 import dev.holdpoint.core.approval.Parsed;
-import dev.holdpoint.core.approval.SettingsLaw;
 import dev.holdpoint.core.approval.SignatureCheck;
+import dev.holdpoint.core.approval.SignaturePolicy;
 import dev.holdpoint.core.approval.SshPublicKey;
 import dev.holdpoint.core.approval.SshSignature;
 import dev.holdpoint.core.digest.Sha256;
@@ -94,7 +94,7 @@ public record LedgerProof(Optional<Sha256> root) {
     private static Sha256 ownRoot(History history) {
         for (Proven proven : history.proven()) {
             if (proven.fact() instanceof SettingsRecorded(var document)
-                    && document.id().kind().equals(SettingsLaw.ROSTER)) {
+                    && document.id().kind().equals(SignaturePolicy.ROSTER)) {
                 return document.fingerprint();
             }
         }

@@ -4,7 +4,7 @@ import dev.holdpoint.app.settings.CanonicalSettings;
 import dev.holdpoint.core.approval.Parsed;
 import dev.holdpoint.core.approval.Roster;
 import dev.holdpoint.core.approval.SettingsDocument;
-import dev.holdpoint.core.approval.SettingsLaw;
+import dev.holdpoint.core.approval.SignaturePolicy;
 import dev.holdpoint.core.approval.SshPublicKey;
 import dev.holdpoint.core.approval.Standing;
 import dev.holdpoint.core.digest.Sha256;
@@ -73,14 +73,14 @@ public final class RecordedSettings {
                     ? List.of("it was recorded before the settings of its repository, which name who may record")
                     : List.of();
         }
-        if (document.id().kind().equals(SettingsLaw.ROSTER)) {
+        if (document.id().kind().equals(SignaturePolicy.ROSTER)) {
             return roster(number, document, root);
         }
         if (rosters.isEmpty()) {
             return List.of("no roster was recorded before it");
         }
         // A History answers for its end; what was in force before this entry is kept here.
-        Standing standing = SettingsLaw.settings(
+        Standing standing = SignaturePolicy.settings(
                 document, Optional.empty(), rosters.lastEntry().getValue());
         return switch (standing) {
             case Standing.NotInForce(var reasons) -> reasons;
@@ -94,8 +94,8 @@ public final class RecordedSettings {
             case Parsed.Bad<Roster>(var reason) -> List.of(reason);
             case Parsed.Ok<Roster>(var next) -> {
                 Standing standing = roster.isEmpty()
-                        ? SettingsLaw.firstRoster(document, next, root)
-                        : SettingsLaw.nextRoster(
+                        ? SignaturePolicy.firstRoster(document, next, root)
+                        : SignaturePolicy.nextRoster(
                                 document,
                                 next,
                                 roster.get(),

@@ -1,11 +1,11 @@
 package dev.holdpoint.app.cli;
 
-import dev.holdpoint.app.review.Dossier;
+import dev.holdpoint.app.review.ReviewModel;
 import dev.holdpoint.app.review.RuleBook;
 import dev.holdpoint.app.review.SarifJson;
 import dev.holdpoint.app.review.Sentences;
 import dev.holdpoint.app.review.VerdictJson;
-import dev.holdpoint.core.plan.Counts;
+import dev.holdpoint.core.plan.EffectCounts;
 import dev.holdpoint.core.verdict.Verdict;
 import java.io.PrintWriter;
 import java.util.Optional;
@@ -36,7 +36,7 @@ public final class CheckCommand implements Callable<Integer> {
     private CommandSpec spec;
 
     @Mixin
-    private PlanCase input = new PlanCase();
+    private PlanOptions input = new PlanOptions();
 
     @Option(
             names = "-o",
@@ -56,7 +56,7 @@ public final class CheckCommand implements Callable<Integer> {
             return Optional.empty();
         }
         CheckCommand command = new CheckCommand();
-        command.input = new PlanCase(args[1]);
+        command.input = new PlanOptions(args[1]);
         return Optional.of(command);
     }
 
@@ -65,10 +65,10 @@ public final class CheckCommand implements Callable<Integer> {
         if (explain != null) {
             return explained();
         }
-        Dossier dossier;
+        ReviewModel dossier;
         try {
             dossier = input.judge();
-        } catch (PlanCase.BadInput e) {
+        } catch (PlanOptions.BadInput e) {
             err().println(e.getMessage());
             return Exit.BAD_INPUT;
         }
@@ -78,7 +78,7 @@ public final class CheckCommand implements Callable<Integer> {
                 VerdictJson.of(
                         dossier.verdict(),
                         dossier.quorum(),
-                        Counts.of(dossier.seen().plan()));
+                        EffectCounts.of(dossier.seen().plan()));
             case sarif -> SarifJson.of(dossier.verdict(), input.place(), version());
         };
         if (output != Output.text) {
@@ -131,7 +131,7 @@ public final class CheckCommand implements Callable<Integer> {
     }
 
     /** The exit code of a verdict; the same for {@code review}. */
-    static int exit(Dossier dossier) {
+    static int exit(ReviewModel dossier) {
         return switch (dossier.verdict()) {
             case Verdict.Refused refused -> Exit.REFUSED;
             case Verdict.Humans humans -> dossier.quorum().required() == 0 ? Exit.DONE : Exit.HUMANS;

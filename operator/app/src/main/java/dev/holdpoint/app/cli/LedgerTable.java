@@ -1,7 +1,7 @@
 package dev.holdpoint.app.cli;
 
-import dev.holdpoint.core.approval.Cover;
-import dev.holdpoint.core.approval.Template;
+import dev.holdpoint.core.approval.ApprovalStatement;
+import dev.holdpoint.core.approval.AutoApproval;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.record.ChangeEnded;
 import dev.holdpoint.core.record.ChangeRefused;
@@ -69,14 +69,14 @@ final class LedgerTable {
 
     private static String by(PlanApproved.Tally ballot) {
         return ballot.cover()
-                .map(Cover::words)
+                .map(AutoApproval::words)
                 .orElseGet(() -> ballot.approvers().isEmpty()
                         ? "nobody (none needed)"
                         : String.join(", ", ballot.approvers()) + " ("
                                 + ballot.quorum().required() + " needed)");
     }
 
-    private static String change(Template template) {
+    private static String change(ApprovalStatement template) {
         return template.subject().namespace() + "/" + template.subject().name() + " round " + template.round();
     }
 

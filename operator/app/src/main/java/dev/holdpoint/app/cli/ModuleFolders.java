@@ -1,7 +1,7 @@
 package dev.holdpoint.app.cli;
 
 import dev.holdpoint.api.StackSpec;
-import dev.holdpoint.app.cli.PlanCase.BadInput;
+import dev.holdpoint.app.cli.PlanOptions.BadInput;
 import dev.holdpoint.app.scan.StaticScan;
 import dev.holdpoint.core.change.Tree;
 import dev.holdpoint.core.change.TreeEntry;

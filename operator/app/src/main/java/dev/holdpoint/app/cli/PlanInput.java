@@ -28,13 +28,13 @@ final class PlanInput {
     private PlanInput() {}
 
     /** @param name of the file, for messages */
-    static Plan read(String name, InputStream raw) throws IOException, PlanCase.BadInput {
+    static Plan read(String name, InputStream raw) throws IOException, PlanOptions.BadInput {
         InputStream in = TextEncoding.asUtf8(raw);
         byte[] head = in.readNBytes(HEAD);
         return switch (PlanJson.read(new SequenceInputStream(new ByteArrayInputStream(head), in))) {
             case PlanReading.Sound(var plan) -> plan;
             case PlanReading.Unreadable(var where, var why) ->
-                throw new PlanCase.BadInput("the plan " + name + " cannot be read"
+                throw new PlanOptions.BadInput("the plan " + name + " cannot be read"
                         + otherKind(new String(head, StandardCharsets.ISO_8859_1).strip(), why)
                                 .map(kind -> ": " + kind)
                                 .orElse(" (" + where + "): " + why));

@@ -4,14 +4,14 @@ import dev.holdpoint.api.EngineName;
 import dev.holdpoint.api.EngineSpec;
 import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.app.adapter.engine.EngineFormats;
-import dev.holdpoint.app.cli.PlanCase.BadInput;
+import dev.holdpoint.app.cli.PlanOptions.BadInput;
 import dev.holdpoint.app.derive.Formats;
 import dev.holdpoint.app.scan.StaticScan;
 import dev.holdpoint.core.change.RepoPath;
 import dev.holdpoint.core.change.Tree;
-import dev.holdpoint.core.plan.Outline;
 import dev.holdpoint.core.plan.PlanContents;
-import dev.holdpoint.core.verdict.evidence.Case;
+import dev.holdpoint.core.plan.PlanOutline;
+import dev.holdpoint.core.verdict.evidence.CheckInput;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -46,16 +46,16 @@ final class PlanOrigin {
     private ModuleFolders modules;
 
     /** Adds what is given to a case. */
-    Case add(Case seen, Optional<StackSpec> given) throws BadInput {
+    CheckInput add(CheckInput seen, Optional<StackSpec> given) throws BadInput {
         if (base != null && head == null) {
             throw new BadInput("--base is compared with --head, which is missing");
         }
         StackSpec stack = given.orElseGet(StackSpec::new);
         Optional<Tree> after = head == null ? Optional.empty() : Optional.of(tree(head, stack));
-        Case now = seen;
+        CheckInput now = seen;
         if (planFile != null) {
             PlanContents contents = contents(stack);
-            Optional<String> other = contents.outline().contradictedBy(Outline.of(seen.plan()));
+            Optional<String> other = contents.outline().contradictedBy(PlanOutline.of(seen.plan()));
             if (other.isPresent()) {
                 throw new BadInput("the JSON was not rendered from " + planFile + ": " + other.get()
                         + "; render it again: terraform show -json " + planFile);
@@ -88,7 +88,7 @@ final class PlanOrigin {
     }
 
     private PlanContents contents(StackSpec stack) throws BadInput {
-        return switch (EngineFormats.foreignPlanFile(PlanCase.bytes(planFile), path(stack))) {
+        return switch (EngineFormats.foreignPlanFile(PlanOptions.bytes(planFile), path(stack))) {
             case Formats.PlanFileReading.Opened(var contents) -> contents;
             case Formats.PlanFileReading.Refused(var why) ->
                 throw new BadInput("the plan file " + planFile + " cannot be read: " + why);

@@ -21,7 +21,7 @@ final class PlanVoters {
     private Path roster;
 
     /** For people; empty without a roster. */
-    List<String> remarks(Electorate.Question asked) throws PlanCase.BadInput {
+    List<String> remarks(Electorate.Question asked) throws PlanOptions.BadInput {
         if (roster == null) {
             return List.of();
         }
@@ -36,12 +36,13 @@ final class PlanVoters {
         return Stream.concat(Stream.of(word), read.remarks().stream()).toList();
     }
 
-    private Roster read() throws PlanCase.BadInput {
+    private Roster read() throws PlanOptions.BadInput {
         ApproverRoster object = new ApproverRoster();
-        object.setSpec(PlanCase.spec(roster, "ApproverRoster", RosterSpec.class).spec());
+        object.setSpec(
+                PlanOptions.spec(roster, "ApproverRoster", RosterSpec.class).spec());
         return switch (new CanonicalSettings().roster(object)) {
             case Parsed.Ok<Roster>(var sound) -> sound;
-            case Parsed.Bad<Roster>(var why) -> throw new PlanCase.BadInput(roster + " has no valid roster: " + why);
+            case Parsed.Bad<Roster>(var why) -> throw new PlanOptions.BadInput(roster + " has no valid roster: " + why);
         };
     }
 }

@@ -1,8 +1,8 @@
 package dev.holdpoint.app.cli;
 
-import dev.holdpoint.app.review.Dossier;
 import dev.holdpoint.app.review.PlanSummary;
 import dev.holdpoint.app.review.Review;
+import dev.holdpoint.app.review.ReviewModel;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -20,7 +20,7 @@ public final class ReviewCommand implements Callable<Integer> {
     private CommandSpec spec;
 
     @Mixin
-    private PlanCase input;
+    private PlanOptions input;
 
     @Option(
             names = "-o",
@@ -33,16 +33,16 @@ public final class ReviewCommand implements Callable<Integer> {
         json
     }
 
-    PlanCase input() {
+    PlanOptions input() {
         return input;
     }
 
     @Override
     public Integer call() {
-        Dossier dossier;
+        ReviewModel dossier;
         try {
             dossier = input.judge();
-        } catch (PlanCase.BadInput e) {
+        } catch (PlanOptions.BadInput e) {
             spec.commandLine().getErr().println(e.getMessage());
             return Exit.BAD_INPUT;
         }

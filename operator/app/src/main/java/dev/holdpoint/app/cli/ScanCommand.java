@@ -137,15 +137,16 @@ public final class ScanCommand implements Callable<Integer> {
     private Tree.Reading whole(Tree tree, StackSpec given) {
         try {
             return modules.with(tree, given, true);
-        } catch (PlanCase.BadInput e) {
+        } catch (PlanOptions.BadInput e) {
             throw new CommandLine.ParameterException(spec.commandLine(), e.getMessage(), e);
         }
     }
 
     private StackSpec stackSpec() {
         try {
-            return PlanCase.spec(stack, "InfrastructureStack", StackSpec.class).spec();
-        } catch (PlanCase.BadInput e) {
+            return PlanOptions.spec(stack, "InfrastructureStack", StackSpec.class)
+                    .spec();
+        } catch (PlanOptions.BadInput e) {
             throw new CommandLine.ParameterException(spec.commandLine(), e.getMessage(), e);
         }
     }

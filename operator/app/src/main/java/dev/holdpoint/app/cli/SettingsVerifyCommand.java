@@ -4,7 +4,7 @@ import dev.holdpoint.api.ApproverRoster;
 import dev.holdpoint.app.settings.CanonicalSettings;
 import dev.holdpoint.core.approval.Roster;
 import dev.holdpoint.core.approval.SettingsDocument;
-import dev.holdpoint.core.approval.SettingsLaw;
+import dev.holdpoint.core.approval.SignaturePolicy;
 import dev.holdpoint.core.approval.Standing;
 import dev.holdpoint.core.digest.Sha256;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -59,9 +59,9 @@ public final class SettingsVerifyCommand implements Callable<Integer> {
         if (inFile.isPresent()) {
             Roster next = input.read(file, inFile.get());
             Standing standing = inForce.isPresent()
-                    ? SettingsLaw.nextRoster(
+                    ? SignaturePolicy.nextRoster(
                             texts.document(inFile.get()), next, texts.document(inForce.get()), roster.orElseThrow())
-                    : SettingsLaw.firstRoster(
+                    : SignaturePolicy.firstRoster(
                             texts.document(inFile.get()),
                             next,
                             pinned.orElse(texts.document(inFile.get()).fingerprint()));
@@ -72,7 +72,7 @@ public final class SettingsVerifyCommand implements Callable<Integer> {
         for (HasMetadata object : objects) {
             if (!(object instanceof ApproverRoster)) {
                 SettingsDocument document = texts.document(object);
-                all &= say(document, SettingsLaw.settings(document, Optional.empty(), roster.orElseThrow()), false);
+                all &= say(document, SignaturePolicy.settings(document, Optional.empty(), roster.orElseThrow()), false);
             }
         }
         spec.commandLine().getOut().flush();

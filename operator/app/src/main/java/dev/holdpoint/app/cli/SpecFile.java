@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.holdpoint.api.Holdpoint;
 import dev.holdpoint.app.settings.AddressPatterns;
-import dev.holdpoint.app.settings.KindSchema;
+import dev.holdpoint.app.settings.CrdSchema;
 import dev.holdpoint.app.settings.WholeItems;
 import dev.holdpoint.app.settings.WrongField;
 import dev.holdpoint.app.settings.YamlDocuments;
@@ -91,7 +91,7 @@ record SpecFile<T>(String namespace, String name, T spec) {
         try {
             T spec = JSON.treeToValue(object.path("spec"), type);
             return WholeItems.problem(spec)
-                    .or(() -> KindSchema.of(kind).problem(object.path("spec")))
+                    .or(() -> CrdSchema.of(kind).problem(object.path("spec")))
                     .or(() -> AddressPatterns.problem(spec))
                     .<Parsed<SpecFile<T>>>map(Parsed.Bad::new)
                     .orElseGet(() -> new Parsed.Ok<>(new SpecFile<>(

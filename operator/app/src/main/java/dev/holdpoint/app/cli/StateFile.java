@@ -5,7 +5,7 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import dev.holdpoint.app.adapter.engine.StateJson;
 import dev.holdpoint.app.derive.ImportDerivation;
-import dev.holdpoint.app.port.StateCustody;
+import dev.holdpoint.app.port.StateStore;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.plan.RegisteredState;
 import dev.holdpoint.core.plan.StateReading;
@@ -41,7 +41,7 @@ record StateFile(byte[] bytes, RegisteredState state) {
         }
         try (InputStream in = piped ? System.in : Files.newInputStream(Path.of(name))) {
             // UTF-16 takes two bytes for each ASCII character.
-            return of(piped ? "standard input" : name, in.readNBytes(2 * StateCustody.MAX_STATE + 1));
+            return of(piped ? "standard input" : name, in.readNBytes(2 * StateStore.MAX_STATE + 1));
         } catch (IOException e) {
             throw error(name, "it cannot be read (" + e.getClass().getSimpleName() + ").");
         }
@@ -49,7 +49,7 @@ record StateFile(byte[] bytes, RegisteredState state) {
 
     static StateFile of(String name, byte[] raw) {
         Charset charset = charset(raw);
-        if (raw.length > (charset.equals(StandardCharsets.UTF_8) ? 1 : 2) * StateCustody.MAX_STATE) {
+        if (raw.length > (charset.equals(StandardCharsets.UTF_8) ? 1 : 2) * StateStore.MAX_STATE) {
             throw tooLarge(name);
         }
         if (startsWith(raw, 'P', 'K')) {
@@ -66,7 +66,7 @@ record StateFile(byte[] bytes, RegisteredState state) {
                             + " directory and the workspace, and run `init` first.");
         }
         byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
-        if (bytes.length > StateCustody.MAX_STATE) {
+        if (bytes.length > StateStore.MAX_STATE) {
             throw tooLarge(name);
         }
         otherDocument(topLevel(bytes)).ifPresent(why -> {
@@ -174,7 +174,7 @@ record StateFile(byte[] bytes, RegisteredState state) {
     private static UserError tooLarge(String name) {
         return error(
                 name,
-                "it is larger than the limit of " + (StateCustody.MAX_STATE >> 20)
+                "it is larger than the limit of " + (StateStore.MAX_STATE >> 20)
                         + " MiB. Split it into several stacks with `state mv`.");
     }
 

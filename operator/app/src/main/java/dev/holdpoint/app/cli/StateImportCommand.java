@@ -5,9 +5,9 @@ import dev.holdpoint.api.ChangeSpec;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.StackState;
 import dev.holdpoint.api.StateSource;
-import dev.holdpoint.app.adapter.kube.Places;
+import dev.holdpoint.app.adapter.kube.Namespaces;
 import dev.holdpoint.app.adapter.kube.StateClient;
-import dev.holdpoint.app.adapter.seal.HybridSeal;
+import dev.holdpoint.app.adapter.seal.HybridCipher;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import java.io.PrintWriter;
 import java.time.Duration;
@@ -51,7 +51,7 @@ public final class StateImportCommand implements Callable<Integer> {
     @Option(
             names = {"-n", "--namespace"},
             description = "namespace of the change (default: ${DEFAULT-VALUE})")
-    private String namespace = Places.AGENTS;
+    private String namespace = Namespaces.AGENTS;
 
     @Option(names = "--name", description = "name of the change (default: import-STACK-DIGEST)")
     private String name;
@@ -82,7 +82,7 @@ public final class StateImportCommand implements Callable<Integer> {
 
     private InfrastructureChange open(StateClient cluster, StateFile state) {
         String user = cluster.user();
-        if (user.startsWith("system:serviceaccount:" + Places.AGENTS + ":")) {
+        if (user.startsWith("system:serviceaccount:" + Namespaces.AGENTS + ":")) {
             throw new UserError(Exit.REFUSED, user + " is an agent, and agents may not import state");
         }
         StackState target = ClusterOptions.stack(cluster, stack);
@@ -99,7 +99,7 @@ public final class StateImportCommand implements Callable<Integer> {
         }
         // Nobody can delete an upload, so whatever would deny the change is found before it.
         cluster.dryRun(change);
-        change.getSpec().source.state = cluster.upload(stack, state.bytes(), HybridSeal.toward(cluster.statesKey()));
+        change.getSpec().source.state = cluster.upload(stack, state.bytes(), HybridCipher.toward(cluster.statesKey()));
         return cluster.create(change);
     }
 

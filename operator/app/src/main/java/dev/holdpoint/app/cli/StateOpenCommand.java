@@ -3,8 +3,8 @@ package dev.holdpoint.app.cli;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.holdpoint.app.adapter.kube.StoredState;
-import dev.holdpoint.app.adapter.seal.HybridSeal;
-import dev.holdpoint.app.port.Seal;
+import dev.holdpoint.app.adapter.seal.HybridCipher;
+import dev.holdpoint.app.port.Cipher;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -50,7 +50,7 @@ public final class StateOpenCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        Seal seal = key == null ? Seal.NONE : HybridSeal.of(read(key), "");
+        Cipher seal = key == null ? Cipher.NONE : HybridCipher.of(read(key), "");
         try {
             // A candidate may be larger than custody takes.
             byte[] state = StoredState.open(stored(), seal, Integer.MAX_VALUE);

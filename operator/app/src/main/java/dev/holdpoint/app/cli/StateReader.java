@@ -3,9 +3,9 @@ package dev.holdpoint.app.cli;
 import dev.holdpoint.api.StackState;
 import dev.holdpoint.api.StateVersion;
 import dev.holdpoint.app.adapter.kube.StateClient;
-import dev.holdpoint.app.adapter.seal.HybridSeal;
+import dev.holdpoint.app.adapter.seal.HybridCipher;
 import dev.holdpoint.app.adapter.seal.PrivateKeys;
-import dev.holdpoint.app.port.Seal;
+import dev.holdpoint.app.port.Cipher;
 import dev.holdpoint.app.port.Stalled;
 import dev.holdpoint.app.port.Unavailable;
 import java.io.IOException;
@@ -65,15 +65,15 @@ final class StateReader {
 
     private Optional<byte[]> published(StateVersion version) {
         return keys.flatMap(pem -> PrivateKeys.publicKeys(pem).stream()
-                .flatMap(key -> cluster.outputs(stack, version, key, HybridSeal.of(pem, "")).stream())
+                .flatMap(key -> cluster.outputs(stack, version, key, HybridCipher.of(pem, "")).stream())
                 .findFirst());
     }
 
     /** Empty when the state is encrypted to another key than those in {@code --key}. */
     private Optional<byte[]> state(StateVersion version) {
         byte[] start = cluster.firstPart(version);
-        if (!Seal.isClosed(start)) {
-            return Optional.of(cluster.state(version, Seal.NONE));
+        if (!Cipher.isClosed(start)) {
+            return Optional.of(cluster.state(version, Cipher.NONE));
         }
         if (keys.isPresent() && !PrivateKeys.hasKeyFor(keys.get(), start)) {
             return Optional.empty();
@@ -84,7 +84,7 @@ final class StateReader {
                         "the state of " + stack
                                 + " is encrypted, and you cannot read the key from the cluster; pass it with"
                                 + " --key FILE (docs/state.md)"));
-        return Optional.of(cluster.state(version, HybridSeal.of(pem, "")));
+        return Optional.of(cluster.state(version, HybridCipher.of(pem, "")));
     }
 
     private StateVersion current() {

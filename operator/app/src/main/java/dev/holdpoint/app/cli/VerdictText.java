@@ -1,6 +1,6 @@
 package dev.holdpoint.app.cli;
 
-import dev.holdpoint.app.review.Dossier;
+import dev.holdpoint.app.review.ReviewModel;
 import dev.holdpoint.app.review.Sentences;
 import dev.holdpoint.core.verdict.Finding;
 import dev.holdpoint.core.verdict.Severity;
@@ -18,7 +18,7 @@ final class VerdictText {
         this.colour = colour;
     }
 
-    String of(Dossier dossier) {
+    String of(ReviewModel dossier) {
         StringBuilder out = new StringBuilder();
         String headline = Sentences.headline(dossier);
         out.append(paint(headline, headlineColour(dossier))).append('\n');
@@ -40,7 +40,7 @@ final class VerdictText {
         return out.toString();
     }
 
-    private static int headlineColour(Dossier dossier) {
+    private static int headlineColour(ReviewModel dossier) {
         return switch (dossier.verdict()) {
             case Verdict.Refused refused -> 31;
             case Verdict.Humans humans -> dossier.quorum().required() == 0 ? 32 : 33;

@@ -2,8 +2,8 @@ package dev.holdpoint.app.cli;
 
 import dev.holdpoint.app.port.Unavailable;
 import dev.holdpoint.app.review.PlanSummary;
+import dev.holdpoint.core.approval.ApprovalStatement;
 import dev.holdpoint.core.approval.Parsed;
-import dev.holdpoint.core.approval.Template;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -71,7 +71,7 @@ public final class VoteCommand implements Callable<Integer> {
      * @param head the preview commit
      * @param refusedBy the rules that refuse the plan; empty when people decide
      */
-    private record Published(String head, String review, Template template, List<String> refusedBy) {}
+    private record Published(String head, String review, ApprovalStatement template, List<String> refusedBy) {}
 
     @Override
     public Integer call() {
@@ -87,7 +87,7 @@ public final class VoteCommand implements Callable<Integer> {
             return stop(Exit.BAD_INPUT, unready.get());
         }
         Published preview = fetch(name, here.git());
-        Template template = preview.template();
+        ApprovalStatement template = preview.template();
         spec.commandLine().getErr().println(preview.review());
         if (!preview.refusedBy().isEmpty()) {
             return stop(
@@ -134,7 +134,7 @@ public final class VoteCommand implements Callable<Integer> {
         return new Published(
                 head,
                 review,
-                readable("template", name, Template.parse(text)),
+                readable("template", name, ApprovalStatement.parse(text)),
                 readable("plan.json", name, PlanSummary.refusedBy(plan)));
     }
 
@@ -166,7 +166,7 @@ public final class VoteCommand implements Callable<Integer> {
     }
 
     /** Whoever votes shows that they looked at this plan: by its first digits. A bare "yes" is typed blind. */
-    private boolean confirmed(Template template) {
+    private boolean confirmed(ApprovalStatement template) {
         String hex = template.pins().plan().hex();
         String typed = plan;
         if (typed == null) {

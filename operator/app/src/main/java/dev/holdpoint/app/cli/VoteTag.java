@@ -2,8 +2,8 @@ package dev.holdpoint.app.cli;
 
 import dev.holdpoint.app.port.Stalled;
 import dev.holdpoint.app.port.Unavailable;
+import dev.holdpoint.core.approval.ApprovalStatement;
 import dev.holdpoint.core.approval.SignedTag;
-import dev.holdpoint.core.approval.Template;
 import dev.holdpoint.core.approval.VoteFinding;
 import dev.holdpoint.core.approval.VoteVerifier;
 import java.io.IOException;
@@ -43,7 +43,7 @@ final class VoteTag {
      * @param preview the commit that it stands on
      * @param decision approve, reject or withdraw
      */
-    record Ballot(Template template, String preview, String person, String decision) {
+    record Ballot(ApprovalStatement template, String preview, String person, String decision) {
         private String message() {
             return new String(template.render(), StandardCharsets.US_ASCII)
                     .replace("Decision:\n", "Decision: " + decision + "\n");

@@ -1,10 +1,10 @@
 package dev.holdpoint.app.cli;
 
+import dev.holdpoint.core.approval.ApprovalStatement;
 import dev.holdpoint.core.approval.Parsed;
 import dev.holdpoint.core.approval.Roster;
 import dev.holdpoint.core.approval.SignedTag;
 import dev.holdpoint.core.approval.StepResult;
-import dev.holdpoint.core.approval.Template;
 import dev.holdpoint.core.approval.VoteFinding;
 import dev.holdpoint.core.approval.VoteVerifier;
 import java.io.PrintWriter;
@@ -82,9 +82,9 @@ public final class VoteVerifyCommand implements Callable<Integer> {
     public Integer call() {
         SettingsInput input = new SettingsInput(spec);
         Roster roster = input.read(rosterFile, input.roster(rosterFile));
-        Template template = switch (Template.parse(input.bytes(templateFile))) {
-            case Parsed.Ok<Template>(var value) -> value;
-            case Parsed.Bad<Template>(var reason) -> throw input.wrong(templateFile + ": " + reason);
+        ApprovalStatement template = switch (ApprovalStatement.parse(input.bytes(templateFile))) {
+            case Parsed.Ok<ApprovalStatement>(var value) -> value;
+            case Parsed.Bad<ApprovalStatement>(var reason) -> throw input.wrong(templateFile + ": " + reason);
         };
         String ref = tag.startsWith("refs/") ? tag : "refs/tags/" + tag;
         SignedTag found = new SignedTag(ref, raw(input, ref));

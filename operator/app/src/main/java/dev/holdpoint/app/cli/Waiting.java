@@ -2,10 +2,10 @@ package dev.holdpoint.app.cli;
 
 import dev.holdpoint.app.audit.LedgerProof;
 import dev.holdpoint.app.review.RuleBook;
+import dev.holdpoint.core.approval.ApprovalStatement;
 import dev.holdpoint.core.approval.Decision;
 import dev.holdpoint.core.approval.Roster;
 import dev.holdpoint.core.approval.SignedTag;
-import dev.holdpoint.core.approval.Template;
 import dev.holdpoint.core.approval.VoteFinding;
 import dev.holdpoint.core.approval.VoteVerifier;
 import dev.holdpoint.core.digest.Sha256;
@@ -45,7 +45,7 @@ final class Waiting {
      * @param commit that the branch points at
      * @param tags of the round
      */
-    record Round(Template template, byte[] review, String commit, List<SignedTag> tags) {}
+    record Round(ApprovalStatement template, byte[] review, String commit, List<SignedTag> tags) {}
 
     /** What a line is about; the words are those that people and programs read. */
     enum Kind {
@@ -173,7 +173,7 @@ final class Waiting {
     }
 
     private void published(Round round, Instant now) {
-        Template template = round.template();
+        ApprovalStatement template = round.template();
         satisfied("round " + template.round() + " (tier "
                 + template.tier().name().toLowerCase(Locale.ROOT) + ") is published as commit " + round.commit());
         if (!Sha256.of(round.review()).equals(template.pins().review())) {

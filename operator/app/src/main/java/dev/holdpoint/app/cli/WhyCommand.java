@@ -1,9 +1,9 @@
 package dev.holdpoint.app.cli;
 
 import dev.holdpoint.app.audit.LedgerProof;
+import dev.holdpoint.core.approval.ApprovalStatement;
 import dev.holdpoint.core.approval.Parsed;
 import dev.holdpoint.core.approval.SignedTag;
-import dev.holdpoint.core.approval.Template;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.flow.Actor;
 import dev.holdpoint.core.record.LedgerFolder;
@@ -159,14 +159,15 @@ public final class WhyCommand implements Callable<Integer> {
         if (text.isEmpty() || review.isEmpty()) {
             return Optional.empty();
         }
-        Template template = switch (Template.parse(text.get())) {
-            case Parsed.Ok<Template>(var value) -> value;
-            case Parsed.Bad<Template>(var reason) -> throw input.wrong("APPROVE.txt of " + name + ": " + reason);
+        ApprovalStatement template = switch (ApprovalStatement.parse(text.get())) {
+            case Parsed.Ok<ApprovalStatement>(var value) -> value;
+            case Parsed.Bad<ApprovalStatement>(var reason) ->
+                throw input.wrong("APPROVE.txt of " + name + ": " + reason);
         };
         return Optional.of(new Waiting.Round(template, review.get(), commit.get(), tags(clone, template)));
     }
 
-    private static List<SignedTag> tags(Clone clone, Template template) throws Clone.Odd {
+    private static List<SignedTag> tags(Clone clone, ApprovalStatement template) throws Clone.Odd {
         List<SignedTag> tags = new ArrayList<>();
         String refs = clone.git().run("for-each-ref", "--format=%(refname)", template.tagPrefix());
         for (String ref : refs.lines().toList()) {

@@ -1,7 +1,7 @@
 package dev.holdpoint.app.cli;
 
 import dev.holdpoint.api.ApproverRoster;
-import dev.holdpoint.app.adapter.kube.Examination.Finding;
+import dev.holdpoint.app.adapter.kube.DoctorChecks.Finding;
 import dev.holdpoint.app.adapter.kube.OwnAccess;
 import dev.holdpoint.app.adapter.workstation.Credentials;
 import dev.holdpoint.app.adapter.workstation.KeysAtHand;

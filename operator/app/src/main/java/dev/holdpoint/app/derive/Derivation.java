@@ -1,7 +1,7 @@
 package dev.holdpoint.app.derive;
 
 import dev.holdpoint.api.PolicySpec;
-import dev.holdpoint.core.plan.Thing;
+import dev.holdpoint.core.plan.ResourceIdentity;
 import dev.holdpoint.core.verdict.catalog.Catalog;
 import java.util.List;
 import java.util.Map;
@@ -21,7 +21,7 @@ public interface Derivation {
     Optional<Set<String>> managed(byte[] state);
 
     /** What stands at these addresses, where it can be told from others; empty when the state cannot be read. */
-    Optional<Map<String, Thing>> things(byte[] state);
+    Optional<Map<String, ResourceIdentity>> things(byte[] state);
 
     /** What in a policy cannot be read: while it stands there, every plan is refused or nothing is applied. */
     Optional<String> problem(PolicySpec policy);

@@ -1,9 +1,9 @@
 package dev.holdpoint.app.derive;
 
-import dev.holdpoint.core.approval.Cover;
+import dev.holdpoint.core.approval.ApprovalStatement;
+import dev.holdpoint.core.approval.AutoApproval;
 import dev.holdpoint.core.approval.Quorum;
-import dev.holdpoint.core.approval.Template;
-import dev.holdpoint.core.plan.Thing;
+import dev.holdpoint.core.plan.ResourceIdentity;
 import dev.holdpoint.core.text.Frozen;
 import dev.holdpoint.core.verdict.Verdict;
 import java.util.Map;
@@ -16,16 +16,16 @@ import java.util.Optional;
  * @param quorum how many people the policies ask for at that tier, where no standing rule holds
  * @param cover the standing rule that covers the plan; whether it still holds is for whoever counts
  * @param actions counts by effect
- * @param imported what the stack would take over, by address; see {@link dev.holdpoint.core.plan.Plan#imported}
+ * @param imported what the stack would take over, by address; see {@code Plan.imported}
  * @param review {@code REVIEW.md}, at most 65,536 characters
  * @param planJson {@code plan.json}: redacted, machine-readable
  */
 public record Derived(
         Verdict verdict,
         Quorum quorum,
-        Optional<Cover> cover,
-        Template.Actions actions,
-        Map<String, Thing> imported,
+        Optional<AutoApproval> cover,
+        ApprovalStatement.Actions actions,
+        Map<String, ResourceIdentity> imported,
         byte[] review,
         byte[] planJson) {
     public Derived {

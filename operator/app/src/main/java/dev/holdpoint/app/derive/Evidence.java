@@ -18,7 +18,7 @@ import java.util.Optional;
  * @param standing rules of the policies in force
  * @param remarks about the roster under which the plan was made
  * @param planJson {@code show -json} of the plan file, made by the deriver's own render run
- * @param planFile the stored plan ({@link dev.holdpoint.app.port.PlanBundle}), opened strictly for what the JSON does not tell (lineage, serial)
+ * @param planFile the stored plan ({@code PlanBundle}), opened strictly for what the JSON does not tell (lineage, serial)
  * @param state bytes of the registered state; empty when the stack has none yet
  * @param established whether the stack's state ever held a managed resource
  * @param source what Git has for the engine to load
@@ -30,7 +30,7 @@ public record Evidence(
         SettingsInForce settings,
         GuardLifts lifts,
         Optional<LocalDate> disposable,
-        StandingRules standing,
+        AutoApprovalRules standing,
         List<String> remarks,
         byte[] planJson,
         byte[] planFile,

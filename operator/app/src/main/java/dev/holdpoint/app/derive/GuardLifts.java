@@ -1,7 +1,7 @@
 package dev.holdpoint.app.derive;
 
 import dev.holdpoint.core.text.Frozen;
-import dev.holdpoint.core.verdict.evidence.Lifted;
+import dev.holdpoint.core.verdict.evidence.GuardExemption;
 import dev.holdpoint.core.verdict.evidence.TestedBackup;
 import java.time.Instant;
 import java.util.Comparator;
@@ -41,20 +41,20 @@ public record GuardLifts(Map<String, List<Lift>> byGuard) {
     }
 
     /** For the verdict: guard to addresses, and how each is lifted. */
-    Map<String, Map<String, Lifted>> addresses() {
-        Map<String, Map<String, Lifted>> all = new HashMap<>();
+    Map<String, Map<String, GuardExemption>> addresses() {
+        Map<String, Map<String, GuardExemption>> all = new HashMap<>();
         byGuard.forEach((name, lifts) -> {
-            Map<String, Lifted> lifted = new HashMap<>();
-            lifts.forEach(
-                    lift -> lifted.merge(lift.address(), new Lifted(lift.since(), lift.backup()), GuardLifts::both));
+            Map<String, GuardExemption> lifted = new HashMap<>();
+            lifts.forEach(lift ->
+                    lifted.merge(lift.address(), new GuardExemption(lift.since(), lift.backup()), GuardLifts::both));
             all.put(name, lifted);
         });
         return all;
     }
 
     /** Signed twice, with two ends or two copies, it is lifted since the earlier one, and the newer copy counts. */
-    private static Lifted both(Lifted one, Lifted other) {
-        return new Lifted(
+    private static GuardExemption both(GuardExemption one, GuardExemption other) {
+        return new GuardExemption(
                 one.since().isBefore(other.since()) ? one.since() : other.since(),
                 Stream.of(one, other)
                         .flatMap(lifted -> lifted.backup().stream())

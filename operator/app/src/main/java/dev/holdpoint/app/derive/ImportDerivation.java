@@ -8,8 +8,8 @@ import dev.holdpoint.app.review.ImportReview;
 import dev.holdpoint.app.review.PendingChanges;
 import dev.holdpoint.app.review.Subject;
 import dev.holdpoint.app.scan.StaticScan;
+import dev.holdpoint.core.approval.ApprovalStatement;
 import dev.holdpoint.core.approval.Quorum;
-import dev.holdpoint.core.approval.Template;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.plan.Address;
 import dev.holdpoint.core.verdict.Finding;
@@ -109,7 +109,7 @@ public final class ImportDerivation {
                 verdict,
                 quorum,
                 Optional.empty(),
-                new Template.Actions(0, 0, 0, 0, 0),
+                new ApprovalStatement.Actions(0, 0, 0, 0, 0),
                 derivation.things(state).orElseThrow(),
                 review.markdown(sources.settings().stack().getSpec().forgeReviews == ForgeReviews.Count),
                 review.json());

@@ -4,26 +4,26 @@ import dev.holdpoint.api.PolicySpec;
 import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.app.port.PlanBundle;
 import dev.holdpoint.app.port.SecretValues;
-import dev.holdpoint.app.review.Dossier;
 import dev.holdpoint.app.review.PlanSummary;
 import dev.holdpoint.app.review.Redactor;
 import dev.holdpoint.app.review.Review;
+import dev.holdpoint.app.review.ReviewModel;
 import dev.holdpoint.app.review.Subject;
+import dev.holdpoint.core.approval.ApprovalStatement;
 import dev.holdpoint.core.approval.Quorum;
-import dev.holdpoint.core.approval.SignedRule;
-import dev.holdpoint.core.approval.Template;
-import dev.holdpoint.core.plan.Counts;
+import dev.holdpoint.core.approval.SignedAutoApprovalRule;
+import dev.holdpoint.core.plan.EffectCounts;
 import dev.holdpoint.core.plan.Plan;
 import dev.holdpoint.core.plan.PlanContents;
 import dev.holdpoint.core.plan.PlanReading;
+import dev.holdpoint.core.plan.ResourceIdentity;
 import dev.holdpoint.core.plan.StateReading;
-import dev.holdpoint.core.plan.Thing;
 import dev.holdpoint.core.verdict.Verdict;
 import dev.holdpoint.core.verdict.catalog.Catalog;
 import dev.holdpoint.core.verdict.check.Checks;
-import dev.holdpoint.core.verdict.evidence.Case;
-import dev.holdpoint.core.verdict.evidence.Registered;
-import dev.holdpoint.core.verdict.evidence.Terms;
+import dev.holdpoint.core.verdict.evidence.CheckInput;
+import dev.holdpoint.core.verdict.evidence.EffectivePolicy;
+import dev.holdpoint.core.verdict.evidence.StateFacts;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -41,14 +41,14 @@ public final class PlanDerivation implements Derivation {
 
     private final Formats formats;
     private final Catalog catalog;
-    private final OwnRules own;
+    private final CustomRules own;
 
     /**
      * @param formats how the engine's bytes are read
      * @param catalog what types are, before the policies' additions
      * @param own how the rules are judged that stand in policies
      */
-    public PlanDerivation(Formats formats, Catalog catalog, OwnRules own) {
+    public PlanDerivation(Formats formats, Catalog catalog, CustomRules own) {
         this.formats = formats;
         this.catalog = catalog;
         this.own = own;
@@ -58,7 +58,8 @@ public final class PlanDerivation implements Derivation {
     public Derived derive(Evidence evidence) {
         SettingsInForce settings = evidence.settings();
         StackSpec stack = settings.stack().getSpec();
-        Terms terms = SettingsTerms.of(Optional.of(stack), settings.policySpecs(), settings.guardSpecs(), catalog)
+        EffectivePolicy terms = EffectivePolicies.of(
+                        Optional.of(stack), settings.policySpecs(), settings.guardSpecs(), catalog)
                 .lifting(evidence.lifts().addresses())
                 .disposable(evidence.disposable());
         String place = "Stack " + settings.stack().getMetadata().getName() + " ("
@@ -87,7 +88,7 @@ public final class PlanDerivation implements Derivation {
 
     @Override
     public Catalog catalog(List<PolicySpec> policies) {
-        return SettingsTerms.catalog(catalog, policies);
+        return EffectivePolicies.catalog(catalog, policies);
     }
 
     @Override
@@ -99,7 +100,7 @@ public final class PlanDerivation implements Derivation {
     }
 
     @Override
-    public Optional<Map<String, Thing>> things(byte[] state) {
+    public Optional<Map<String, ResourceIdentity>> things(byte[] state) {
         return switch (formats.state(state)) {
             case StateReading.Sound(var sound) -> Optional.of(sound.things());
             case StateReading.Unreadable unreadable -> Optional.empty();
@@ -130,7 +131,7 @@ public final class PlanDerivation implements Derivation {
         return Redactor.of(catalog, plan, secrets, addresses)::sentence;
     }
 
-    private Derived withPlan(Evidence evidence, PlanBundle bundle, Terms terms, Plan plan, String place) {
+    private Derived withPlan(Evidence evidence, PlanBundle bundle, EffectivePolicy terms, Plan plan, String place) {
         PlanContents contents;
         StackSpec stack = evidence.settings().stack().getSpec();
         switch (formats.planFile(bundle.planFile(), stack.path == null ? "" : stack.path)) {
@@ -139,7 +140,7 @@ public final class PlanDerivation implements Derivation {
             }
             case Formats.PlanFileReading.Opened(var made) -> contents = made;
         }
-        Registered registered = new Registered.None(evidence.established());
+        StateFacts registered = new StateFacts.None(evidence.established());
         if (evidence.state().isPresent()) {
             switch (formats.state(evidence.state().get())) {
                 case StateReading.Unreadable(var where, var why) -> {
@@ -149,13 +150,14 @@ public final class PlanDerivation implements Derivation {
                             terms,
                             seen -> Checks.unreadable(seen, "the registered state, " + where, why));
                 }
-                case StateReading.Sound(var state) -> registered = new Registered.At(state, evidence.established());
+                case StateReading.Sound(var state) -> registered = new StateFacts.At(state, evidence.established());
             }
         }
-        Case seen = Case.of(plan, terms)
+        CheckInput seen = CheckInput.of(plan, terms)
                 .on(registered, Optional.of(contents.madeOn()))
                 .from(contents, Optional.of(BundleEvidence.giving(evidence.source(), bundle.secrets())))
-                .declaring(Optional.of(SettingsTerms.intent(evidence.change().intent())))
+                .declaring(
+                        Optional.of(EffectivePolicies.intent(evidence.change().intent())))
                 .scanned(evidence.scan());
         if (evidence.quiet().isPresent()) {
             seen = seen.after(evidence.quiet().get());
@@ -165,18 +167,19 @@ public final class PlanDerivation implements Derivation {
     }
 
     /** The same dossier over an empty plan: the finding says that there is none to show. */
-    private Derived withoutPlan(Evidence evidence, SecretValues secrets, Terms terms, Function<Case, Verdict> judge) {
-        Case seen =
-                Case.of(BundleEvidence.masking(Plan.nothing(), secrets), terms).scanned(evidence.scan());
+    private Derived withoutPlan(
+            Evidence evidence, SecretValues secrets, EffectivePolicy terms, Function<CheckInput, Verdict> judge) {
+        CheckInput seen = CheckInput.of(BundleEvidence.masking(Plan.nothing(), secrets), terms)
+                .scanned(evidence.scan());
         // The requester's words are shown all the same, and may hold what the state marks.
         Optional<StateReading> state = evidence.state().map(formats::state);
         if (state.isPresent() && state.get() instanceof StateReading.Sound(var known)) {
-            seen = seen.on(new Registered.At(known, evidence.established()), Optional.empty());
+            seen = seen.on(new StateFacts.At(known, evidence.established()), Optional.empty());
         }
         return write(seen, judge.apply(seen), evidence, "The plan could not be read. ");
     }
 
-    private static Derived write(Case seen, Verdict raw, Evidence evidence, String place) {
+    private static Derived write(CheckInput seen, Verdict raw, Evidence evidence, String place) {
         Redactor redactor = Redactor.of(seen);
         Verdict verdict = redactor.verdict(raw);
         Quorum quorum = Quorums.toApply(verdict.tier(), evidence.settings().policySpecs());
@@ -189,10 +192,10 @@ public final class PlanDerivation implements Derivation {
                 change.reasoning(),
                 change.requester(),
                 change.branch());
-        StandingRules.Answer standing = evidence.standing().judge(seen, verdict, evidence.settings());
+        AutoApprovalRules.Answer standing = evidence.standing().judge(seen, verdict, evidence.settings());
         List<String> remarks = new ArrayList<>(evidence.remarks());
         remarks.addAll(standing.remarks());
-        Dossier dossier = new Dossier(
+        ReviewModel dossier = new ReviewModel(
                 seen,
                 verdict,
                 standing.covering().isPresent() ? Quorum.nobody() : quorum,
@@ -201,12 +204,12 @@ public final class PlanDerivation implements Derivation {
                 Optional.of(subject),
                 place,
                 remarks);
-        Counts counts = Counts.of(seen.plan());
+        EffectCounts counts = EffectCounts.of(seen.plan());
         return new Derived(
                 verdict,
                 quorum,
-                standing.covering().map(SignedRule::cover),
-                new Template.Actions(
+                standing.covering().map(SignedAutoApprovalRule::cover),
+                new ApprovalStatement.Actions(
                         counts.create(), counts.update(), counts.replace(), counts.delete(), counts.forget()),
                 seen.plan().imported(),
                 Review.of(dossier.on(evidence.settings().stack().getSpec())).getBytes(StandardCharsets.UTF_8),

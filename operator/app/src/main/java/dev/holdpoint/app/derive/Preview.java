@@ -1,6 +1,6 @@
 package dev.holdpoint.app.derive;
 
-import dev.holdpoint.core.approval.Template;
+import dev.holdpoint.core.approval.ApprovalStatement;
 import java.util.Collections;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -12,7 +12,7 @@ import java.util.TreeMap;
  * @param template what every vote of this round names
  * @param files what the preview commit adds, by path from the root of the repository
  */
-public record Preview(Derived derived, Template template, SortedMap<String, byte[]> files) {
+public record Preview(Derived derived, ApprovalStatement template, SortedMap<String, byte[]> files) {
     public Preview {
         files = Collections.unmodifiableSortedMap(new TreeMap<>(files));
     }

@@ -3,7 +3,7 @@ package dev.holdpoint.app.derive;
 import dev.holdpoint.api.ProviderSpec;
 import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.app.port.ProviderCache;
-import dev.holdpoint.app.port.RunDesk.Diagnostic;
+import dev.holdpoint.app.port.RunApi.Diagnostic;
 import dev.holdpoint.app.port.Stalled;
 import dev.holdpoint.app.port.Unavailable;
 import dev.holdpoint.app.scan.StaticScan;

@@ -7,11 +7,11 @@ import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.app.port.PlanBundle;
 import dev.holdpoint.app.scan.StaticScan;
 import dev.holdpoint.core.apply.Calendar;
-import dev.holdpoint.core.approval.Template;
+import dev.holdpoint.core.approval.ApprovalStatement;
 import dev.holdpoint.core.change.Tree;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.plan.Inputs;
-import dev.holdpoint.core.plan.Thing;
+import dev.holdpoint.core.plan.ResourceIdentity;
 import dev.holdpoint.core.record.Entry;
 import dev.holdpoint.core.scan.QuietChange;
 import dev.holdpoint.core.scan.ScanFinding;
@@ -134,7 +134,7 @@ public final class RoundDerivation {
     }
 
     /** See {@link Derivation#things}. */
-    public Optional<Map<String, Thing>> things(byte[] state) {
+    public Optional<Map<String, ResourceIdentity>> things(byte[] state) {
         return derivation.things(state);
     }
 
@@ -146,7 +146,7 @@ public final class RoundDerivation {
     /** Derives the round. */
     public Preview derive(RoundSources sources) {
         Derived derived = ImportDerivation.of(sources, derivation.derive(evidence(sources)), derivation);
-        Template template = template(sources, derived);
+        ApprovalStatement template = template(sources, derived);
         String folder = folder(sources.change());
         SortedMap<String, byte[]> files = new TreeMap<>();
         files.put(folder + "REVIEW.md", derived.review());
@@ -196,15 +196,15 @@ public final class RoundDerivation {
     }
 
     /** Nobody may read this change, so what only readers would notice is looked for; where no rule stands, they read it. */
-    private static StandingRules standing(RoundSources sources) {
+    private static AutoApprovalRules standing(RoundSources sources) {
         if (sources.standing().isEmpty()) {
-            return StandingRules.NONE;
+            return AutoApprovalRules.NONE;
         }
         List<String> blind = sources.baseTree()
                 .map(before -> StaticScan.blindSpots(
                         before, sources.tree(), sources.settings().stack().getSpec()))
                 .orElse(List.of("the configuration before it cannot be read"));
-        return new StandingRules(sources.standing(), publishedAt(sources), blind);
+        return new AutoApprovalRules(sources.standing(), publishedAt(sources), blind);
     }
 
     private static GuardLifts lifts(RoundSources sources) {
@@ -227,14 +227,14 @@ public final class RoundDerivation {
                 : usual;
     }
 
-    private static Template template(RoundSources sources, Derived derived) {
+    private static ApprovalStatement template(RoundSources sources, Derived derived) {
         InfrastructureChange change = sources.change();
         SettingsInForce settings = sources.settings();
         PlanSpec plan = sources.plan().getSpec();
         String lock = plan.lockFile == null ? "" : plan.lockFile;
         Tier tier = derived.verdict().tier();
-        return new Template(
-                new Template.Subject(
+        return new ApprovalStatement(
+                new ApprovalStatement.Subject(
                         change.getMetadata().getNamespace(),
                         change.getMetadata().getName(),
                         change.getMetadata().getUid(),
@@ -243,7 +243,7 @@ public final class RoundDerivation {
                         sources.changeCommit()),
                 plan.round,
                 tier,
-                new Template.Pins(
+                new ApprovalStatement.Pins(
                         Sha256.of(sources.planFile()),
                         Sha256.of(derived.review()),
                         inputs(change, settings, sources.tree(), lock),
@@ -255,9 +255,9 @@ public final class RoundDerivation {
                 0);
     }
 
-    private static Template.State state(PlanSpec plan) {
+    private static ApprovalStatement.State state(PlanSpec plan) {
         return plan.lineage == null || plan.serial == null
-                ? new Template.State.None()
-                : new Template.State.At(plan.lineage, plan.serial);
+                ? new ApprovalStatement.State.None()
+                : new ApprovalStatement.State.At(plan.lineage, plan.serial);
     }
 }

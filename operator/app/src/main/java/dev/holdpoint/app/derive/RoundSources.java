@@ -2,7 +2,7 @@ package dev.holdpoint.app.derive;
 
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.InfrastructurePlan;
-import dev.holdpoint.core.approval.SignedRule;
+import dev.holdpoint.core.approval.SignedAutoApprovalRule;
 import dev.holdpoint.core.change.Tree;
 import java.util.List;
 import java.util.Optional;
@@ -30,7 +30,7 @@ public record RoundSources(
         InfrastructureChange change,
         SettingsInForce settings,
         GuardLifts lifts,
-        List<SignedRule> standing,
+        List<SignedAutoApprovalRule> standing,
         List<String> remarks,
         InfrastructurePlan plan,
         byte[] planFile,

@@ -34,7 +34,7 @@ public record SettingsInForce(
 
     /** What the policies and the stack's floor say, without the Kubernetes objects around it. */
     public List<PolicySpec> policySpecs() {
-        return Floor.under(policies.stream().map(ChangePolicy::getSpec).toList(), stack.getSpec());
+        return MinimumQuorum.under(policies.stream().map(ChangePolicy::getSpec).toList(), stack.getSpec());
     }
 
     /** Whether changes get pull requests. */
@@ -49,7 +49,7 @@ public record SettingsInForce(
 
     /** The same without one policy. */
     List<PolicySpec> policySpecsBesides(String name) {
-        return Floor.under(
+        return MinimumQuorum.under(
                 policies.stream()
                         .filter(policy -> !policy.getMetadata().getName().equals(name))
                         .map(ChangePolicy::getSpec)

@@ -1,8 +1,7 @@
 package dev.holdpoint.app.derive;
 
+import dev.holdpoint.core.approval.AutoApproval;
 import dev.holdpoint.core.approval.Ballot;
-import dev.holdpoint.core.approval.Cover;
-import dev.holdpoint.core.approval.Poll;
 import dev.holdpoint.core.approval.Quorum;
 import dev.holdpoint.core.approval.Recorded;
 import dev.holdpoint.core.approval.ReviewVerifier;
@@ -11,6 +10,7 @@ import dev.holdpoint.core.approval.RoundFacts;
 import dev.holdpoint.core.approval.SignedTag;
 import dev.holdpoint.core.approval.Vote;
 import dev.holdpoint.core.approval.VoteCheck;
+import dev.holdpoint.core.approval.VoteContext;
 import dev.holdpoint.core.approval.VoteFinding;
 import dev.holdpoint.core.approval.VoteVerifier;
 import dev.holdpoint.core.digest.Sha256;
@@ -35,7 +35,7 @@ public record VoteCount(
         List<Vote> sound,
         List<Unsound> unsound,
         Ballot ballot,
-        Optional<Cover> cover,
+        Optional<AutoApproval> cover,
         List<ReviewVerifier.Result> reviews) {
     /** A tag that does not count, and why. */
     public record Unsound(SignedTag tag, VoteFinding finding) {}
@@ -48,7 +48,7 @@ public record VoteCount(
     }
 
     /** What to append to the ledger for the tags that it does not have yet, in their order. */
-    public List<VoteRecorded> toRecord(Poll poll, List<SignedTag> tags, Recorded recorded) {
+    public List<VoteRecorded> toRecord(VoteContext poll, List<SignedTag> tags, Recorded recorded) {
         Map<Sha256, SignedTag> byDigest = new HashMap<>();
         tags.forEach(tag -> byDigest.put(Sha256.of(tag.raw()), tag));
         return unrecorded(recorded).stream()
@@ -58,13 +58,13 @@ public record VoteCount(
     }
 
     /** Verifies and counts. Junk under a person's name is a finding and stops nobody else's vote. */
-    public static VoteCount of(Poll poll, Roster roster, List<SignedTag> tags, Standing standing, Instant now) {
+    public static VoteCount of(VoteContext poll, Roster roster, List<SignedTag> tags, Standing standing, Instant now) {
         return of(poll, roster, tags, List.of(), standing, now);
     }
 
     /** The same with forge reviews, which are verified already. */
     public static VoteCount of(
-            Poll poll,
+            VoteContext poll,
             Roster roster,
             List<SignedTag> tags,
             List<ReviewVerifier.Result> reviews,
@@ -86,7 +86,7 @@ public record VoteCount(
         }
         Ballot ballot = Ballot.judge(poll.template(), sound, standing.recorded(), standing.quorum());
         // Who rejects is heard, whatever was said beforehand; and no use is counted of what people approved themselves.
-        Optional<Cover> cover = ballot instanceof Ballot.Pending ? standing.cover() : Optional.empty();
+        Optional<AutoApproval> cover = ballot instanceof Ballot.Pending ? standing.cover() : Optional.empty();
         if (cover.isPresent()) {
             ballot = Ballot.judge(poll.template(), sound, standing.recorded(), Quorum.nobody());
         }
@@ -101,5 +101,5 @@ public record VoteCount(
      * @param quorum how many people the verdict asks for
      * @param cover the standing rule that covers the plan at this moment
      */
-    public record Standing(RoundFacts facts, Recorded recorded, Quorum quorum, Optional<Cover> cover) {}
+    public record Standing(RoundFacts facts, Recorded recorded, Quorum quorum, Optional<AutoApproval> cover) {}
 }

@@ -45,10 +45,10 @@ public final class ChangeBuilder {
     /**
      * Builds or refuses.
      *
-     * @param target where it shall go; {@link Target#head} the first time, the recorded base when built again
+     * @param target where it shall go; {@link BaseBranch#head} the first time, the recorded base when built again
      * @param refs what the last fetch saw
      */
-    public Built build(InfrastructureChange change, Target target, Refs refs) {
+    public BuildResult build(InfrastructureChange change, BaseBranch target, Refs refs) {
         ChangeSpec spec = change.getSpec();
         List<EditFinding> findings = new ArrayList<>();
         if (spec.baseBranch != null && !spec.baseBranch.equals(target.branch())) {
@@ -70,9 +70,9 @@ public final class ChangeBuilder {
         Edits edits = edits(spec.source, target, refs);
         findings.addAll(edits.findings());
         if (!findings.isEmpty()) {
-            return new Built.Refused(findings.stream().distinct().toList());
+            return new BuildResult.Refused(findings.stream().distinct().toList());
         }
-        return new Built.Ready(draft(change, target, edits), target.base(), edits.source(), edits.emails());
+        return new BuildResult.Ready(draft(change, target, edits), target.base(), edits.source(), edits.emails());
     }
 
     /** What shall be written, or objections. */
@@ -87,7 +87,7 @@ public final class ChangeBuilder {
     }
 
     /** A state import edits no file. */
-    private Edits edits(ChangeSource source, Target target, Refs refs) {
+    private Edits edits(ChangeSource source, BaseBranch target, Refs refs) {
         if (source.state != null) {
             return new Edits(new TreeMap<>(), Optional.empty(), Set.of(), List.of());
         }
@@ -96,7 +96,7 @@ public final class ChangeBuilder {
                 : pushed(new PushedEdits(repository, refs, target).read(source.git), target);
     }
 
-    private Edits inline(List<FileEditSpec> files, Target target) {
+    private Edits inline(List<FileEditSpec> files, BaseBranch target) {
         Map<String, Integer> before =
                 before(target, files.stream().map(file -> file.path).toList());
         return switch (InlineEdits.read(files.stream().map(ChangeBuilder::asked).toList(), before.keySet())) {
@@ -123,7 +123,7 @@ public final class ChangeBuilder {
         };
     }
 
-    private Edits pushed(PushedEdits.Reading reading, Target target) {
+    private Edits pushed(PushedEdits.Reading reading, BaseBranch target) {
         if (reading.source().isEmpty()) {
             return Edits.refused(reading.findings());
         }
@@ -145,7 +145,7 @@ public final class ChangeBuilder {
     }
 
     /** The files on the base, with their modes: of the stack's folder, and of the shared folders that are edited. */
-    private Map<String, Integer> before(Target target, Collection<String> edited) {
+    private Map<String, Integer> before(BaseBranch target, Collection<String> edited) {
         return target.scope().folders().stream()
                 .filter(folder -> folder.equals(target.scope().stackPath())
                         || edited.stream().anyMatch(path -> RepoPath.isWithin(path, folder)))
@@ -153,7 +153,7 @@ public final class ChangeBuilder {
                 .collect(Collectors.toMap(TreeEntry::rawPath, TreeEntry::mode, (one, other) -> one));
     }
 
-    private List<EditFinding> rules(Map<String, Integer> touched, Map<String, Integer> before, Target target) {
+    private List<EditFinding> rules(Map<String, Integer> touched, Map<String, Integer> before, BaseBranch target) {
         List<EditFinding> findings = new ArrayList<>(EditRules.judge(touched, target.scope()));
         Map<String, Integer> after = new HashMap<>(before);
         touched.forEach((path, mode) -> {
@@ -167,7 +167,7 @@ public final class ChangeBuilder {
         return findings;
     }
 
-    private CommitDraft draft(InfrastructureChange change, Target target, Edits edits) {
+    private CommitDraft draft(InfrastructureChange change, BaseBranch target, Edits edits) {
         Requester requester = new Requester(change.getSpec().requester);
         return new CommitDraft(
                 List.of(target.base()),

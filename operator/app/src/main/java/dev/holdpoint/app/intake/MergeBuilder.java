@@ -16,9 +16,9 @@ import java.util.TreeMap;
 /** Builds the commit that brings a change's edits, and nothing else, to the base branch as it stands now. */
 public final class MergeBuilder {
     private final Repository repository;
-    private final Operator operator;
+    private final OperatorIdentity operator;
 
-    public MergeBuilder(Repository repository, Operator operator) {
+    public MergeBuilder(Repository repository, OperatorIdentity operator) {
         this.repository = repository;
         this.operator = operator;
     }

@@ -1,9 +1,9 @@
 package dev.holdpoint.app.intake;
 
 import dev.holdpoint.api.GitSource;
-import dev.holdpoint.app.port.Guest;
 import dev.holdpoint.app.port.Refs;
 import dev.holdpoint.app.port.Repository;
+import dev.holdpoint.app.port.UntrustedRef;
 import dev.holdpoint.core.change.EditFinding;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,9 +20,9 @@ final class PushedEdits {
 
     private final Repository repository;
     private final Refs refs;
-    private final Target target;
+    private final BaseBranch target;
 
-    PushedEdits(Repository repository, Refs refs, Target target) {
+    PushedEdits(Repository repository, Refs refs, BaseBranch target) {
         this.repository = repository;
         this.refs = refs;
         this.target = target;
@@ -49,14 +49,14 @@ final class PushedEdits {
                     "Name a branch under agents/, a commit of one, or both.");
         }
         return switch (find(asked)) {
-            case Guest.Here(var commit) -> read(commit);
-            case Guest.Missing(var why) ->
+            case UntrustedRef.Here(var commit) -> read(commit);
+            case UntrustedRef.Missing(var why) ->
                 Reading.refused(
                         "source-missing",
                         "source.git",
                         why + ".",
                         "Push it to a branch under agents/, then create the change again.");
-            case Guest.TooMuch(var why) ->
+            case UntrustedRef.TooMuch(var why) ->
                 Reading.refused(
                         "source-too-large",
                         "source.git",
@@ -67,9 +67,9 @@ final class PushedEdits {
     }
 
     /** Reachable from a branch of agents at the remote now: what only an old cache still holds does not count. */
-    private Guest find(GitSource asked) {
+    private UntrustedRef find(GitSource asked) {
         if (asked.ref != null && !asked.ref.startsWith(AGENTS)) {
-            return new Guest.Missing("no branch under agents/ holds it");
+            return new UntrustedRef.Missing("no branch under agents/ holds it");
         }
         return asked.commit == null
                 ? repository.bring(refs, asked.ref)

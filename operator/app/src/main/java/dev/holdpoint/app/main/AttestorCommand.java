@@ -1,9 +1,9 @@
 package dev.holdpoint.app.main;
 
-import dev.holdpoint.app.port.Desk;
 import dev.holdpoint.app.port.Repository;
-import dev.holdpoint.app.reconcile.RoleParts;
-import dev.holdpoint.app.reconcile.attestor.AttestorAssembly;
+import dev.holdpoint.app.port.RunEndpoint;
+import dev.holdpoint.app.reconcile.RoleDependencies;
+import dev.holdpoint.app.reconcile.attestor.AttestorWiring;
 import dev.holdpoint.core.approval.SshSigner;
 import java.util.Map;
 import picocli.CommandLine.Command;
@@ -15,7 +15,7 @@ import picocli.CommandLine.Command;
         description = "The attestor: derives everything again, verifies votes, approves, records. Runs in the cluster.")
 final class AttestorCommand extends RoleCommand {
     AttestorCommand() {
-        super(Desk.ATTESTOR);
+        super(RunEndpoint.ATTESTOR);
     }
 
     /** Votes are counted as they stand at the source. */
@@ -25,9 +25,9 @@ final class AttestorCommand extends RoleCommand {
     }
 
     @Override
-    Working assemble(RoleParts parts, Outside outside, RoleFiles files) {
+    Working assemble(RoleDependencies parts, Adapters outside, RoleFiles files) {
         SshSigner signer = files.signer(RoleFiles.KEY);
-        AttestorAssembly attestor = new AttestorAssembly(
+        AttestorWiring attestor = new AttestorWiring(
                 parts, repository -> outside.ledger(repository, signer, serverTime()), outside.docket());
         return new Working(Map.of("changes", attestor.reconciler()), attestor.desk(), attestor.watch());
     }

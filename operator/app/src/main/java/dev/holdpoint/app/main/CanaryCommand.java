@@ -35,7 +35,7 @@ final class CanaryCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        new Lookout("canary", EVERY, SOON).run(() -> metrics(last.get()), client -> {
+        new PeriodicRunner("canary", EVERY, SOON).run(() -> metrics(last.get()), client -> {
             Canary canary = new Canary(
                     client,
                     Clock.systemUTC(),

@@ -60,7 +60,7 @@ final class Commands {
         list("attestor", "The attestor; runs in the cluster.", () -> new AttestorCommand());
         list("canary", "Tries what the API server must deny; runs in the cluster.", () -> new CanaryCommand());
         list("retention", "Deletes plans that nobody needs; runs in the cluster.", () -> new RetentionCommand());
-        list("run", "Works inside a run pod.", () -> new RunCommand(() -> new PodParts(System.getenv())));
+        list("run", "Works inside a run pod.", () -> new RunCommand(() -> new PodDependencies(System.getenv())));
         list("completion", "Prints what a shell needs to complete commands.", () -> new CompletionCommand());
         list("version", "Prints the version.", () -> new VersionCommand());
     }

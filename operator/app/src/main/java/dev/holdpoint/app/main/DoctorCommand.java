@@ -1,6 +1,6 @@
 package dev.holdpoint.app.main;
 
-import dev.holdpoint.app.adapter.kube.Examination;
+import dev.holdpoint.app.adapter.kube.DoctorChecks;
 import dev.holdpoint.app.adapter.kube.OwnAccess;
 import dev.holdpoint.app.adapter.workstation.Login;
 import dev.holdpoint.app.cli.Exit;
@@ -64,10 +64,10 @@ final class DoctorCommand implements Callable<Integer> {
 
     /** {@code doctor -o json}. */
     record Answer(String format, boolean well, List<Finding> findings) {
-        static Answer of(List<Examination.Finding> findings) {
+        static Answer of(List<DoctorChecks.Finding> findings) {
             return new Answer(
                     "holdpoint.dev/doctor/v1",
-                    findings.stream().allMatch(Examination.Finding::well),
+                    findings.stream().allMatch(DoctorChecks.Finding::well),
                     findings.stream()
                             .map(it -> new Finding(
                                     it.well(), it.what(), it.remedy().orElse(null)))
@@ -83,14 +83,14 @@ final class DoctorCommand implements Callable<Integer> {
         try (KubernetesClient client = new KubernetesClientBuilder()
                 .withHttpClientFactory(new JdkHttpClientFactory())
                 .build()) {
-            List<Examination.Finding> findings =
-                    here == null ? new Examination(client, Clock.systemUTC()).findings() : workstation(client);
+            List<DoctorChecks.Finding> findings =
+                    here == null ? new DoctorChecks(client, Clock.systemUTC()).findings() : workstation(client);
             if (results.areJson()) {
                 results.print(Answer.of(findings));
             } else {
                 print(findings);
             }
-            return findings.stream().allMatch(Examination.Finding::well) ? Exit.DONE : Exit.STALLED;
+            return findings.stream().allMatch(DoctorChecks.Finding::well) ? Exit.DONE : Exit.STALLED;
         } catch (Unavailable e) {
             spec.commandLine().getErr().println(e.getMessage());
             return Exit.UNAVAILABLE;
@@ -100,12 +100,12 @@ final class DoctorCommand implements Callable<Integer> {
         }
     }
 
-    private List<Examination.Finding> workstation(KubernetesClient client) {
+    private List<DoctorChecks.Finding> workstation(KubernetesClient client) {
         Optional<Roster> roster = Optional.ofNullable(here.roster).map(file -> Workstation.roster(spec, file));
         // Without a kubeconfig the client takes itself for a pod, and has no context.
         boolean configured = client.getConfiguration().getCurrentContext() != null
                 || System.getenv("KUBERNETES_SERVICE_HOST") != null;
-        List<Examination.Finding> all = new ArrayList<>(
+        List<DoctorChecks.Finding> all = new ArrayList<>(
                 new Workstation(Login.current(), configured ? Optional.of(new OwnAccess(client)) : Optional.empty())
                         .findings(roster));
         List<String> others = client.getConfiguration().getContexts().stream()
@@ -114,7 +114,7 @@ final class DoctorCommand implements Callable<Integer> {
                 .toList();
         // Asking them could open a browser for each.
         if (!others.isEmpty()) {
-            all.add(Examination.Finding.ill(
+            all.add(DoctorChecks.Finding.ill(
                     "an agent can use the other contexts of the kubeconfig too, which were not asked: "
                             + String.join(", ", others),
                     "keep each in a file of its own, and ask again with KUBECONFIG=FILE"));
@@ -122,9 +122,9 @@ final class DoctorCommand implements Callable<Integer> {
         return all;
     }
 
-    private void print(List<Examination.Finding> findings) {
+    private void print(List<DoctorChecks.Finding> findings) {
         PrintWriter out = spec.commandLine().getOut();
-        for (Examination.Finding finding : findings) {
+        for (DoctorChecks.Finding finding : findings) {
             out.printf("%-4s %s%n", finding.well() ? "ok" : "!!", finding.what());
             finding.remedy().ifPresent(remedy -> out.printf("     → %s%n", remedy));
         }

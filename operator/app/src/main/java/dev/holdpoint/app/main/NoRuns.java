@@ -1,7 +1,7 @@
 package dev.holdpoint.app.main;
 
 import dev.holdpoint.app.port.RunKind;
-import dev.holdpoint.app.port.RunOrder;
+import dev.holdpoint.app.port.RunRequest;
 import dev.holdpoint.app.port.Runs;
 import java.util.List;
 import java.util.Optional;
@@ -14,12 +14,12 @@ final class NoRuns implements Runs {
     }
 
     @Override
-    public void start(RunOrder order) {
+    public void start(RunRequest order) {
         throw never();
     }
 
     @Override
-    public void standBy(RunOrder like) {
+    public void standBy(RunRequest like) {
         throw never();
     }
 

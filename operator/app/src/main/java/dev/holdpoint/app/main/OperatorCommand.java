@@ -1,10 +1,10 @@
 package dev.holdpoint.app.main;
 
 import dev.holdpoint.app.adapter.git.RecentRefs;
-import dev.holdpoint.app.port.Desk;
 import dev.holdpoint.app.port.Repository;
-import dev.holdpoint.app.reconcile.RoleParts;
-import dev.holdpoint.app.reconcile.controller.ControllerAssembly;
+import dev.holdpoint.app.port.RunEndpoint;
+import dev.holdpoint.app.reconcile.RoleDependencies;
+import dev.holdpoint.app.reconcile.controller.ControllerWiring;
 import java.time.Duration;
 import java.util.Map;
 import picocli.CommandLine.Command;
@@ -16,7 +16,7 @@ import picocli.CommandLine.Command;
         description = "The controller: makes branches, plans, previews and merges. Runs in the cluster.")
 final class OperatorCommand extends RoleCommand {
     OperatorCommand() {
-        super(Desk.OPERATOR);
+        super(RunEndpoint.OPERATOR);
     }
 
     /** A lease guards every push of this role, and the other role and the apply pod look for themselves. */
@@ -26,9 +26,9 @@ final class OperatorCommand extends RoleCommand {
     }
 
     @Override
-    Working assemble(RoleParts parts, Outside outside, RoleFiles files) {
-        ControllerAssembly controller = new ControllerAssembly(parts, files.signer(RoleFiles.KEY));
-        ReaderDesk desk = new ReaderDesk(controller.desk(), files.reader(RoleFiles.GIT));
+    Working assemble(RoleDependencies parts, Adapters outside, RoleFiles files) {
+        ControllerWiring controller = new ControllerWiring(parts, files.signer(RoleFiles.KEY));
+        ReaderRunApi desk = new ReaderRunApi(controller.desk(), files.reader(RoleFiles.GIT));
         return new Working(
                 Map.of("changes", controller.reconciler(), "pull-requests", controller.pullRequests()),
                 desk,

@@ -27,7 +27,7 @@ final class ProviderCacheCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
-        Thread.setDefaultUncaughtExceptionHandler(new LastWords());
+        Thread.setDefaultUncaughtExceptionHandler(new FatalErrorHandler());
         ServerLimits.set();
         PackageStore store = new PackageStore(
                 Path.of(System.getProperty("java.io.tmpdir"), "providers"), CAPACITY, Clock.systemUTC());

@@ -2,7 +2,7 @@ package dev.holdpoint.app.main;
 
 import dev.holdpoint.app.adapter.kube.KubeRetention;
 import dev.holdpoint.app.port.Installation;
-import dev.holdpoint.app.retention.Room;
+import dev.holdpoint.app.retention.StorageUsage;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -34,14 +34,14 @@ final class RetentionCommand implements Callable<Integer> {
      * @param room empty before it
      * @param deleted objects since the process started
      */
-    record Look(Instant at, Optional<Room> room, long deleted) {}
+    record Look(Instant at, Optional<StorageUsage> room, long deleted) {}
 
     private final AtomicReference<Look> last = new AtomicReference<>(new Look(Instant.EPOCH, Optional.empty(), 0));
 
     @Override
     public Integer call() throws InterruptedException {
         long budget = Installation.custody(System.getenv());
-        new Lookout("retention", EVERY, SOON).run(() -> metrics(last.get()), client -> {
+        new PeriodicRunner("retention", EVERY, SOON).run(() -> metrics(last.get()), client -> {
             KubeRetention retention = new KubeRetention(client, Clock.systemUTC(), budget);
             return () -> look(retention);
         });
@@ -50,7 +50,7 @@ final class RetentionCommand implements Callable<Integer> {
 
     /** True: a custody that is nearly full is the same in half a minute. */
     private boolean look(KubeRetention retention) {
-        Room room = retention.look();
+        StorageUsage room = retention.look();
         last.set(new Look(Instant.now(), Optional.of(room), retention.deleted()));
         room.trouble().ifPresent(why -> LOG.error("role=retention alarm={}", why));
         return true;
@@ -66,7 +66,7 @@ final class RetentionCommand implements Callable<Integer> {
                 + "\n" + look.room().map(RetentionCommand::metrics).orElse("");
     }
 
-    private static String metrics(Room room) {
+    private static String metrics(StorageUsage room) {
         return gauge("custody_budget_bytes", "What states and plans may take of the cluster's etcd.")
                 + "holdpoint_custody_budget_bytes " + room.budget() + "\n"
                 + gauge("custody_bytes", "What they take.")

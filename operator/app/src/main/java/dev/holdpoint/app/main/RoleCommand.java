@@ -1,23 +1,23 @@
 package dev.holdpoint.app.main;
 
-import dev.holdpoint.app.adapter.handover.HandoverServer;
-import dev.holdpoint.app.adapter.kube.AnsweredTime;
+import dev.holdpoint.app.adapter.handover.RunApiServer;
+import dev.holdpoint.app.adapter.kube.ApiServerTime;
 import dev.holdpoint.app.adapter.kube.KubePodProof;
 import dev.holdpoint.app.adapter.kube.KubeRuns;
 import dev.holdpoint.app.adapter.kube.OwnJobs;
 import dev.holdpoint.app.adapter.providers.CacheClient;
 import dev.holdpoint.app.adapter.providers.CacheServer;
-import dev.holdpoint.app.port.Desk;
 import dev.holdpoint.app.port.Installation;
 import dev.holdpoint.app.port.Repository;
-import dev.holdpoint.app.port.RunDesk;
+import dev.holdpoint.app.port.RunApi;
+import dev.holdpoint.app.port.RunEndpoint;
 import dev.holdpoint.app.port.ServerTime;
 import dev.holdpoint.app.port.Stalled;
 import dev.holdpoint.app.reconcile.ChangeReconciler;
 import dev.holdpoint.app.reconcile.Changes;
-import dev.holdpoint.app.reconcile.Outlines;
-import dev.holdpoint.app.reconcile.RoleParts;
-import dev.holdpoint.app.reconcile.runs.ProviderDesk;
+import dev.holdpoint.app.reconcile.PrunedItemStore;
+import dev.holdpoint.app.reconcile.RoleDependencies;
+import dev.holdpoint.app.reconcile.runs.ProviderRunApi;
 import dev.holdpoint.app.retention.PlanShare;
 import dev.holdpoint.core.digest.Sha256;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -44,14 +44,14 @@ abstract class RoleCommand implements Callable<Integer> {
     static final Duration GRACE = Duration.ofSeconds(8);
 
     private final String asker;
-    private final AnsweredTime time = new AnsweredTime(System::nanoTime);
+    private final ApiServerTime time = new ApiServerTime(System::nanoTime);
 
     RoleCommand(String asker) {
         this.asker = asker;
     }
 
     /** What a role puts to work; the reconcilers are keyed by name. */
-    record Working(Map<String, ChangeReconciler> reconcilers, RunDesk desk, Runnable watch) {}
+    record Working(Map<String, ChangeReconciler> reconcilers, RunApi desk, Runnable watch) {}
 
     /** What this role sees of a repository. */
     abstract Repository view(Repository source);
@@ -61,11 +61,11 @@ abstract class RoleCommand implements Callable<Integer> {
         return time;
     }
 
-    abstract Working assemble(RoleParts parts, Outside outside, RoleFiles files);
+    abstract Working assemble(RoleDependencies parts, Adapters outside, RoleFiles files);
 
     @Override
     public Integer call() throws InterruptedException {
-        Thread.setDefaultUncaughtExceptionHandler(new LastWords());
+        Thread.setDefaultUncaughtExceptionHandler(new FatalErrorHandler());
         ServerLimits.set();
         AtomicReference<String> trouble = new AtomicReference<>(STARTING);
         EndSignal end = EndSignal.within(GRACE);
@@ -86,28 +86,28 @@ abstract class RoleCommand implements Callable<Integer> {
             throws InterruptedException {
         Installation installation = Installation.of(System.getenv());
         RoleFiles files = RoleFiles.of(Installation.value(System.getenv(), Installation.KEYS));
-        Outside outside = new Outside(
+        Adapters outside = new Adapters(
                 client,
                 Sha256.parse(installation.rosterPin()),
-                new Outside.Git(
+                new Adapters.Git(
                         files.login(RoleFiles.GIT), Path.of(System.getProperty("java.io.tmpdir"), "git"), this::view),
                 files.seal(RoleFiles.STATES, installation.statesKey()),
                 PlanShare.of(Installation.custody(System.getenv())));
-        try (HandoverServer handover = new HandoverServer(DESK, Instant.now())) {
-            Desk desk = handover.desk(asker, podIp());
+        try (RunApiServer handover = new RunApiServer(DESK, Instant.now())) {
+            RunEndpoint desk = handover.desk(asker, podIp());
             OwnJobs own = new OwnJobs();
-            RoleParts parts = outside.parts(new KubeRuns(client, installation, desk, own))
+            RoleDependencies parts = outside.parts(new KubeRuns(client, installation, desk, own))
                     .with(new RoleForges(files.login(RoleFiles.GIT).url(), () -> files.forgeToken(RoleFiles.GIT)));
             Working working = assemble(parts, outside, files);
             handover.serve(
                     new KubePodProof(client, desk, own),
-                    new ProviderDesk(
+                    new ProviderRunApi(
                             working.desk(), new CacheClient(CacheServer.PORT), parts.ports(), new Changes(client)));
             Operator operator = new Operator(o -> o.withKubernetesClient(client).withCloseClientOnStop(false));
             // The SDK makes one store per class. Informers that share it take each other's new changes for old ones.
             working.reconcilers()
                     .forEach((name, reconciler) -> operator.register(
-                            reconciler, it -> it.withName(name).withItemStore(new Outlines())));
+                            reconciler, it -> it.withName(name).withItemStore(new PrunedItemStore())));
             operator.start();
             Thread watch = Thread.ofVirtual().name("watch").start(working.watch());
             Thread memory = Thread.ofVirtual().name("memory").start(new SpareHeap());

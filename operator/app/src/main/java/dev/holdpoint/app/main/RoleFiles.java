@@ -1,10 +1,10 @@
 package dev.holdpoint.app.main;
 
 import dev.holdpoint.app.adapter.kms.AwsKms;
-import dev.holdpoint.app.adapter.seal.HybridSeal;
+import dev.holdpoint.app.adapter.seal.HybridCipher;
+import dev.holdpoint.app.port.Cipher;
 import dev.holdpoint.app.port.GitLogin;
 import dev.holdpoint.app.port.Installation;
-import dev.holdpoint.app.port.Seal;
 import dev.holdpoint.app.port.Stalled;
 import dev.holdpoint.core.approval.Parsed;
 import dev.holdpoint.core.approval.SshPrivateKey;
@@ -28,7 +28,7 @@ final class RoleFiles {
     /** An OpenSSH private key, unencrypted. */
     static final Path KEY = Path.of("/etc/holdpoint/signing/key");
 
-    /** Keys that close states and plans, see {@link HybridSeal#of}. */
+    /** Keys that close states and plans, see {@link HybridCipher#of}. */
     static final Path STATES = Path.of("/etc/holdpoint/signing/states");
 
     private static final String AWS = ".aws-kms";
@@ -142,13 +142,13 @@ final class RoleFiles {
      *
      * @param publicKey half of the key that closes; with keys in a KMS there has to be one
      */
-    Seal seal(Path file, String publicKey) {
+    Cipher seal(Path file, String publicKey) {
         if (publicKey.isEmpty() && !ending.isEmpty()) {
             throw new Stalled("keys are outside the cluster, and " + Installation.STATES_KEY
                     + " is empty: whoever reads Secrets would find states. Install with statesKey (docs/keys.md)");
         }
         boolean absent = !Files.exists(file) && !Files.exists(stored(file));
-        return publicKey.isEmpty() && absent ? Seal.NONE : HybridSeal.of(secret(file), publicKey);
+        return publicKey.isEmpty() && absent ? Cipher.NONE : HybridCipher.of(secret(file), publicKey);
     }
 
     private Path stored(Path file) {

@@ -3,8 +3,8 @@ package dev.holdpoint.app.main;
 import dev.holdpoint.app.adapter.engine.TofuEngine;
 import dev.holdpoint.app.port.RunKind;
 import dev.holdpoint.app.port.RunPaths;
-import dev.holdpoint.app.runner.Companion;
 import dev.holdpoint.app.runner.EngineRun;
+import dev.holdpoint.app.runner.Sidecar;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -24,7 +24,7 @@ final class RunCommand implements Callable<Integer> {
     /** How long a companion tries to reach the role that started it. */
     private static final Duration PATIENCE = Duration.ofMinutes(3);
 
-    private final Supplier<RunParts> parts;
+    private final Supplier<RunDependencies> parts;
 
     @Parameters(index = "0", description = "plan, render or apply")
     private RunKind kind;
@@ -35,7 +35,7 @@ final class RunCommand implements Callable<Integer> {
     @Option(names = "--root", hidden = true, description = "where the pod's volumes lie")
     private Path root = Path.of("/");
 
-    RunCommand(Supplier<RunParts> parts) {
+    RunCommand(Supplier<RunDependencies> parts) {
         this.parts = parts;
     }
 
@@ -48,7 +48,7 @@ final class RunCommand implements Callable<Integer> {
         for (RunKind kind : RunKind.values()) {
             for (Container as : Container.values()) {
                 if (words.equals(List.of("run", kind.word(), "--as", as.name().toLowerCase(Locale.ROOT)))) {
-                    RunCommand command = new RunCommand(() -> new PodParts(System.getenv()));
+                    RunCommand command = new RunCommand(() -> new PodDependencies(System.getenv()));
                     command.kind = kind;
                     command.as = as;
                     return Optional.of(command);
@@ -84,10 +84,10 @@ final class RunCommand implements Callable<Integer> {
     /** Listens until the kubelet ends the pod; what is left to hand over then, is handed over within its grace period. */
     private int companion(RunPaths paths) throws IOException, InterruptedException {
         ServerLimits.set();
-        RunParts outside = parts.get();
-        Companion companion = new Companion(
+        RunDependencies outside = parts.get();
+        Sidecar companion = new Sidecar(
                 kind,
-                new Companion.Parts(paths, outside.line(paths), new TofuEngine(), PATIENCE, System.err),
+                new Sidecar.Parts(paths, outside.line(paths), new TofuEngine(), PATIENCE, System.err),
                 assignment -> outside.gate(paths, assignment));
         companion.start();
         Runtime.getRuntime().addShutdownHook(Thread.ofPlatform().unstarted(companion::close));

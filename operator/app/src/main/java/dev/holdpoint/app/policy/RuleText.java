@@ -95,7 +95,7 @@ public final class RuleText {
 
     /** What an installation with these values has in its API: kinds, and in the API profile the rules. */
     public static List<JsonNode> objects(PolicyValues values, Profile profile) {
-        List<JsonNode> all = Kinds.release().collect(Collectors.toCollection(ArrayList::new));
+        List<JsonNode> all = ReleaseCrds.release().collect(Collectors.toCollection(ArrayList::new));
         if (profile == Profile.API) {
             try (var documents =
                     YAML.readerFor(JsonNode.class).<JsonNode>readValues(PolicyText.yaml(values, profile))) {

@@ -47,7 +47,7 @@ public interface Engine {
     }
 
     /** @param secretFile file with {@link #variableFile} of the secret variables; empty if there are none */
-    Options options(RunDesk.Assignment assignment, Optional<Path> secretFile);
+    Options options(RunApi.Assignment assignment, Optional<Path> secretFile);
 
     /** The content of a {@code .tfvars.json} file with these strings. */
     byte[] variableFile(Map<String, String> values);
@@ -86,7 +86,7 @@ public interface Engine {
     EngineReport read(InputStream events, Context context) throws IOException;
 
     /** The errors in what a command printed as plain text on standard error, redacted. */
-    List<RunDesk.Diagnostic> errors(String printed, Context context);
+    List<RunApi.Diagnostic> errors(String printed, Context context);
 
     /** Addresses of the managed resources in a state; none when it cannot be read. */
     Set<String> managed(byte[] state);

@@ -26,14 +26,14 @@ public record EngineReport(
         List<String> unended,
         Set<String> created,
         Set<String> replaced,
-        List<RunDesk.Diagnostic> diagnostics,
+        List<RunApi.Diagnostic> diagnostics,
         boolean whole,
         boolean misconfigured,
         boolean unsaved) {
     /** Said by both engines after every change was made, when the last state could not be posted and lies in a file. */
     public static final Set<String> SAVE_FAILED = Set.of("Failed to save state", "Failed to persist state to backend");
 
-    /** The word for an error in {@link RunDesk.Diagnostic#severity}. */
+    /** The word for an error in {@link RunApi.Diagnostic#severity}. */
     public static final String ERROR = "error";
 
     public EngineReport {
@@ -54,13 +54,13 @@ public record EngineReport(
             List<String> unended,
             Set<String> created,
             Set<String> replaced,
-            List<RunDesk.Diagnostic> diagnostics,
+            List<RunApi.Diagnostic> diagnostics,
             boolean whole) {
         this(started, undone, failed, unended, created, replaced, diagnostics, whole, false, false);
     }
 
     /** The errors. */
-    public List<RunDesk.Diagnostic> errors() {
+    public List<RunApi.Diagnostic> errors() {
         return diagnostics.stream().filter(d -> d.severity().equals(ERROR)).toList();
     }
 }

@@ -10,5 +10,5 @@ public interface PodProof {
      * @throws Unavailable if that cannot be found out now
      * @throws NotYet if it is one that stands by, and no change needed it within the time that a question is held
      */
-    Optional<RunDesk.RunPod> prove(String token);
+    Optional<RunApi.RunPod> prove(String token);
 }

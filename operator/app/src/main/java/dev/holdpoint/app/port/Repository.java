@@ -28,14 +28,14 @@ public interface Repository {
     Refs fetch();
 
     /** Brings what the branch of an agent points at. */
-    Guest bring(Refs seen, String ref);
+    UntrustedRef bring(Refs seen, String ref);
 
     /**
      * Brings a commit that a branch holds now; what an old cache holds is none.
      *
      * @param where full name of that branch, or with a slash at its end a prefix of the names of some
      */
-    Guest holding(Refs seen, String where, String commit);
+    UntrustedRef holding(Refs seen, String where, String commit);
 
     /**
      * The entries of a folder, recursively, by path from the root of the repository. If the path or one of its parents is a file or a
@@ -45,7 +45,7 @@ public interface Repository {
      */
     List<TreeEntry> tree(String commit, String folder);
 
-    /** A regular file of at most {@link dev.holdpoint.core.change.Tree#MAX_FILE} bytes; empty when there is none. */
+    /** A regular file of at most {@code Tree.MAX_FILE} bytes; empty when there is none. */
     Optional<byte[]> file(String commit, String path);
 
     /**

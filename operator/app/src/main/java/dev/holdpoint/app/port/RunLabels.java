@@ -20,7 +20,7 @@ public final class RunLabels {
     /** Label: {@link RunKind#word()}. */
     public static final String KIND = "holdpoint.dev/kind";
 
-    /** Label: {@link Desk#OPERATOR} or {@link Desk#ATTESTOR}. */
+    /** Label: {@link RunEndpoint#OPERATOR} or {@link RunEndpoint#ATTESTOR}. */
     public static final String ASKER = "holdpoint.dev/asker";
 
     /** Label of a run that was started before any change needed it: its number. It has no label of a change. */
@@ -44,10 +44,10 @@ public final class RunLabels {
     /** Annotation of the Job alone: random, so that who created it knows it again though the answer was lost. */
     public static final String MARK = "holdpoint.dev/mark";
 
-    /** Annotation: {@link Desk#address()}. */
+    /** Annotation: {@link RunEndpoint#address()}. */
     public static final String DESK = "holdpoint.dev/desk";
 
-    /** Annotation: {@link Desk#pin()}. */
+    /** Annotation: {@link RunEndpoint#pin()}. */
     public static final String DESK_PIN = "holdpoint.dev/desk-pin";
 
     /** Environment of an apply run's companion, from {@link #CHANGE}. */

@@ -11,13 +11,13 @@ public interface Runs {
      * Starts a run. Its name is the digest of kind, asker, change UID, round and attempt, so starting it twice is
      * harmless.
      */
-    void start(RunOrder order);
+    void start(RunRequest order);
 
     /**
      * Has a plan or render run stand by for the next order like this one, so that it finds its pod started. Does nothing
      * where one does, or where the installation wants none.
      */
-    void standBy(RunOrder like);
+    void standBy(RunRequest like);
 
     /** Ends runs that stand by in vain, and those that an earlier process of this role left standing. */
     void standDown();

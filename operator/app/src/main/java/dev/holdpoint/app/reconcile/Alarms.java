@@ -13,7 +13,7 @@ public final class Alarms {
     private final Events events;
 
     /** What was said last, by UID: whoever looks every few seconds says it once. */
-    private final Remembered<String> told = new Remembered<>();
+    private final BoundedCache<String> told = new BoundedCache<>();
 
     public Alarms(KubernetesClient client, Clock clock) {
         this.events = new Events(client, clock);

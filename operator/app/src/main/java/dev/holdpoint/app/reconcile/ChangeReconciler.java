@@ -32,7 +32,7 @@ import org.slf4j.LoggerFactory;
  * every failure that is not a bug becomes a time to look again.
  */
 @ControllerConfiguration(
-        informer = @Informer(itemStore = Outlines.class, informerListLimit = Pages.SIZE),
+        informer = @Informer(itemStore = PrunedItemStore.class, informerListLimit = Pages.SIZE),
         generationAwareEventProcessing = false,
         maxReconciliationInterval = @MaxReconciliationInterval(interval = 10, timeUnit = TimeUnit.MINUTES))
 public final class ChangeReconciler implements Reconciler<InfrastructureChange> {
@@ -44,8 +44,8 @@ public final class ChangeReconciler implements Reconciler<InfrastructureChange> 
     private final Role role;
     private final Changes changes;
     private final SimpleInboundEventSource<InfrastructureChange> wakes = new SimpleInboundEventSource<>("wakes");
-    private final AtRest atRest = new AtRest();
-    private final Patience patience = new Patience();
+    private final EndedChanges atRest = new EndedChanges();
+    private final Backoff patience = new Backoff();
     private volatile Supplier<Stream<InfrastructureChange>> known = Stream::empty;
     private volatile Predicate<ResourceID> cached = any -> true;
 
@@ -119,10 +119,10 @@ public final class ChangeReconciler implements Reconciler<InfrastructureChange> 
         } catch (StackOverflowError e) {
             // It ends this pass alone; the role would start again and meet the same change.
             say(change, "something of it is nested too deeply to be looked at", true);
-            return Cadence.IDLE;
+            return RequeueIntervals.IDLE;
         } catch (KubernetesClientException e) {
             if (e.getCode() == HttpURLConnection.HTTP_CONFLICT) {
-                return Cadence.AT_ONCE;
+                return RequeueIntervals.AT_ONCE;
             }
             LOG.warn("role={} change={} api={} {}", role.name(), nameOf(change), e.getCode(), e.getMessage());
             if (REFUSALS.contains(e.getCode())) {

@@ -17,7 +17,7 @@ public final class Changes {
     private final KubernetesClient client;
 
     /** Where a change was; an object never moves, and another one of its name has another UID. */
-    private final Remembered<ResourceID> places = new Remembered<>();
+    private final BoundedCache<ResourceID> places = new BoundedCache<>();
 
     public Changes(KubernetesClient client) {
         this.client = client;

@@ -2,7 +2,7 @@ package dev.holdpoint.app.reconcile;
 
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.TierName;
-import dev.holdpoint.core.flow.Stage;
+import dev.holdpoint.core.flow.FlowPhase;
 import dev.holdpoint.core.verdict.Tier;
 
 /** The words of the API and the words of core, one for one. */
@@ -10,29 +10,29 @@ public final class Phases {
     private Phases() {}
 
     /** Where a change stands; {@code null} is one that nobody has seen yet. */
-    public static Stage stage(Phase phase) {
+    public static FlowPhase stage(Phase phase) {
         if (phase == null) {
-            return Stage.NEW;
+            return FlowPhase.NEW;
         }
         return switch (phase) {
-            case Pending -> Stage.PENDING;
-            case Open -> Stage.OPEN;
-            case Planning -> Stage.PLANNING;
-            case Refused -> Stage.REFUSED;
-            case AwaitingApproval -> Stage.AWAITING_APPROVAL;
-            case Approved -> Stage.APPROVED;
-            case Rejected -> Stage.REJECTED;
-            case Applying -> Stage.APPLYING;
-            case Applied -> Stage.APPLIED;
-            case Failed -> Stage.FAILED;
-            case Withdrawn -> Stage.WITHDRAWN;
-            case Superseded -> Stage.SUPERSEDED;
-            case Expired -> Stage.EXPIRED;
+            case Pending -> FlowPhase.PENDING;
+            case Open -> FlowPhase.OPEN;
+            case Planning -> FlowPhase.PLANNING;
+            case Refused -> FlowPhase.REFUSED;
+            case AwaitingApproval -> FlowPhase.AWAITING_APPROVAL;
+            case Approved -> FlowPhase.APPROVED;
+            case Rejected -> FlowPhase.REJECTED;
+            case Applying -> FlowPhase.APPLYING;
+            case Applied -> FlowPhase.APPLIED;
+            case Failed -> FlowPhase.FAILED;
+            case Withdrawn -> FlowPhase.WITHDRAWN;
+            case Superseded -> FlowPhase.SUPERSEDED;
+            case Expired -> FlowPhase.EXPIRED;
         };
     }
 
     /** @throws IllegalArgumentException for NEW, which no phase says */
-    public static Phase phase(Stage stage) {
+    public static Phase phase(FlowPhase stage) {
         return switch (stage) {
             case NEW -> throw new IllegalArgumentException("a change that nobody has seen has no phase");
             case PENDING -> Phase.Pending;

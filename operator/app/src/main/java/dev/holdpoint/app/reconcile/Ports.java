@@ -2,6 +2,7 @@ package dev.holdpoint.app.reconcile;
 
 import dev.holdpoint.api.ChangeRepository;
 import dev.holdpoint.app.derive.RoundDerivation;
+import dev.holdpoint.app.port.AdmissionHealth;
 import dev.holdpoint.app.port.Grants;
 import dev.holdpoint.app.port.LedgerReader;
 import dev.holdpoint.app.port.Plans;
@@ -9,9 +10,8 @@ import dev.holdpoint.app.port.Repository;
 import dev.holdpoint.app.port.Runs;
 import dev.holdpoint.app.port.SecretStore;
 import dev.holdpoint.app.port.SettingsSource;
-import dev.holdpoint.app.port.StateCustody;
-import dev.holdpoint.app.port.Vigil;
-import dev.holdpoint.app.settings.SettingsCourt;
+import dev.holdpoint.app.port.StateStore;
+import dev.holdpoint.app.settings.SettingsVerifier;
 import java.time.Clock;
 import java.util.function.Function;
 
@@ -20,38 +20,38 @@ import java.util.function.Function;
  *
  * @param ledgers to read; whoever may append holds a ledger of its own
  * @param clock shows dates
- * @param steady for waiting: see {@link dev.holdpoint.app.port.SteadyClock}
+ * @param steady for waiting: see {@code SteadyClock}
  * @param vigil whether the rules that an apply rests on are in force
  * @param secrets that stacks name; only the controller may read them
  */
 public record Ports(
         SettingsSource settings,
-        SettingsCourt court,
+        SettingsVerifier court,
         Function<ChangeRepository, Repository> repositories,
         Function<ChangeRepository, LedgerReader> ledgers,
         Plans plans,
         Grants grants,
         Runs runs,
-        StateCustody custody,
+        StateStore custody,
         RoundDerivation rounds,
         Clock clock,
         Clock steady,
-        Vigil vigil,
+        AdmissionHealth vigil,
         SecretStore secrets) {
     /** Ports without the Secrets that stacks name. */
     public Ports(
             SettingsSource settings,
-            SettingsCourt court,
+            SettingsVerifier court,
             Function<ChangeRepository, Repository> repositories,
             Function<ChangeRepository, LedgerReader> ledgers,
             Plans plans,
             Grants grants,
             Runs runs,
-            StateCustody custody,
+            StateStore custody,
             RoundDerivation rounds,
             Clock clock,
             Clock steady,
-            Vigil vigil) {
+            AdmissionHealth vigil) {
         this(
                 settings,
                 court,

@@ -17,10 +17,10 @@ public record PlanShare(long limit) {
     public Optional<String> problem(long taken, long more) {
         return taken + more <= limit
                 ? Optional.empty()
-                : Optional.of(
-                        "the plans of all changes take " + Room.megabytes(taken) + " MB of the cluster's etcd and may"
-                                + " take " + Room.megabytes(limit)
-                                + "; withdraw changes that nobody needs, refused ones too, and decide those that wait (their"
-                                + " plans go within half an hour), or have the platform give them more (custodyMegabytes)");
+                : Optional.of("the plans of all changes take " + StorageUsage.megabytes(taken)
+                        + " MB of the cluster's etcd and may"
+                        + " take " + StorageUsage.megabytes(limit)
+                        + "; withdraw changes that nobody needs, refused ones too, and decide those that wait (their"
+                        + " plans go within half an hour), or have the platform give them more (custodyMegabytes)");
     }
 }

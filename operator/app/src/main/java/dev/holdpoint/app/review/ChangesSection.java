@@ -4,7 +4,7 @@ import dev.holdpoint.core.plan.Effect;
 import dev.holdpoint.core.plan.OutputChange;
 import dev.holdpoint.core.text.Excerpt;
 import dev.holdpoint.core.verdict.Finding;
-import dev.holdpoint.core.verdict.evidence.Weighed;
+import dev.holdpoint.core.verdict.evidence.ClassifiedChange;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -21,15 +21,15 @@ final class ChangesSection {
     private ChangesSection() {}
 
     /** @param room characters that the section may take */
-    static String of(Dossier dossier, int room) {
+    static String of(ReviewModel dossier, int room) {
         Set<String> flagged =
                 dossier.verdict().findings().stream().map(Finding::address).collect(Collectors.toSet());
-        List<Weighed> resources = byRisk(dossier, flagged);
+        List<ClassifiedChange> resources = byRisk(dossier, flagged);
         String outputs = outputs(dossier, room / 4);
         int left = room - FRAME - outputs.length();
         List<String> shown = new ArrayList<>();
         List<String> collapsed = new ArrayList<>();
-        for (Weighed one : resources) {
+        for (ClassifiedChange one : resources) {
             ResourceDiff diff = ResourceDiff.of(one, isFlagged(one, flagged, dossier), dossier);
             if (diff.shown().length() >= left) {
                 break;
@@ -40,7 +40,8 @@ final class ChangesSection {
                 collapsed.add(diff.collapsed());
             }
         }
-        String more = shown.size() < resources.size() ? Page.shownOf(shown.size(), resources.size(), "resources") : "";
+        String more =
+                shown.size() < resources.size() ? LimitedPage.shownOf(shown.size(), resources.size(), "resources") : "";
         if (!outputs.isEmpty()) {
             shown.add(outputs);
         }
@@ -49,26 +50,26 @@ final class ChangesSection {
                 : "\n### Changes\n" + fence(shown) + more + details(collapsed, left);
     }
 
-    private static List<Weighed> byRisk(Dossier dossier, Set<String> flagged) {
+    private static List<ClassifiedChange> byRisk(ReviewModel dossier, Set<String> flagged) {
         return dossier.seen().weighed().stream()
-                .sorted(Comparator.comparing((Weighed one) -> !isFlagged(one, flagged, dossier))
+                .sorted(Comparator.comparing((ClassifiedChange one) -> !isFlagged(one, flagged, dossier))
                         .thenComparingInt(one -> one.lost() ? 0 : one.judgedAs() == Effect.CREATE ? 2 : 1)
                         .thenComparing(one -> one.facts().holds())
                         .thenComparing(one -> one.action().address()))
                 .toList();
     }
 
-    private static boolean isFlagged(Weighed one, Set<String> flagged, Dossier dossier) {
+    private static boolean isFlagged(ClassifiedChange one, Set<String> flagged, ReviewModel dossier) {
         return flagged.contains(dossier.redactor().address(one.action().address()));
     }
 
-    private static String outputs(Dossier dossier, int room) {
+    private static String outputs(ReviewModel dossier, int room) {
         List<OutputChange> outputs = dossier.plan().outputs();
         StringBuilder out = new StringBuilder();
         int count = 0;
         for (; count < Math.min(MOST_OUTPUTS, outputs.size()) && out.length() < room; count++) {
-            String name =
-                    SafeText.line(dossier.redactor().string(outputs.get(count).name()));
+            String name = MarkdownText.line(
+                    dossier.redactor().string(outputs.get(count).name()));
             out.append(ResourceDiff.sign(outputs.get(count).effect()))
                     .append(" output \"")
                     .append(Excerpt.marked(name, 100))
@@ -89,9 +90,10 @@ final class ChangesSection {
                 fitting.add(resource);
             }
         }
-        String more =
-                fitting.size() < collapsed.size() ? Page.shownOf(fitting.size(), collapsed.size(), "resources") : "";
-        return collapsed.isEmpty() ? "" : Page.details("Other attributes", fence(fitting) + more);
+        String more = fitting.size() < collapsed.size()
+                ? LimitedPage.shownOf(fitting.size(), collapsed.size(), "resources")
+                : "";
+        return collapsed.isEmpty() ? "" : LimitedPage.details("Other attributes", fence(fitting) + more);
     }
 
     private static String fence(List<String> parts) {

@@ -40,7 +40,7 @@ record DiffLine(char sign, int depth, String key, String text) {
                     line.key.isEmpty() ? "" : line.key + " ".repeat(Math.max(0, width - line.key.length())) + " = ";
             out.append(line.sign)
                     .append(" ".repeat(1 + 4 * line.depth))
-                    .append(SafeText.line(assigned + line.text))
+                    .append(MarkdownText.line(assigned + line.text))
                     .append('\n');
         }
         return out.toString();

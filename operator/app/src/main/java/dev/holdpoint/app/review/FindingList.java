@@ -19,15 +19,15 @@ final class FindingList {
 
     /** The address, what was found, and the rule. */
     static String line(Finding finding) {
-        return (finding.address().isEmpty() ? "" : "**" + SafeText.code(finding.address()) + "**: ")
-                + SafeText.words(finding.saw(), LONGEST_SAW) + " (" + SafeText.code(finding.rule()) + ")";
+        return (finding.address().isEmpty() ? "" : "**" + MarkdownText.code(finding.address()) + "**: ")
+                + MarkdownText.words(finding.saw(), LONGEST_SAW) + " (" + MarkdownText.code(finding.rule()) + ")";
     }
 
     /** Short lines for the findings that have no room for their text. */
     static List<String> names(List<Finding> findings) {
         return findings.stream()
-                .map(finding -> "- " + (finding.address().isEmpty() ? "" : SafeText.code(finding.address()) + " ") + "("
-                        + SafeText.code(finding.rule()) + ")\n")
+                .map(finding -> "- " + (finding.address().isEmpty() ? "" : MarkdownText.code(finding.address()) + " ")
+                        + "(" + MarkdownText.code(finding.rule()) + ")\n")
                 .toList();
     }
 
@@ -44,12 +44,12 @@ final class FindingList {
     }
 
     private static String advice(Finding finding, boolean named) {
-        StringBuilder out = new StringBuilder("\n**" + SafeText.code(finding.rule()) + "**");
+        StringBuilder out = new StringBuilder("\n**" + MarkdownText.code(finding.rule()) + "**");
         if (named && !finding.address().isEmpty()) {
-            out.append(" on ").append(SafeText.code(finding.address()));
+            out.append(" on ").append(MarkdownText.code(finding.address()));
         }
         out.append(": ")
-                .append(SafeText.words(finding.why(), LONGEST_STEP))
+                .append(MarkdownText.words(finding.why(), LONGEST_STEP))
                 .append(" Next steps for the ")
                 .append(finding.nextActor().equals("platform") ? "platform team" : finding.nextActor())
                 .append(":\n\n");
@@ -57,7 +57,7 @@ final class FindingList {
         for (String step : finding.remedy()) {
             out.append(n++)
                     .append(". ")
-                    .append(SafeText.words(step, LONGEST_STEP))
+                    .append(MarkdownText.words(step, LONGEST_STEP))
                     .append('\n');
         }
         return out.toString();

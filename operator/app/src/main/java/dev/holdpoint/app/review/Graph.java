@@ -2,7 +2,7 @@ package dev.holdpoint.app.review;
 
 import dev.holdpoint.core.plan.Address;
 import dev.holdpoint.core.plan.Effect;
-import dev.holdpoint.core.verdict.evidence.Weighed;
+import dev.holdpoint.core.verdict.evidence.ClassifiedChange;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -23,8 +23,8 @@ final class Graph {
     private record Edge(String from, String to) {}
 
     /** The fenced graph; empty if it would have no edges. */
-    static Optional<String> of(Dossier dossier) {
-        Map<String, Weighed> blocks = new TreeMap<>();
+    static Optional<String> of(ReviewModel dossier) {
+        Map<String, ClassifiedChange> blocks = new TreeMap<>();
         dossier.seen()
                 .weighed()
                 .forEach(one ->
@@ -60,7 +60,7 @@ final class Graph {
                 .toString());
     }
 
-    private static Stream<String> references(Dossier dossier, String address) {
+    private static Stream<String> references(ReviewModel dossier, String address) {
         String module = Address.module(address);
         return dossier.plan().configured().getOrDefault(address, Map.of()).values().stream()
                 .flatMap(Set::stream)
@@ -71,7 +71,7 @@ final class Graph {
                 .sorted();
     }
 
-    private static String colour(Weighed one) {
+    private static String colour(ClassifiedChange one) {
         if (one.lost() && one.action().effect() != Effect.FORGET) {
             return "destroyed";
         }

@@ -23,7 +23,10 @@ record HowToApprove(Subject subject, Quorum quorum, boolean forgeReviews, List<S
         return "\n### How to approve\n\n" + preface
                 + (forgeReviews ? buttons(tags) : "")
                 + (!forgeReviews || tags > 0 ? signedTag() : "A new plan discards all approvals.\n")
-                + remarks.stream().filter(HowToApprove::shows).map(Page::note).collect(Collectors.joining());
+                + remarks.stream()
+                        .filter(HowToApprove::shows)
+                        .map(LimitedPage::note)
+                        .collect(Collectors.joining());
     }
 
     private String buttons(int tags) {
@@ -44,7 +47,7 @@ record HowToApprove(Subject subject, Quorum quorum, boolean forgeReviews, List<S
         return "To approve with a signed tag, run this in a clone, with your roster name for `<you>`."
                 + " A new plan discards all approvals.\n\n"
                 + "```sh\nholdpoint approve " + id + " --as <you>   # or: holdpoint reject\n```\n"
-                + Page.details(
+                + LimitedPage.details(
                         "With git alone",
                         "\n```sh\n"
                                 + "git config gpg.format ssh\n"

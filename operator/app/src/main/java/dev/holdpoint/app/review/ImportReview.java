@@ -49,13 +49,16 @@ public record ImportReview(
      * @param forgeReviews whether the pull request's review buttons count
      */
     public byte[] markdown(boolean forgeReviews) {
-        Page page = new Page(Review.LIMIT);
-        page.add("## State import: " + count(state.resources(), "resource") + " into " + SafeText.code(stack) + "\n\n");
+        LimitedPage page = new LimitedPage(Review.LIMIT);
+        page.add("## State import: " + count(state.resources(), "resource") + " into " + MarkdownText.code(stack)
+                + "\n\n");
         page.add("Requires " + count(quorum.required(), "approval") + " (tier high)" + how() + ". Change "
-                + SafeText.code(id()) + ", round " + subject.round() + ".\n\n");
+                + MarkdownText.code(id()) + ", round " + subject.round() + ".\n\n");
         page.add("The import stores this state and changes no infrastructure. " + finding.why() + "\n");
-        remarks.stream().filter(remark -> !HowToApprove.shows(remark)).forEach(remark -> page.add(Page.note(remark)));
-        page.add("\n| Lineage | Serial | SHA-256 |\n|---|---|---|\n| " + SafeText.cell(state.lineage()) + " | "
+        remarks.stream()
+                .filter(remark -> !HowToApprove.shows(remark))
+                .forEach(remark -> page.add(LimitedPage.note(remark)));
+        page.add("\n| Lineage | Serial | SHA-256 |\n|---|---|---|\n| " + MarkdownText.cell(state.lineage()) + " | "
                 + state.serial() + " | `" + state.digest().hex() + "` |\n");
         nextPlan(page);
         resources(page);
@@ -66,7 +69,7 @@ public record ImportReview(
         return page.toString().getBytes(StandardCharsets.UTF_8);
     }
 
-    private void nextPlan(Page page) {
+    private void nextPlan(LimitedPage page) {
         page.add("\n### Next plan\n\n");
         if (pending.changes().isEmpty()) {
             page.add("**No changes.** The configuration on the base branch matches this state.\n");
@@ -82,20 +85,20 @@ public record ImportReview(
         page.items(
                 pending.changes().stream()
                         .sorted(Comparator.comparing(change -> !PendingChanges.isDestructive(change)))
-                        .map(change -> "- " + change.effect() + " " + SafeText.code(change.address()) + "\n")
+                        .map(change -> "- " + change.effect() + " " + MarkdownText.code(change.address()) + "\n")
                         .toList(),
                 LIST_CHARACTERS,
                 "changes");
     }
 
-    private void resources(Page page) {
+    private void resources(LimitedPage page) {
         if (state.byType().isEmpty()) {
             return;
         }
         page.add("\n### Resources by type\n\n| Type | Count |\n|---|---|\n");
         page.items(
                 state.byType().entrySet().stream()
-                        .map(type -> "| " + SafeText.cell(type.getKey()) + " | " + type.getValue() + " |\n")
+                        .map(type -> "| " + MarkdownText.cell(type.getKey()) + " | " + type.getValue() + " |\n")
                         .toList(),
                 LIST_CHARACTERS,
                 "types");
@@ -108,11 +111,11 @@ public record ImportReview(
         root.putArray("changes");
         root.putArray("outputs");
         ObjectNode imported = root.putObject("stateImport")
-                .put("lineage", SafeText.line(state.lineage()))
+                .put("lineage", MarkdownText.line(state.lineage()))
                 .put("serial", state.serial())
                 .put("sha256", state.digest().hex());
         ObjectNode types = imported.putObject("resources");
-        state.byType().forEach((type, count) -> types.put(SafeText.line(type), count));
+        state.byType().forEach((type, count) -> types.put(MarkdownText.line(type), count));
         ArrayNode next = imported.putArray("nextPlan");
         pending.changes()
                 .forEach(change ->

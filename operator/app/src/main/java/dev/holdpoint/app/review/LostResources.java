@@ -1,8 +1,8 @@
 package dev.holdpoint.app.review;
 
 import dev.holdpoint.core.plan.Effect;
-import dev.holdpoint.core.verdict.Sentences;
-import dev.holdpoint.core.verdict.evidence.Weighed;
+import dev.holdpoint.core.verdict.FindingPhrases;
+import dev.holdpoint.core.verdict.evidence.ClassifiedChange;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -13,23 +13,24 @@ final class LostResources {
     private static final int NAMED = 3;
 
     private final Redactor redactor;
-    private final List<Weighed> all;
+    private final List<ClassifiedChange> all;
 
-    LostResources(Dossier dossier) {
+    LostResources(ReviewModel dossier) {
         redactor = dossier.redactor();
         all = dossier.seen().lost().stream()
-                .sorted(Comparator.comparing((Weighed one) -> one.facts().holds())
+                .sorted(Comparator.comparing(
+                                (ClassifiedChange one) -> one.facts().holds())
                         .thenComparing(one -> one.action().address()))
                 .toList();
     }
 
-    List<Weighed> destroyed() {
+    List<ClassifiedChange> destroyed() {
         return all.stream()
                 .filter(one -> one.action().effect() != Effect.FORGET)
                 .toList();
     }
 
-    List<Weighed> forgotten() {
+    List<ClassifiedChange> forgotten() {
         return all.stream()
                 .filter(one -> one.action().effect() == Effect.FORGET)
                 .toList();
@@ -45,8 +46,8 @@ final class LostResources {
                         "These resources keep running, but later plans and guards no longer cover them.");
     }
 
-    private String alert(String kind, String title, List<Weighed> resources, String consequence) {
-        List<Weighed> stateful =
+    private String alert(String kind, String title, List<ClassifiedChange> resources, String consequence) {
+        List<ClassifiedChange> stateful =
                 resources.stream().filter(one -> one.facts().holds().stateful()).toList();
         if (stateful.isEmpty()) {
             return "";
@@ -59,19 +60,20 @@ final class LostResources {
         return "\n> [!" + kind + "]\n> **" + title + ":** " + names + more + ". " + consequence + "\n";
     }
 
-    List<String> lines(List<Weighed> resources) {
+    List<String> lines(List<ClassifiedChange> resources) {
         return resources.stream()
                 .map(one -> "- **" + address(one) + "**" + name(one) + ": "
-                        + SafeText.words(redactor.ownSentence(Sentences.fate(one.action()) + contents(one)), 500)
+                        + MarkdownText.words(
+                                redactor.ownSentence(FindingPhrases.fate(one.action()) + contents(one)), 500)
                         + "\n")
                 .toList();
     }
 
-    List<String> names(List<Weighed> resources) {
+    List<String> names(List<ClassifiedChange> resources) {
         return resources.stream().map(one -> "- " + address(one) + "\n").toList();
     }
 
-    private static String contents(Weighed one) {
+    private static String contents(ClassifiedChange one) {
         if (one.action().effect() == Effect.FORGET) {
             return "";
         }
@@ -86,16 +88,16 @@ final class LostResources {
                 : " Recovery: " + one.facts().restore() + ".";
     }
 
-    private String address(Weighed one) {
-        return SafeText.code(redactor.address(one.action().address()));
+    private String address(ClassifiedChange one) {
+        return MarkdownText.code(redactor.address(one.action().address()));
     }
 
     /** The resource's name in the cloud; empty if the catalog does not say which attribute that is. */
-    private String name(Weighed one) {
+    private String name(ClassifiedChange one) {
         return one.facts().identity().stream()
                 .map(path -> one.action().before().at(path).getFirst())
                 .filter(value -> value.plain().isPresent())
-                .map(value -> " (" + SafeText.code(redactor.show(value, 80)) + ")")
+                .map(value -> " (" + MarkdownText.code(redactor.show(value, 80)) + ")")
                 .findFirst()
                 .orElse("");
     }

@@ -5,12 +5,12 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import dev.holdpoint.core.approval.Parsed;
-import dev.holdpoint.core.plan.Counts;
+import dev.holdpoint.core.plan.EffectCounts;
 import dev.holdpoint.core.plan.OutputChange;
 import dev.holdpoint.core.plan.PlannedAction;
 import dev.holdpoint.core.verdict.Severity;
 import dev.holdpoint.core.verdict.Verdict;
-import dev.holdpoint.core.verdict.evidence.Weighed;
+import dev.holdpoint.core.verdict.evidence.ClassifiedChange;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -34,7 +34,7 @@ public final class PlanSummary {
     private PlanSummary() {}
 
     /** The document, UTF-8, indented, with a line end. */
-    public static byte[] of(Dossier dossier) {
+    public static byte[] of(ReviewModel dossier) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         try (JsonGenerator json = JSON.createGenerator(out)) {
             json.useDefaultPrettyPrinter();
@@ -49,9 +49,9 @@ public final class PlanSummary {
             json.writeEndArray();
             json.writeStringField(
                     "tier", Sentences.word(dossier.verdict().tier().name()));
-            VerdictJson.counts(json, Counts.of(dossier.plan()));
+            VerdictJson.counts(json, EffectCounts.of(dossier.plan()));
             json.writeArrayFieldStart("changes");
-            for (Weighed one : dossier.seen().weighed()) {
+            for (ClassifiedChange one : dossier.seen().weighed()) {
                 change(json, one, dossier);
             }
             json.writeEndArray();
@@ -95,7 +95,7 @@ public final class PlanSummary {
                 boolean refusing = json.currentName().equals(REFUSED_BY);
                 if (json.nextToken() == JsonToken.START_ARRAY && refusing) {
                     while (json.nextToken() == JsonToken.VALUE_STRING) {
-                        rules.add(SafeText.line(json.getText()));
+                        rules.add(MarkdownText.line(json.getText()));
                     }
                 }
                 json.skipChildren();
@@ -106,15 +106,15 @@ public final class PlanSummary {
         }
     }
 
-    private static void change(JsonGenerator json, Weighed one, Dossier dossier) throws IOException {
+    private static void change(JsonGenerator json, ClassifiedChange one, ReviewModel dossier) throws IOException {
         PlannedAction action = one.action();
         Redactor redactor = dossier.redactor();
         json.writeStartObject();
-        json.writeStringField("address", SafeText.line(redactor.address(action.address())));
+        json.writeStringField("address", MarkdownText.line(redactor.address(action.address())));
         if (action.previousAddress().isPresent()) {
             json.writeStringField(
                     "previousAddress",
-                    SafeText.line(redactor.address(action.previousAddress().get())));
+                    MarkdownText.line(redactor.address(action.previousAddress().get())));
         }
         json.writeStringField("type", safe(action.type(), dossier));
         json.writeStringField("effect", action.effect().word());
@@ -123,9 +123,9 @@ public final class PlanSummary {
         json.writeArrayFieldStart("attributes");
         for (Attributes.Row row : attributes.rows().limit(MOST_ATTRIBUTES).toList()) {
             json.writeStartObject();
-            json.writeStringField("path", SafeText.line(row.path()));
-            json.writeStringField("before", SafeText.line(row.before()));
-            json.writeStringField("after", SafeText.line(row.after()));
+            json.writeStringField("path", MarkdownText.line(row.path()));
+            json.writeStringField("before", MarkdownText.line(row.before()));
+            json.writeStringField("after", MarkdownText.line(row.after()));
             json.writeEndObject();
         }
         json.writeEndArray();
@@ -135,7 +135,7 @@ public final class PlanSummary {
         json.writeEndObject();
     }
 
-    private static String safe(String text, Dossier dossier) {
-        return SafeText.line(dossier.redactor().string(text));
+    private static String safe(String text, ReviewModel dossier) {
+        return MarkdownText.line(dossier.redactor().string(text));
     }
 }

@@ -44,19 +44,19 @@ public final class PullRequestText {
 
     /** Starts with our own word, so that no title can make the pull request a draft. */
     public String title() {
-        String title = SafeText.line(change.getSpec().title)
+        String title = MarkdownText.line(change.getSpec().title)
                 .replace('[', '(')
                 .replace(']', ')')
                 .replace('`', '\'');
         return ForgeReferences.disarm("Change "
-                + SafeText.line(change.getSpec().stacks.getFirst()) + ": " + Excerpt.marked(title, MAX_TITLE));
+                + MarkdownText.line(change.getSpec().stacks.getFirst()) + ": " + Excerpt.marked(title, MAX_TITLE));
     }
 
     public String description() {
-        return marker() + SafeText.code(change.getSpec().requester) + " asks to change the stack "
-                + SafeText.code(change.getSpec().stacks.getFirst()) + ":\n\n" + block(change.getSpec().reasoning)
+        return marker() + MarkdownText.code(change.getSpec().requester) + " asks to change the stack "
+                + MarkdownText.code(change.getSpec().stacks.getFirst()) + ":\n\n" + block(change.getSpec().reasoning)
                 + "\nDo not merge by hand: Holdpoint applies the approved plan, then merges. Close this pull request to withdraw "
-                + SafeText.code(change.getMetadata().getNamespace() + "/"
+                + MarkdownText.code(change.getMetadata().getNamespace() + "/"
                         + change.getMetadata().getName()) + ".\n";
     }
 
@@ -140,7 +140,7 @@ public final class PullRequestText {
                         .toList();
         return names.isEmpty()
                 ? ""
-                : " · approved by " + names.stream().map(SafeText::code).collect(Collectors.joining(", "));
+                : " · approved by " + names.stream().map(MarkdownText::code).collect(Collectors.joining(", "));
     }
 
     /** The votes in the status are the previous round's until the attestor has counted this one. */
@@ -175,7 +175,7 @@ public final class PullRequestText {
     private String ignored() {
         String rows = votes().filter(vote -> vote.finding != null)
                 .limit(MAX_IGNORED)
-                .map(vote -> "- " + SafeText.code(vote.person) + ": " + SafeText.code(vote.finding) + "\n")
+                .map(vote -> "- " + MarkdownText.code(vote.person) + ": " + MarkdownText.code(vote.finding) + "\n")
                 .collect(Collectors.joining());
         return rows.isEmpty() ? "" : "\nNot counted:\n\n" + rows;
     }
@@ -197,9 +197,9 @@ public final class PullRequestText {
         StringBuilder out = new StringBuilder();
         for (FindingStatus finding :
                 status.findings.stream().limit(MAX_FINDINGS).toList()) {
-            out.append("\n### ").append(SafeText.code(finding.rule));
+            out.append("\n### ").append(MarkdownText.code(finding.rule));
             if (finding.address != null) {
-                out.append(" in ").append(SafeText.code(finding.address));
+                out.append(" in ").append(MarkdownText.code(finding.address));
             }
             String remedies = finding.remedy == null
                     ? ""
@@ -213,6 +213,6 @@ public final class PullRequestText {
     }
 
     private static String block(String text) {
-        return SafeText.fenced(Objects.requireNonNullElse(text, ""));
+        return MarkdownText.fenced(Objects.requireNonNullElse(text, ""));
     }
 }

@@ -10,7 +10,7 @@ import dev.holdpoint.core.text.Excerpt;
 import dev.holdpoint.core.verdict.Finding;
 import dev.holdpoint.core.verdict.Verdict;
 import dev.holdpoint.core.verdict.catalog.Catalog;
-import dev.holdpoint.core.verdict.evidence.Case;
+import dev.holdpoint.core.verdict.evidence.CheckInput;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -64,7 +64,7 @@ public final class Redactor {
     }
 
     /** For the plan of a case, and all that is known beside it. */
-    public static Redactor of(Case seen) {
+    public static Redactor of(CheckInput seen) {
         return of(seen.terms().catalog(), seen.plan(), seen.secrets(), seen.known());
     }
 

@@ -5,7 +5,7 @@ import dev.holdpoint.core.plan.Effect;
 import dev.holdpoint.core.plan.PlannedAction;
 import dev.holdpoint.core.plan.Value;
 import dev.holdpoint.core.text.Excerpt;
-import dev.holdpoint.core.verdict.evidence.Weighed;
+import dev.holdpoint.core.verdict.evidence.ClassifiedChange;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -32,7 +32,7 @@ record ResourceDiff(String shown, String collapsed) {
     private static final int LONGEST_ADDRESS = 300;
 
     /** @param flagged whether a finding is about this resource; then nothing is collapsed */
-    static ResourceDiff of(Weighed one, boolean flagged, Dossier dossier) {
+    static ResourceDiff of(ClassifiedChange one, boolean flagged, ReviewModel dossier) {
         Selection attributes = new Selection(one, flagged, dossier);
         attributes.select();
         String header = header(one, dossier.redactor());
@@ -48,7 +48,7 @@ record ResourceDiff(String shown, String collapsed) {
                                 + DiffLine.print(flat(attributes.collapsed)) + end);
     }
 
-    private static String header(Weighed one, Redactor redactor) {
+    private static String header(ClassifiedChange one, Redactor redactor) {
         PlannedAction action = one.action();
         String what = switch (action.effect()) {
             case CREATE -> "will be created";
@@ -79,7 +79,7 @@ record ResourceDiff(String shown, String collapsed) {
         String place = Address.configured(action.address());
         String names = "\"" + action.type() + "\" \"" + place.substring(place.lastIndexOf('.') + 1) + "\"";
         return sign(action.effect()) + (action.effect() == Effect.RUN ? " action " : " resource ")
-                + Excerpt.marked(SafeText.line(names), LONGEST_ADDRESS) + " {\n";
+                + Excerpt.marked(MarkdownText.line(names), LONGEST_ADDRESS) + " {\n";
     }
 
     /** Terraform's symbol for an effect, but {@code !} for {@code ~}, which forges do not colour. */
@@ -96,7 +96,7 @@ record ResourceDiff(String shown, String collapsed) {
     }
 
     private static String address(String address, Redactor redactor) {
-        return Excerpt.marked(SafeText.line(redactor.address(address)), LONGEST_ADDRESS);
+        return Excerpt.marked(MarkdownText.line(redactor.address(address)), LONGEST_ADDRESS);
     }
 
     private static List<DiffLine> flat(Map<String, List<DiffLine>> attributes) {
@@ -105,7 +105,7 @@ record ResourceDiff(String shown, String collapsed) {
 
     /** Sorts a resource's attributes into shown, collapsed and counted. */
     private static final class Selection {
-        private final Weighed one;
+        private final ClassifiedChange one;
         private final boolean flagged;
         private final Redactor redactor;
         private final KeyAttributes keys;
@@ -120,7 +120,7 @@ record ResourceDiff(String shown, String collapsed) {
         private int unchanged;
         private int omitted;
 
-        Selection(Weighed one, boolean flagged, Dossier dossier) {
+        Selection(ClassifiedChange one, boolean flagged, ReviewModel dossier) {
             this.one = one;
             this.flagged = flagged;
             redactor = dossier.redactor();

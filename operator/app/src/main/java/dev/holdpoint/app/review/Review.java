@@ -3,7 +3,7 @@ package dev.holdpoint.app.review;
 import dev.holdpoint.core.verdict.Finding;
 import dev.holdpoint.core.verdict.Severity;
 import dev.holdpoint.core.verdict.Verdict;
-import dev.holdpoint.core.verdict.evidence.Weighed;
+import dev.holdpoint.core.verdict.evidence.ClassifiedChange;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -38,9 +38,9 @@ public final class Review {
     /** The lists of lost resources say the same as these findings. */
     private static final Set<String> LOSSES = Set.of("destroy", "destroy-of-unknown");
 
-    private final Dossier dossier;
+    private final ReviewModel dossier;
     private final LostResources lost;
-    private final Page page = new Page(LIMIT);
+    private final LimitedPage page = new LimitedPage(LIMIT);
 
     /** Written first, so that no long list can push it out. */
     private final String closing;
@@ -57,14 +57,14 @@ public final class Review {
         }
     }
 
-    private Review(Dossier dossier) {
+    private Review(ReviewModel dossier) {
         this.dossier = dossier;
         this.lost = new LostResources(dossier);
         this.closing = ReviewClosing.of(dossier);
     }
 
     /** The whole review. */
-    public static String of(Dossier dossier) {
+    public static String of(ReviewModel dossier) {
         return new Review(dossier).write();
     }
 
@@ -91,12 +91,13 @@ public final class Review {
     }
 
     private void head() {
-        page.add("## " + SafeText.words(Sentences.headline(dossier), 1_000) + "\n\n");
+        page.add("## " + MarkdownText.words(Sentences.headline(dossier), 1_000) + "\n\n");
         Sentences.summary(dossier.plan()).ifPresent(summary -> page.add("**" + summary + "**\n\n"));
-        page.add(SafeText.words(dossier.place().strip(), 300));
+        page.add(MarkdownText.words(dossier.place().strip(), 300));
         dossier.subject()
-                .ifPresent(subject -> page.add(" Change " + SafeText.code(subject.namespace() + "/" + subject.name())
-                        + ", round " + subject.round() + "."));
+                .ifPresent(
+                        subject -> page.add(" Change " + MarkdownText.code(subject.namespace() + "/" + subject.name())
+                                + ", round " + subject.round() + "."));
         page.add("\n");
     }
 
@@ -114,7 +115,7 @@ public final class Review {
     private void remarks() {
         List<String> lines = dossier.notes().stream()
                 .filter(remark -> !(ReviewClosing.canBeApproved(dossier) && HowToApprove.shows(remark)))
-                .map(Page::note)
+                .map(LimitedPage::note)
                 .toList();
         page.items(lines, REMARKS, "notes");
     }
@@ -148,7 +149,7 @@ public final class Review {
     }
 
     /** Whether a short list of refusals already says what happens to each of these resources. */
-    private boolean areAllRefused(List<Weighed> destroyed, List<Finding> refusals) {
+    private boolean areAllRefused(List<ClassifiedChange> destroyed, List<Finding> refusals) {
         return refusals.size() <= SHORT_LIST
                 && destroyed.stream()
                         .map(one -> dossier.redactor().address(one.action().address()))
@@ -168,7 +169,7 @@ public final class Review {
                 .toList();
     }
 
-    private Section resources(String title, List<Weighed> resources) {
+    private Section resources(String title, List<ClassifiedChange> resources) {
         return new Section(title, lost.lines(resources), lost.names(resources), "");
     }
 
@@ -177,11 +178,11 @@ public final class Review {
     }
 
     private static String collapsedAdvice(List<Finding> findings) {
-        return Page.details("Why this matters and what to do", advice(findings));
+        return LimitedPage.details("Why this matters and what to do", advice(findings));
     }
 
     private static String advice(List<Finding> findings) {
-        return new Page(ADVICE)
+        return new LimitedPage(ADVICE)
                 .items(FindingList.advice(findings), ADVICE, "explanations")
                 .toString();
     }

@@ -14,9 +14,9 @@ final class ReviewClosing {
 
     private ReviewClosing() {}
 
-    static String of(Dossier dossier) {
+    static String of(ReviewModel dossier) {
         StringBuilder out = new StringBuilder();
-        Graph.of(dossier).ifPresent(graph -> out.append(Page.details("Dependency graph", "\n" + graph)));
+        Graph.of(dossier).ifPresent(graph -> out.append(LimitedPage.details("Dependency graph", "\n" + graph)));
         dossier.subject().ifPresent(subject -> {
             String claim = dossier.redactor().string(subject.title() + "\n\n" + subject.reasoning());
             out.append(description(subject.requester(), claim));
@@ -25,12 +25,13 @@ final class ReviewClosing {
                         .markdown(dossier.standing().isPresent() ? COVERED : ""));
             }
         });
-        Sentences.notChecked(dossier.verdict()).ifPresent(line -> out.append("\n" + SafeText.words(line, 700) + "\n"));
+        Sentences.notChecked(dossier.verdict())
+                .ifPresent(line -> out.append("\n" + MarkdownText.words(line, 700) + "\n"));
         return out.toString();
     }
 
     /** Whether the review has a "How to approve" section. */
-    static boolean canBeApproved(Dossier dossier) {
+    static boolean canBeApproved(ReviewModel dossier) {
         return dossier.subject().isPresent()
                 && !(dossier.verdict() instanceof Verdict.Refused)
                 && (dossier.quorum().required() > 0 || dossier.standing().isPresent());
@@ -42,11 +43,11 @@ final class ReviewClosing {
                 ? claim
                 : Excerpt.marked(claim, LONGEST_CLAIM) + "\n(" + LONGEST_CLAIM + " of " + claim.length()
                         + " characters shown)";
-        String fenced = SafeText.fenced(shown);
-        return "\n### What the requester says\n\nWritten by " + SafeText.code(requester) + " and not verified.\n\n"
+        String fenced = MarkdownText.fenced(shown);
+        return "\n### What the requester says\n\nWritten by " + MarkdownText.code(requester) + " and not verified.\n\n"
                 + (fenced.length() <= LONGEST_FENCE
                         ? fenced
-                        : SafeText.fenced("(" + claim.length()
+                        : MarkdownText.fenced("(" + claim.length()
                                 + " characters that cannot be shown here; read them in the change itself)"));
     }
 }

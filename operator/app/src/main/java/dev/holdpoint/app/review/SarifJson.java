@@ -81,8 +81,8 @@ public final class SarifJson {
             json.writeNumberField("ruleIndex", index);
         }
         json.writeStringField("level", level(finding.severity()));
-        String steps = finding.remedy().stream().map(SafeText::line).collect(Collectors.joining(" "));
-        text(json, "message", (SafeText.line(finding.saw()) + " " + steps).strip());
+        String steps = finding.remedy().stream().map(MarkdownText::line).collect(Collectors.joining(" "));
+        text(json, "message", (MarkdownText.line(finding.saw()) + " " + steps).strip());
         json.writeArrayFieldStart("locations");
         json.writeStartObject();
         json.writeObjectFieldStart("physicalLocation");
@@ -96,7 +96,7 @@ public final class SarifJson {
         if (!finding.address().isEmpty()) {
             json.writeArrayFieldStart("logicalLocations");
             json.writeStartObject();
-            json.writeStringField("fullyQualifiedName", SafeText.line(finding.address()));
+            json.writeStringField("fullyQualifiedName", MarkdownText.line(finding.address()));
             json.writeStringField("kind", "resource");
             json.writeEndObject();
             json.writeEndArray();

@@ -1,9 +1,9 @@
 package dev.holdpoint.app.review;
 
 import dev.holdpoint.core.approval.Quorum;
-import dev.holdpoint.core.approval.SignedRule;
-import dev.holdpoint.core.plan.Counts;
+import dev.holdpoint.core.approval.SignedAutoApprovalRule;
 import dev.holdpoint.core.plan.Effect;
+import dev.holdpoint.core.plan.EffectCounts;
 import dev.holdpoint.core.plan.Plan;
 import dev.holdpoint.core.verdict.Finding;
 import dev.holdpoint.core.verdict.Verdict;
@@ -17,7 +17,7 @@ public final class Sentences {
     private Sentences() {}
 
     /** The first line: the verdict, and whether the stack is disposable. */
-    public static String headline(Dossier dossier) {
+    public static String headline(ReviewModel dossier) {
         return verdict(dossier)
                 + dossier.seen()
                         .terms()
@@ -26,10 +26,10 @@ public final class Sentences {
                         .orElse("");
     }
 
-    private static String verdict(Dossier dossier) {
+    private static String verdict(ReviewModel dossier) {
         if (dossier.standing().isPresent()) {
-            SignedRule rule = dossier.standing().get();
-            return "No approval needed: " + SafeText.line(rule.cover().words()) + ", covers this plan. "
+            SignedAutoApprovalRule rule = dossier.standing().get();
+            return "No approval needed: " + MarkdownText.line(rule.cover().words()) + ", covers this plan. "
                     + String.join(" and ", rule.signers()) + " signed it; it is valid until "
                     + rule.cover().until() + ".";
         }
@@ -52,7 +52,7 @@ public final class Sentences {
         if (plan.effective().isEmpty() && plan.outputs().isEmpty()) {
             return Optional.of("No changes.");
         }
-        Counts counts = Counts.of(plan);
+        EffectCounts counts = EffectCounts.of(plan);
         List<String> parts = new ArrayList<>();
         part(parts, counts.imported(), "to import");
         parts.add((counts.create() + counts.replace()) + " to add");
@@ -99,7 +99,7 @@ public final class Sentences {
 
     /** One line of text of others; what cannot be seen is written out. */
     public static String visible(String text) {
-        return SafeText.line(text);
+        return MarkdownText.line(text);
     }
 
     /** An enum's name as a word. */

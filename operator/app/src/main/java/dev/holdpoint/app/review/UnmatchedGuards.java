@@ -1,8 +1,8 @@
 package dev.holdpoint.app.review;
 
 import dev.holdpoint.core.plan.Address;
-import dev.holdpoint.core.verdict.Sentences;
-import dev.holdpoint.core.verdict.evidence.Case;
+import dev.holdpoint.core.verdict.FindingPhrases;
+import dev.holdpoint.core.verdict.evidence.CheckInput;
 import dev.holdpoint.core.verdict.evidence.Guard;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,7 +16,7 @@ final class UnmatchedGuards {
     private UnmatchedGuards() {}
 
     /** One sentence per guard with such entries, without a final period. */
-    static List<String> notes(Case seen, Redactor redactor) {
+    static List<String> notes(CheckInput seen, Redactor redactor) {
         if (seen.terms().guards().isEmpty() || seen.plan().engine().format().isEmpty()) {
             return List.of();
         }
@@ -33,13 +33,15 @@ final class UnmatchedGuards {
             List<String> unmatched = new ArrayList<>();
             guard.addresses().stream()
                     .filter(entry -> addresses.stream().noneMatch(address -> Guard.fitsAddress(entry, address)))
-                    .forEach(entry -> unmatched.add(Sentences.quoted(entry) + suggestion(entry, addresses, redactor)));
+                    .forEach(entry ->
+                            unmatched.add(FindingPhrases.quoted(entry) + suggestion(entry, addresses, redactor)));
             guard.types().stream()
                     .filter(entry -> types.stream().noneMatch(type -> Guard.fits(entry, type)))
-                    .forEach(entry -> unmatched.add("type " + Sentences.quoted(entry)));
+                    .forEach(entry -> unmatched.add("type " + FindingPhrases.quoted(entry)));
             if (!unmatched.isEmpty()) {
-                notes.add("in DeletionGuard " + Sentences.quoted(guard.name()) + ", " + Sentences.first(unmatched)
-                        + (unmatched.size() == 1 ? " matches" : " match") + " no resource in this stack");
+                notes.add("in DeletionGuard " + FindingPhrases.quoted(guard.name()) + ", "
+                        + FindingPhrases.first(unmatched) + (unmatched.size() == 1 ? " matches" : " match")
+                        + " no resource in this stack");
             }
         }
         return notes;
@@ -51,7 +53,7 @@ final class UnmatchedGuards {
                 .map(Address::configured)
                 .filter(address -> address.equalsIgnoreCase(entry) || address.endsWith("." + entry))
                 .findFirst()
-                .map(address -> " (did you mean " + Sentences.quoted(redactor.address(address)) + "?)")
+                .map(address -> " (did you mean " + FindingPhrases.quoted(redactor.address(address)) + "?)")
                 .orElse("");
     }
 }

@@ -3,7 +3,7 @@ package dev.holdpoint.app.review;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import dev.holdpoint.core.approval.Quorum;
-import dev.holdpoint.core.plan.Counts;
+import dev.holdpoint.core.plan.EffectCounts;
 import dev.holdpoint.core.verdict.Finding;
 import dev.holdpoint.core.verdict.Verdict;
 import java.io.ByteArrayOutputStream;
@@ -18,7 +18,7 @@ public final class VerdictJson {
     private VerdictJson() {}
 
     /** The document as text, with a line end. */
-    public static String of(Verdict verdict, Quorum quorum, Counts counts) {
+    public static String of(Verdict verdict, Quorum quorum, EffectCounts counts) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         try (JsonGenerator json = JSON.createGenerator(out)) {
             json.useDefaultPrettyPrinter();
@@ -52,7 +52,7 @@ public final class VerdictJson {
         };
     }
 
-    static void counts(JsonGenerator json, Counts counts) throws IOException {
+    static void counts(JsonGenerator json, EffectCounts counts) throws IOException {
         json.writeObjectFieldStart("counts");
         json.writeNumberField("create", counts.create());
         json.writeNumberField("update", counts.update());
@@ -71,13 +71,13 @@ public final class VerdictJson {
         json.writeStringField("rule", finding.rule());
         json.writeStringField("severity", finding.severity().word());
         json.writeStringField("tier", Sentences.word(finding.tier().name()));
-        json.writeStringField("address", SafeText.line(finding.address()));
+        json.writeStringField("address", MarkdownText.line(finding.address()));
         json.writeStringField("effect", finding.effect());
-        json.writeStringField("type", SafeText.line(finding.type()));
-        json.writeStringField("saw", SafeText.line(finding.saw()));
+        json.writeStringField("type", MarkdownText.line(finding.type()));
+        json.writeStringField("saw", MarkdownText.line(finding.saw()));
         json.writeArrayFieldStart("remedy");
         for (String step : finding.remedy()) {
-            json.writeString(SafeText.line(step));
+            json.writeString(MarkdownText.line(step));
         }
         json.writeEndArray();
         json.writeStringField("nextActor", finding.nextActor());

@@ -1,8 +1,8 @@
 package dev.holdpoint.app.runner;
 
 import dev.holdpoint.app.port.EngineReport;
-import dev.holdpoint.app.port.RunDesk.Diagnostic;
-import dev.holdpoint.app.port.StateCustody;
+import dev.holdpoint.app.port.RunApi.Diagnostic;
+import dev.holdpoint.app.port.StateStore;
 import dev.holdpoint.core.apply.ApplyOutcome;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -49,12 +49,12 @@ final class ApplyJudgement {
                     "; errored.tfstate contains a state, but the engine reported no failure to save one: it is"
                             + " kept as a candidate and was not used";
                 case TOO_LARGE ->
-                    "; its last state has more than the " + StateCustody.MAX_STATE
+                    "; its last state has more than the " + StateStore.MAX_STATE
                             + " bytes that a state may have; it is kept as a candidate, and the previous state"
                             + " stays the current one: split the stack";
                 case LOST ->
                     "; its last state is too large to be kept even as a candidate (a state may have "
-                            + StateCustody.MAX_STATE + " bytes, a candidate " + StateCustody.MAX_CANDIDATE
+                            + StateStore.MAX_STATE + " bytes, a candidate " + StateStore.MAX_CANDIDATE
                             + " compressed) and is lost: resources created since the current state are in no state";
                 case UNREADABLE ->
                     "; it left a last state in errored.tfstate, which could not be read and is lost: resources created"
@@ -81,7 +81,7 @@ final class ApplyJudgement {
             LeftBehind left,
             Set<String> stored) {}
 
-    static ApplyOutcome judge(Ended ended, Optional<EngineReport> events, Seen seen) {
+    static ApplyOutcome judge(WrapperResult ended, Optional<EngineReport> events, Seen seen) {
         if (!ended.phase().equals("apply")) {
             return new ApplyOutcome.NothingDone(ended.text());
         }
@@ -118,7 +118,7 @@ final class ApplyJudgement {
      * stores its state last; of one that was killed, or whose last state nobody took, also what it had completed since
      * the state before is missing.
      */
-    private static List<String> unknownToTheState(Ended ended, EngineReport report, Seen seen) {
+    private static List<String> unknownToTheState(WrapperResult ended, EngineReport report, Seen seen) {
         // What was being updated or deleted stands in the state, whatever became of it.
         Set<String> all = new LinkedHashSet<>(report.unended());
         all.retainAll(report.created());
@@ -131,14 +131,14 @@ final class ApplyJudgement {
         return List.copyOf(all);
     }
 
-    private static boolean savedLast(Ended ended, EngineReport report, LeftBehind left) {
+    private static boolean savedLast(WrapperResult ended, EngineReport report, LeftBehind left) {
         boolean endedByItself = ended.code() == 0 || ended.code() == 1;
         boolean saveFailed =
                 report.errors().stream().map(Diagnostic::summary).anyMatch(EngineReport.SAVE_FAILED::contains);
         return endedByItself && left.isInItsPlace() && (left == LeftBehind.STORED || !saveFailed);
     }
 
-    private static boolean complete(Ended ended, EngineReport report, Seen seen) {
+    private static boolean complete(WrapperResult ended, EngineReport report, Seen seen) {
         boolean allDone = report.undone().isEmpty()
                 && report.failed().isEmpty()
                 && report.unended().isEmpty()
@@ -146,7 +146,7 @@ final class ApplyJudgement {
         return allDone && seen.left().isInItsPlace() && (ended.well() || onlyKeepingFailed(ended, report, seen.left()));
     }
 
-    private static boolean onlyKeepingFailed(Ended ended, EngineReport report, LeftBehind left) {
+    private static boolean onlyKeepingFailed(WrapperResult ended, EngineReport report, LeftBehind left) {
         return ended.code() == 1
                 && !report.errors().isEmpty()
                 && report.errors().stream()
@@ -155,7 +155,7 @@ final class ApplyJudgement {
                                 || (left == LeftBehind.STORED && EngineReport.SAVE_FAILED.contains(said)));
     }
 
-    private static String why(Ended ended, EngineReport report) {
+    private static String why(WrapperResult ended, EngineReport report) {
         return report.errors().stream().findFirst().map(Diagnostic::text).orElse(ended.text());
     }
 }

@@ -2,8 +2,8 @@ package dev.holdpoint.app.runner;
 
 import dev.holdpoint.app.port.Engine;
 import dev.holdpoint.app.port.EngineReport;
-import dev.holdpoint.app.port.RunDesk.Assignment;
-import dev.holdpoint.app.port.RunDesk.Diagnostic;
+import dev.holdpoint.app.port.RunApi.Assignment;
+import dev.holdpoint.app.port.RunApi.Diagnostic;
 import dev.holdpoint.app.port.RunPaths;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -22,7 +22,7 @@ final class EngineFiles {
 
     private final RunPaths paths;
     private final Engine engine;
-    private final HandedOver handed;
+    private final UntrustedFiles handed;
 
     private final Engine.Context context;
 
@@ -36,14 +36,14 @@ final class EngineFiles {
                 paths,
                 engine,
                 new Engine.Context(
-                        assignment.stackPath(), Workplace.secrets(assignment).and(Set.of()), assignment.files()));
+                        assignment.stackPath(), WorkDir.secrets(assignment).and(Set.of()), assignment.files()));
     }
 
     private EngineFiles(RunPaths paths, Engine engine, Engine.Context context) {
         this.context = context;
         this.paths = paths;
         this.engine = engine;
-        this.handed = new HandedOver(paths.work());
+        this.handed = new UntrustedFiles(paths.work());
     }
 
     /** Standard output of a phase; {@link EngineRun} writes it there. */
@@ -55,7 +55,7 @@ final class EngineFiles {
     Optional<EngineReport> report(String phase) {
         try (InputStream events = handed.open(output(paths, phase))) {
             return Optional.of(engine.read(events, context));
-        } catch (NoSuchFileException | HandedOver.NotRegular e) {
+        } catch (NoSuchFileException | UntrustedFiles.NotRegular e) {
             return Optional.empty();
         } catch (IOException e) {
             throw new java.io.UncheckedIOException("cannot read the events of " + phase, e);
@@ -64,7 +64,8 @@ final class EngineFiles {
 
     /** The errors that a phase printed as plain text. */
     List<Diagnostic> printedErrors(String phase) {
-        return read(EngineProcess.errors(output(paths, phase)), MAX_PRINTED) instanceof HandedOver.Sight.Found(var text)
+        return read(EngineProcess.errors(output(paths, phase)), MAX_PRINTED)
+                        instanceof UntrustedFiles.Sight.Found(var text)
                 ? engine.errors(new String(text, StandardCharsets.UTF_8), context)
                 : List.of();
     }
@@ -74,7 +75,7 @@ final class EngineFiles {
         return state.map(engine::managed).orElse(Set.of());
     }
 
-    HandedOver.Sight read(Path file, int maxBytes) {
+    UntrustedFiles.Sight read(Path file, int maxBytes) {
         try {
             return handed.read(file, maxBytes);
         } catch (IOException e) {
@@ -82,14 +83,14 @@ final class EngineFiles {
         }
     }
 
-    private static HandedOver.Sight unreadable(Path file, IOException e) {
-        return new HandedOver.Sight.Refused(
+    private static UntrustedFiles.Sight unreadable(Path file, IOException e) {
+        return new UntrustedFiles.Sight.Refused(
                 file.getFileName() + " cannot be read: " + e.getClass().getSimpleName());
     }
 
     /** A file in the folder that the engine worked in, compressed: its own size does not matter. */
-    HandedOver.Sight compressed(String stackPath, String name, int maxBytes) {
-        Path file = Workplace.stack(paths, stackPath).resolve(name);
+    UntrustedFiles.Sight compressed(String stackPath, String name, int maxBytes) {
+        Path file = WorkDir.stack(paths, stackPath).resolve(name);
         ByteArrayOutputStream compressed = new ByteArrayOutputStream();
         byte[] buffer = new byte[1 << 16];
         try (InputStream in = handed.open(file);
@@ -98,17 +99,17 @@ final class EngineFiles {
                 out.write(buffer, 0, n);
             }
         } catch (NoSuchFileException e) {
-            return new HandedOver.Sight.Missing();
+            return new UntrustedFiles.Sight.Missing();
         } catch (IOException e) {
             return unreadable(file, e);
         }
         return compressed.size() > maxBytes
-                ? new HandedOver.Sight.TooLarge(name + " has more than " + maxBytes + " bytes, even compressed")
-                : new HandedOver.Sight.Found(compressed.toByteArray());
+                ? new UntrustedFiles.Sight.TooLarge(name + " has more than " + maxBytes + " bytes, even compressed")
+                : new UntrustedFiles.Sight.Found(compressed.toByteArray());
     }
 
     /** A file in the folder that the engine worked in. */
-    HandedOver.Sight inStack(String stackPath, String name, int maxBytes) {
-        return read(Workplace.stack(paths, stackPath).resolve(name), maxBytes);
+    UntrustedFiles.Sight inStack(String stackPath, String name, int maxBytes) {
+        return read(WorkDir.stack(paths, stackPath).resolve(name), maxBytes);
     }
 }

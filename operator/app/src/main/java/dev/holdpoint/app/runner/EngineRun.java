@@ -69,7 +69,7 @@ public final class EngineRun {
      */
     public int run(RunKind kind, boolean render) throws IOException, InterruptedException {
         // Over a hundred megabytes: read while the companion finds out what to do.
-        CompletableFuture<Brought> binary = new CompletableFuture<>();
+        CompletableFuture<EngineBinary> binary = new CompletableFuture<>();
         Thread reader = Thread.ofVirtual().start(() -> {
             try {
                 binary.complete(brought());
@@ -79,7 +79,7 @@ public final class EngineRun {
             }
         });
         try {
-            Brief brief = Brief.await(Companion.brief(paths), BRIEF_WITHIN);
+            RunConfig brief = RunConfig.await(Sidecar.brief(paths), BRIEF_WITHIN);
             if (!brief.stop().isEmpty()) {
                 log.println("run=none why=\"" + brief.stop() + "\"");
                 return NOTHING;
@@ -89,10 +89,10 @@ public final class EngineRun {
             // init containers come one after the other: whoever is last takes the brief away, so the engine never sees
             // it
             if (!render) {
-                Files.writeString(Companion.taken(paths), "");
-                Files.deleteIfExists(Companion.brief(paths));
+                Files.writeString(Sidecar.taken(paths), "");
+                Files.deleteIfExists(Sidecar.brief(paths));
             }
-            Ended ended = work(kind, render, new Told(brief, binary, companion));
+            WrapperResult ended = work(kind, render, new Told(brief, binary, companion));
             log.println("run=" + kind.word() + " phase=" + ended.phase() + " code=" + ended.code());
             return report(render ? LoopbackServer.RENDERED : LoopbackServer.ENDED, ended, companion);
         } finally {
@@ -126,14 +126,14 @@ public final class EngineRun {
         }
     }
 
-    private int report(String path, Ended ended, LoopbackClient companion) {
+    private int report(String path, WrapperResult ended, LoopbackClient companion) {
         try {
             long end = System.nanoTime() + (applying ? HEARD_WITHIN.toNanos() : 0);
             int heard = companion.say(path, ended.encode()).code();
-            while (heard == Duty.Reply.WAIT && System.nanoTime() < end) {
+            while (heard == RunHandler.Reply.WAIT && System.nanoTime() < end) {
                 heard = companion.say(path, ended.encode()).code();
             }
-            boolean handedOver = heard == Duty.Reply.DONE;
+            boolean handedOver = heard == RunHandler.Reply.DONE;
             return !handedOver ? UNHEARD : ended.well() ? DONE : NOTHING;
         } catch (IOException e) {
             log.println("run=unheard");
@@ -146,23 +146,23 @@ public final class EngineRun {
      *
      * @param binary the engine's binary, being read
      */
-    private record Told(Brief brief, CompletableFuture<Brought> binary, LoopbackClient companion) {}
+    private record Told(RunConfig brief, CompletableFuture<EngineBinary> binary, LoopbackClient companion) {}
 
-    private Ended work(RunKind kind, boolean render, Told told) throws IOException, InterruptedException {
-        Brief brief = told.brief();
+    private WrapperResult work(RunKind kind, boolean render, Told told) throws IOException, InterruptedException {
+        RunConfig brief = told.brief();
         boolean apply = kind == RunKind.APPLY && !render;
         if (apply) {
-            Duty.Reply leave = leave(told.companion());
-            if (leave.code() != Duty.Reply.DONE) {
-                return Ended.trouble("start", "not started: " + leave.text());
+            RunHandler.Reply leave = leave(told.companion());
+            if (leave.code() != RunHandler.Reply.DONE) {
+                return WrapperResult.trouble("start", "not started: " + leave.text());
             }
         }
-        Brought binary = told.binary().join();
+        EngineBinary binary = told.binary().join();
         if (binary.end().isPresent()) {
             return binary.end().get();
         }
         if (!binary.digest().equals(brief.engineSha256())) {
-            return Ended.stalled(
+            return WrapperResult.stalled(
                     "start",
                     "the engine's image holds another binary than the stack's settings name by `engine.sha256`; if the"
                             + " image is right, correct `sha256` and sign the stack again");
@@ -173,108 +173,110 @@ public final class EngineRun {
         return apply ? apply(brief) : show(brief);
     }
 
-    private Brought brought() {
+    private EngineBinary brought() {
         try {
-            return Brought.await(paths);
+            return EngineBinary.await(paths);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            return Brought.none(Ended.trouble("start", "interrupted while the engine's binary was awaited"));
+            return EngineBinary.none(
+                    WrapperResult.trouble("start", "interrupted while the engine's binary was awaited"));
         }
     }
 
-    private static Duty.Reply leave(LoopbackClient companion) throws IOException {
-        Duty.Reply reply = companion.say(LoopbackServer.GO, "");
-        while (reply.code() == Duty.Reply.WAIT) {
+    private static RunHandler.Reply leave(LoopbackClient companion) throws IOException {
+        RunHandler.Reply reply = companion.say(LoopbackServer.GO, "");
+        while (reply.code() == RunHandler.Reply.WAIT) {
             reply = companion.say(LoopbackServer.GO, "");
         }
         return reply;
     }
 
-    private Ended plan(Brief brief) throws IOException, InterruptedException {
-        Path folder = Workplace.stack(paths, brief.stackPath());
+    private WrapperResult plan(RunConfig brief) throws IOException, InterruptedException {
+        Path folder = WorkDir.stack(paths, brief.stackPath());
         EngineProcess process = process(folder, paths.data(), brief, brief.environment());
         long end = System.nanoTime() + Duration.ofSeconds(brief.limitSeconds()).toNanos();
-        Ended init = init(folder, process, engine.init(brief.options()), end);
+        WrapperResult init = init(folder, process, engine.init(brief.options()), end);
         return init.well() ? phase(PLAN, process, engine.plan(paths.plan(), brief.options()), end) : init;
     }
 
-    private Ended show(Brief brief) throws IOException, InterruptedException {
-        Path folder = Workplace.rendering(paths);
+    private WrapperResult show(RunConfig brief) throws IOException, InterruptedException {
+        Path folder = WorkDir.rendering(paths);
         EngineProcess process = process(folder, folder.resolve(".data"), brief, Map.of());
         long end = System.nanoTime() + Duration.ofSeconds(brief.limitSeconds()).toNanos();
         Mirror mirror = new Mirror(paths, folder);
         // No init: show checks each package's hash itself, and hashing a large provider takes seconds.
         Optional<String> missing = mirror.install(folder.resolve(".data"));
         if (missing.isPresent()) {
-            return Ended.stalled("init", missing.get());
+            return WrapperResult.stalled("init", missing.get());
         }
         if (!isPlan(brief)) {
             return otherPlan();
         }
-        Ended shown = phase("show", process, engine.show(paths.plan()), end);
+        WrapperResult shown = phase("show", process, engine.show(paths.plan()), end);
         return shown.well() ? shown : refusedPackage(mirror).orElse(shown);
     }
 
-    private Ended apply(Brief brief) throws IOException, InterruptedException {
+    private WrapperResult apply(RunConfig brief) throws IOException, InterruptedException {
         applying = true;
-        Path folder = Workplace.stack(paths, brief.stackPath());
+        Path folder = WorkDir.stack(paths, brief.stackPath());
         EngineProcess process = process(folder, paths.data(), brief, brief.environment());
         Mirror mirror = new Mirror(paths, folder);
         Optional<String> missing = mirror.lay();
         if (missing.isPresent()) {
-            return Ended.stalled("init", missing.get());
+            return WrapperResult.stalled("init", missing.get());
         }
         int init = process.start(engine.initWithoutBackend(brief.options()), EngineFiles.output(paths, "init"))
                 .waitFor();
         if (init != 0) {
-            return refusedPackage(mirror).orElse(Ended.by("init", init));
+            return refusedPackage(mirror).orElse(WrapperResult.by("init", init));
         }
         missing = mirror.restore(paths.data());
         if (missing.isPresent()) {
-            return Ended.stalled("init", missing.get());
+            return WrapperResult.stalled("init", missing.get());
         }
         if (!isPlan(brief)) {
             return otherPlan();
         }
-        return Ended.by(
+        return WrapperResult.by(
                 "apply",
                 process.start(engine.apply(paths.plan(), brief.options()), EngineFiles.output(paths, "apply"))
                         .waitFor());
     }
 
     /** Sets the engine up with the packages of its lock; where it refuses them, its words are replaced by clear ones. */
-    private Ended init(Path folder, EngineProcess process, List<String> arguments, long end)
+    private WrapperResult init(Path folder, EngineProcess process, List<String> arguments, long end)
             throws IOException, InterruptedException {
         Mirror mirror = new Mirror(paths, folder);
         Optional<String> missing = mirror.lay();
         if (missing.isPresent()) {
-            return Ended.stalled("init", missing.get());
+            return WrapperResult.stalled("init", missing.get());
         }
-        Ended init = phase("init", process, arguments, end);
+        WrapperResult init = phase("init", process, arguments, end);
         return init.well() ? init : refusedPackage(mirror).orElse(init);
     }
 
     /** The engine refused to be set up: because a package is another than its lock entry pins, when one is. */
-    private static Optional<Ended> refusedPackage(Mirror mirror) throws IOException {
-        return mirror.otherPackage().map(why -> Ended.stalled("init", why));
+    private static Optional<WrapperResult> refusedPackage(Mirror mirror) throws IOException {
+        return mirror.otherPackage().map(why -> WrapperResult.stalled("init", why));
     }
 
-    private Ended phase(String phase, EngineProcess process, List<String> arguments, long end)
+    private WrapperResult phase(String phase, EngineProcess process, List<String> arguments, long end)
             throws IOException, InterruptedException {
         Process running = process.start(arguments, EngineFiles.output(paths, phase));
         killable = running;
         OptionalInt code = EngineProcess.within(running, end - System.nanoTime());
         return code.isPresent()
-                ? Ended.by(phase, code.getAsInt())
-                : Ended.trouble(phase, "the engine's " + phase + " took longer than the time limit of the stack");
+                ? WrapperResult.by(phase, code.getAsInt())
+                : WrapperResult.trouble(
+                        phase, "the engine's " + phase + " took longer than the time limit of the stack");
     }
 
     /** @param cloud what the engine finds its cloud by; nothing of it replaces what is the operator's own */
-    private EngineProcess process(Path folder, Path data, Brief brief, Map<String, String> cloud) {
+    private EngineProcess process(Path folder, Path data, RunConfig brief, Map<String, String> cloud) {
         Engine.Places places = new Engine.Places(
                 data,
                 paths.scratch(),
-                Workplace.cliConfig(paths),
+                WorkDir.cliConfig(paths),
                 URI.create("http://127.0.0.1:" + brief.port() + LoopbackServer.STATE),
                 brief.statePassword());
         Map<String, String> environment = new HashMap<>(cloud);
@@ -282,13 +284,13 @@ public final class EngineRun {
         return new EngineProcess(paths.engine(), folder, environment);
     }
 
-    private boolean isPlan(Brief brief) {
+    private boolean isPlan(RunConfig brief) {
         return Files.isRegularFile(paths.plan(), java.nio.file.LinkOption.NOFOLLOW_LINKS)
                 && digest(paths.plan()).equals(brief.planSha256());
     }
 
-    private static Ended otherPlan() {
-        return Ended.trouble("start", "the plan file is not the one that was announced");
+    private static WrapperResult otherPlan() {
+        return WrapperResult.trouble("start", "the plan file is not the one that was announced");
     }
 
     /** Digest of a file, read once; an empty text when it cannot be read, which equals no digest. */

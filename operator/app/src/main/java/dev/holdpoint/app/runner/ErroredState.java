@@ -1,7 +1,7 @@
 package dev.holdpoint.app.runner;
 
 import dev.holdpoint.app.port.Stalled;
-import dev.holdpoint.app.port.StateCustody;
+import dev.holdpoint.app.port.StateStore;
 import dev.holdpoint.app.port.Unavailable;
 import java.io.PrintStream;
 import java.util.Optional;
@@ -13,10 +13,10 @@ final class ErroredState {
     private final EngineFiles files;
     private final String stackPath;
     private final ApplyGate gate;
-    private final Courier courier;
+    private final RetryingRunClient courier;
     private final PrintStream log;
 
-    ErroredState(EngineFiles files, String stackPath, ApplyGate gate, Courier courier, PrintStream log) {
+    ErroredState(EngineFiles files, String stackPath, ApplyGate gate, RetryingRunClient courier, PrintStream log) {
         this.files = files;
         this.stackPath = stackPath;
         this.gate = gate;
@@ -32,12 +32,12 @@ final class ErroredState {
      * @return what became of it; empty when custody does not answer
      */
     Optional<ApplyJudgement.LeftBehind> keep(StateEndpoint endpoint, boolean announced) {
-        return switch (files.inStack(stackPath, FILE, StateCustody.MAX_STATE)) {
-            case HandedOver.Sight.Missing missing -> Optional.of(ApplyJudgement.LeftBehind.NOTHING);
-            case HandedOver.Sight.Refused refused -> Optional.of(unreadable(refused.why()));
-            case HandedOver.Sight.TooLarge tooLarge -> candidate(ApplyJudgement.LeftBehind.TOO_LARGE);
-            case HandedOver.Sight.Found found when !announced -> candidate(ApplyJudgement.LeftBehind.UNANNOUNCED);
-            case HandedOver.Sight.Found found ->
+        return switch (files.inStack(stackPath, FILE, StateStore.MAX_STATE)) {
+            case UntrustedFiles.Sight.Missing missing -> Optional.of(ApplyJudgement.LeftBehind.NOTHING);
+            case UntrustedFiles.Sight.Refused refused -> Optional.of(unreadable(refused.why()));
+            case UntrustedFiles.Sight.TooLarge tooLarge -> candidate(ApplyJudgement.LeftBehind.TOO_LARGE);
+            case UntrustedFiles.Sight.Found found when !announced -> candidate(ApplyJudgement.LeftBehind.UNANNOUNCED);
+            case UntrustedFiles.Sight.Found found ->
                 take(endpoint, found.content())
                         ? Optional.of(ApplyJudgement.LeftBehind.STORED)
                         : candidate(ApplyJudgement.LeftBehind.NOT_STORED);
@@ -56,14 +56,14 @@ final class ErroredState {
     }
 
     private Optional<ApplyJudgement.LeftBehind> candidate(ApplyJudgement.LeftBehind when) {
-        return switch (files.compressed(stackPath, FILE, StateCustody.MAX_CANDIDATE)) {
-            case HandedOver.Sight.Missing missing -> Optional.of(unreadable(FILE + " is gone"));
-            case HandedOver.Sight.Refused refused -> Optional.of(unreadable(refused.why()));
-            case HandedOver.Sight.TooLarge tooLarge -> {
+        return switch (files.compressed(stackPath, FILE, StateStore.MAX_CANDIDATE)) {
+            case UntrustedFiles.Sight.Missing missing -> Optional.of(unreadable(FILE + " is gone"));
+            case UntrustedFiles.Sight.Refused refused -> Optional.of(unreadable(refused.why()));
+            case UntrustedFiles.Sight.TooLarge tooLarge -> {
                 log.println("left-behind=lost why=\"" + tooLarge.why() + "\"");
                 yield Optional.of(ApplyJudgement.LeftBehind.LOST);
             }
-            case HandedOver.Sight.Found gzip -> {
+            case UntrustedFiles.Sight.Found gzip -> {
                 log.println("left-behind=" + when + " compressed=" + gzip.content().length);
                 yield keepCandidate(gzip.content()) ? Optional.of(when) : Optional.empty();
             }

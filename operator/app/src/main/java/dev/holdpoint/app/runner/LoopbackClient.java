@@ -38,7 +38,7 @@ final class LoopbackClient {
      *
      * @throws IOException if the companion stays away
      */
-    Duty.Reply say(String path, String words) throws IOException {
+    RunHandler.Reply say(String path, String words) throws IOException {
         long end = System.nanoTime() + companionBackWithin.toNanos();
         while (true) {
             try {
@@ -57,7 +57,7 @@ final class LoopbackClient {
         }
     }
 
-    private Duty.Reply once(String path, String words) throws IOException {
+    private RunHandler.Reply once(String path, String words) throws IOException {
         try (Socket socket = new Socket()) {
             socket.connect(
                     new InetSocketAddress(InetAddress.getByAddress(LoopbackServer.LOOPBACK), port), CONNECT_MILLIS);
@@ -70,12 +70,12 @@ final class LoopbackClient {
         }
     }
 
-    private static Duty.Reply reply(InputStream in) throws IOException {
+    private static RunHandler.Reply reply(InputStream in) throws IOException {
         String answer = new String(in.readNBytes(MAX_ANSWER), StandardCharsets.UTF_8);
         int body = answer.indexOf("\r\n\r\n");
         if (!answer.startsWith("HTTP/1.1 ") || body < 0) {
             throw new IOException("the companion did not answer");
         }
-        return new Duty.Reply(Integer.parseInt(answer.substring(9, 12)), answer.substring(body + 4));
+        return new RunHandler.Reply(Integer.parseInt(answer.substring(9, 12)), answer.substring(body + 4));
     }
 }

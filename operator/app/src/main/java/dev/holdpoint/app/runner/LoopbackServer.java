@@ -29,14 +29,15 @@ final class LoopbackServer implements AutoCloseable {
     private final byte[] token;
 
     /** @param port 0 for any */
-    LoopbackServer(int port, StateEndpoint state, String controlToken, Duty duty) throws IOException {
+    LoopbackServer(int port, StateEndpoint state, String controlToken, RunHandler duty) throws IOException {
         token = controlToken.getBytes(StandardCharsets.UTF_8);
         server = HttpServer.create(new InetSocketAddress(InetAddress.getByAddress(LOOPBACK), port), 0);
         server.setExecutor(Executors.newVirtualThreadPerTaskExecutor());
         server.createContext(STATE, exchange -> state(exchange, state));
-        server.createContext(RENDERED, exchange -> control(exchange, report -> duty.rendered(Ended.decode(report))));
+        server.createContext(
+                RENDERED, exchange -> control(exchange, report -> duty.rendered(WrapperResult.decode(report))));
         server.createContext(GO, exchange -> control(exchange, report -> duty.go()));
-        server.createContext(ENDED, exchange -> control(exchange, report -> duty.ended(Ended.decode(report))));
+        server.createContext(ENDED, exchange -> control(exchange, report -> duty.ended(WrapperResult.decode(report))));
         server.start();
     }
 
@@ -69,7 +70,7 @@ final class LoopbackServer implements AutoCloseable {
 
     /** What a wrapper's word leads to. */
     private interface Word {
-        Duty.Reply heard(String report);
+        RunHandler.Reply heard(String report);
     }
 
     private void control(HttpExchange exchange, Word word) throws IOException {
@@ -79,7 +80,7 @@ final class LoopbackServer implements AutoCloseable {
             answer(exchange, 401, new byte[0]);
             return;
         }
-        Duty.Reply reply = word.heard(new String(body.get(), StandardCharsets.UTF_8));
+        RunHandler.Reply reply = word.heard(new String(body.get(), StandardCharsets.UTF_8));
         answer(exchange, reply.code(), reply.text().getBytes(StandardCharsets.UTF_8));
     }
 

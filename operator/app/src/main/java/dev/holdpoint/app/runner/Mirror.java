@@ -31,7 +31,7 @@ final class Mirror {
         this.links = of(paths);
         this.packages = paths.providers();
         this.downloads = paths.downloads();
-        this.file = folder.resolve(Workplace.LOCK);
+        this.file = folder.resolve(WorkDir.LOCK);
         this.lock = Files.exists(file) && ProviderLock.read(Files.readString(file)) instanceof Sound(var read)
                 ? read
                 : ProviderLock.NONE;

@@ -1,8 +1,8 @@
 package dev.holdpoint.app.runner;
 
 import dev.holdpoint.app.port.Engine;
-import dev.holdpoint.app.port.StateCustody;
 import dev.holdpoint.app.port.StateHead;
+import dev.holdpoint.app.port.StateStore;
 import dev.holdpoint.app.port.Unavailable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -33,7 +33,7 @@ final class StateEndpoint {
     private static final Pattern ID = Pattern.compile("\"ID\"\\s*:\\s*\"([0-9A-Za-z-]{1,64})\"");
     private static final Pattern QUERY = Pattern.compile("ID=([0-9A-Za-z-]{1,64})");
 
-    private final StateShelf shelf;
+    private final RunStateStore shelf;
     private final byte[] authorization;
     private final Path lockFile;
     private final Path unlockedFile;
@@ -45,7 +45,7 @@ final class StateEndpoint {
      * @param folder the companion's own
      * @param firstRead told once, when the state was first read under the lock, before the answer is sent
      */
-    StateEndpoint(StateShelf shelf, String password, Path folder, Runnable firstRead) {
+    StateEndpoint(RunStateStore shelf, String password, Path folder, Runnable firstRead) {
         this.shelf = shelf;
         String credentials = Engine.STATE_USER + ":" + password;
         this.authorization = ("Basic "
@@ -74,7 +74,7 @@ final class StateEndpoint {
 
     /** Most bytes that a body of this method may have. */
     static int limit(String method) {
-        return method.equals("POST") ? StateCustody.MAX_STATE : MAX_LOCK;
+        return method.equals("POST") ? StateStore.MAX_STATE : MAX_LOCK;
     }
 
     /** Answers a request whose body has more than {@link #limit} bytes, of which nothing was kept. */
@@ -194,8 +194,8 @@ final class StateEndpoint {
     }
 
     private Answer store(byte[] state) {
-        if (state.length > StateCustody.MAX_STATE) {
-            return tooLarge("a state", StateCustody.MAX_STATE);
+        if (state.length > StateStore.MAX_STATE) {
+            return tooLarge("a state", StateStore.MAX_STATE);
         }
         Optional<StateHead> next = StateHead.read(state);
         if (next.isEmpty() || next.get().lineage().isEmpty()) {

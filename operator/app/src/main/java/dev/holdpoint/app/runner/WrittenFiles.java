@@ -2,8 +2,8 @@ package dev.holdpoint.app.runner;
 
 import dev.holdpoint.app.port.EngineReport;
 import dev.holdpoint.app.port.PlanBundle;
-import dev.holdpoint.app.port.RunDesk.Assignment;
-import dev.holdpoint.app.port.RunDesk.Diagnostic;
+import dev.holdpoint.app.port.RunApi.Assignment;
+import dev.holdpoint.app.port.RunApi.Diagnostic;
 import dev.holdpoint.app.port.RunPaths;
 import dev.holdpoint.core.change.RepoPath;
 import dev.holdpoint.core.change.Tree;
@@ -49,8 +49,8 @@ final class WrittenFiles {
         if (entries.size() > MAX_ENTRIES) {
             return refused("", TOO_MUCH);
         }
-        Path stack = Workplace.stack(paths, assignment.stackPath());
-        Set<Path> ours = Set.of(stack.resolve(Workplace.LOCK), stack.resolve(Workplace.OVERRIDE));
+        Path stack = WorkDir.stack(paths, assignment.stackPath());
+        Set<Path> ours = Set.of(stack.resolve(WorkDir.LOCK), stack.resolve(WorkDir.OVERRIDE));
         SortedMap<String, byte[]> written = new TreeMap<>();
         int room = PlanBundle.MAX_FILE_BYTES;
         for (Path file : entries) {
@@ -59,9 +59,9 @@ final class WrittenFiles {
             }
             String path = paths.tree().relativize(file).toString();
             byte[] committed = assignment.files().get(path);
-            HandedOver.Sight sight = reader.read(file, Math.max(room, Tree.MAX_FILE));
-            if (!(sight instanceof HandedOver.Sight.Found(var content))) {
-                return refused(path, sight instanceof HandedOver.Sight.TooLarge ? TOO_MUCH : "It cannot be read.");
+            UntrustedFiles.Sight sight = reader.read(file, Math.max(room, Tree.MAX_FILE));
+            if (!(sight instanceof UntrustedFiles.Sight.Found(var content))) {
+                return refused(path, sight instanceof UntrustedFiles.Sight.TooLarge ? TOO_MUCH : "It cannot be read.");
             }
             if (Arrays.equals(content, committed)) {
                 continue;

@@ -16,7 +16,7 @@ import dev.holdpoint.core.scan.ProviderRequirement;
 import dev.holdpoint.core.scan.QuietChange;
 import dev.holdpoint.core.scan.QuietChanges;
 import dev.holdpoint.core.scan.ScanFinding;
-import dev.holdpoint.core.scan.ScanLaw;
+import dev.holdpoint.core.scan.ScanPolicy;
 import dev.holdpoint.core.scan.ScanReport;
 import dev.holdpoint.core.scan.SecretChanges;
 import dev.holdpoint.core.scan.SensitiveLiterals;
@@ -25,7 +25,7 @@ import dev.holdpoint.core.scan.SharedModules;
 import dev.holdpoint.core.scan.SharedTree;
 import dev.holdpoint.core.scan.StackInputs;
 import dev.holdpoint.core.scan.StackSource;
-import dev.holdpoint.core.scan.StackVariables;
+import dev.holdpoint.core.scan.VariableSources;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -57,7 +57,7 @@ public final class StaticScan {
 
     /** The same with the root module in this folder. */
     public static ScanReport withoutStack(Tree tree, String root) {
-        return ConfigurationScan.of(tree, ScanLaw.strict(root), JsonConfiguration.AS_LOADED);
+        return ConfigurationScan.of(tree, ScanPolicy.strict(root), JsonConfiguration.AS_LOADED);
     }
 
     /**
@@ -74,11 +74,11 @@ public final class StaticScan {
      * does. For a stack that nobody named: its backend, providers and modules are nobody's business then.
      */
     public static List<ScanFinding> unseenPrograms(Tree tree, StackSpec stack) {
-        ScanLaw asking = new ScanLaw(
+        ScanPolicy asking = new ScanPolicy(
                 Objects.requireNonNullElse(stack.path, ""),
                 Optional.empty(),
-                ScanLaw.Permit.ASK,
-                ScanLaw.Permit.ASK,
+                ScanPolicy.Permit.ASK,
+                ScanPolicy.Permit.ASK,
                 Set.of(),
                 modules(stack));
         ScanReport report = ConfigurationScan.of(tree, asking, JsonConfiguration.AS_LOADED);
@@ -147,15 +147,15 @@ public final class StaticScan {
                 variables(stack));
     }
 
-    private static StackVariables variables(StackSpec stack) {
+    private static VariableSources variables(StackSpec stack) {
         StackSecrets secrets = Objects.requireNonNullElseGet(stack.secrets, StackSecrets::new);
-        return new StackVariables(
+        return new VariableSources(
                 orNone(stack.varFiles),
                 orNone(stack.variables).stream()
                         .collect(Collectors.toMap(one -> one.name, one -> one.value, (first, last) -> last)),
                 orNone(secrets.variables).stream().map(one -> one.name).collect(Collectors.toSet()),
                 !orNone(secrets.planEnv).isEmpty() || !orNone(secrets.applyEnv).isEmpty(),
-                Objects.requireNonNullElse(stack.workspace, StackVariables.NONE.workspace()));
+                Objects.requireNonNullElse(stack.workspace, VariableSources.NONE.workspace()));
     }
 
     private static <T> List<T> orNone(List<T> list) {
@@ -186,12 +186,12 @@ public final class StaticScan {
     }
 
     /** What a stack allows. What it does not say is no. */
-    static ScanLaw law(StackSpec stack) {
+    static ScanPolicy law(StackSpec stack) {
         Set<String> providers = Objects.requireNonNullElse(stack.providers, List.<ProviderSpec>of()).stream()
                 .map(provider -> provider.source)
                 .collect(Collectors.toSet());
         Optional<PermitsSpec> permits = Optional.ofNullable(stack.permits);
-        return new ScanLaw(
+        return new ScanPolicy(
                 Objects.requireNonNullElse(stack.path, ""),
                 Optional.of(providers),
                 permit(permits.map(p -> p.provisioners)),
@@ -201,12 +201,12 @@ public final class StaticScan {
                 variables(stack));
     }
 
-    private static ScanLaw.Permit permit(Optional<Permission> permission) {
+    private static ScanPolicy.Permit permit(Optional<Permission> permission) {
         return permission
                 .map(p -> switch (p) {
-                    case Deny -> ScanLaw.Permit.REFUSE;
-                    case Ask -> ScanLaw.Permit.ASK;
+                    case Deny -> ScanPolicy.Permit.REFUSE;
+                    case Ask -> ScanPolicy.Permit.ASK;
                 })
-                .orElse(ScanLaw.Permit.REFUSE);
+                .orElse(ScanPolicy.Permit.REFUSE);
     }
 }

@@ -3,7 +3,7 @@ package dev.holdpoint.app.settings;
 import dev.holdpoint.core.approval.Parsed;
 import dev.holdpoint.core.approval.Roster;
 import dev.holdpoint.core.approval.SettingsDocument;
-import dev.holdpoint.core.approval.SettingsLaw;
+import dev.holdpoint.core.approval.SignaturePolicy;
 import dev.holdpoint.core.record.History;
 import dev.holdpoint.core.record.Proven;
 import dev.holdpoint.core.record.SettingsRecorded;
@@ -37,7 +37,7 @@ public final class RosterHistory {
         Optional<SettingsDocument> last = Optional.empty();
         for (Proven entry : entries) {
             if (entry.fact() instanceof SettingsRecorded(var document)
-                    && document.id().kind().equals(SettingsLaw.ROSTER)) {
+                    && document.id().kind().equals(SignaturePolicy.ROSTER)) {
                 last = Optional.of(document);
             }
         }

@@ -4,7 +4,7 @@ import dev.holdpoint.api.ForgeReviews;
 import dev.holdpoint.api.GuardSpec;
 import dev.holdpoint.api.PolicySpec;
 import dev.holdpoint.api.StackSpec;
-import dev.holdpoint.app.derive.Floor;
+import dev.holdpoint.app.derive.MinimumQuorum;
 import dev.holdpoint.core.approval.Parsed;
 import dev.holdpoint.core.approval.SettingsDocument;
 import dev.holdpoint.core.digest.Sha256;
@@ -118,6 +118,6 @@ public record StackDocuments(
                 }
             }
         }
-        return texts.stack(stack).then(spec -> new Parsed.Ok<>(Floor.under(specs, spec)));
+        return texts.stack(stack).then(spec -> new Parsed.Ok<>(MinimumQuorum.under(specs, spec)));
     }
 }

@@ -48,18 +48,18 @@ class CheckCommandTest {
     })
     void each_verdict_has_its_exit_code_its_word_and_its_first_line(String plan, int exit, String word, String line)
             throws IOException {
-        Cli text = check(Plans.file(plan));
+        Cli text = check(SamplePlans.file(plan));
         assertThat(text.exit()).isEqualTo(exit);
         assertThat(text.output()).startsWith(line + "\n");
 
-        Cli json = check(Plans.file(plan), "-o", "json");
+        Cli json = check(SamplePlans.file(plan), "-o", "json");
         assertThat(json.exit()).isEqualTo(exit);
         assertThat(json(json).path("verdict").asText()).isEqualTo(word);
     }
 
     @Test
     void what_code_hosts_read_is_sound_sarif_and_names_the_resource() throws IOException {
-        Cli sarif = check(Plans.file("destroys-all"), "-o", "sarif");
+        Cli sarif = check(SamplePlans.file("destroys-all"), "-o", "sarif");
         assertThat(sarif.exit()).isEqualTo(Exit.REFUSED);
         assertThat(Sarif.problems(sarif.output())).isEmpty();
         JsonNode result = json(sarif).at("/runs/0/results/0");
@@ -89,18 +89,18 @@ class CheckCommandTest {
     /** The incident: the configuration was planned on a laptop where the state was not. */
     @Test
     void a_plan_made_without_the_state_is_refused_once_the_registered_state_is_given() throws IOException {
-        Cli without = check(Plans.file("made-without-state"));
+        Cli without = check(SamplePlans.file("made-without-state"));
         assertThat(without.exit()).isEqualTo(Exit.HUMANS);
         assertThat(without.output()).contains("note  state-lost", "--state FILE");
 
-        Cli with = check(Plans.file("made-without-state"), "--state", Plans.file("state"));
+        Cli with = check(SamplePlans.file("made-without-state"), "--state", SamplePlans.file("state"));
         assertThat(with.exit()).isEqualTo(Exit.REFUSED);
         assertThat(with.output())
                 .contains("refuse  state-lost [critical]")
                 .contains("The state file is missing, not the infrastructure")
                 .contains("terraform_data.database, terraform_data.service");
 
-        assertThat(check(Plans.file("one-update"), "--state", Plans.file("state"))
+        assertThat(check(SamplePlans.file("one-update"), "--state", SamplePlans.file("state"))
                         .exit())
                 .isEqualTo(Exit.HUMANS);
     }
@@ -115,12 +115,12 @@ class CheckCommandTest {
                 spec: {stage: STAGE, disposable: {until: DAY}}
                 """;
         Path future = stack(marked, "Development", "2999-12-31");
-        Cli may = check(Plans.file("destroys-all"), "--stack", future.toString());
+        Cli may = check(SamplePlans.file("destroys-all"), "--stack", future.toString());
         assertThat(may.exit()).as(may.output()).isEqualTo(Exit.HUMANS);
         assertThat(may.output()).contains("(tier normal)", "This stack is disposable until 2999-12-31.");
 
         Cli mustNot = check(
-                Plans.file("destroys-all"),
+                SamplePlans.file("destroys-all"),
                 "--stack",
                 stack(marked, "Development", "2026-01-31").toString());
         assertThat(mustNot.exit()).isEqualTo(Exit.REFUSED);
@@ -132,8 +132,8 @@ class CheckCommandTest {
         Shop shop = new Shop(Files.createDirectory(folder.resolve("keys")));
         String roster = Files.writeString(folder.resolve("roster.yaml"), Serialization.asYaml(shop.roster(1)))
                 .toString();
-        assertThat(check(Plans.file("one-update")).output()).doesNotContain("Note");
-        Cli enough = check(Plans.file("one-update"), "--roster", roster);
+        assertThat(check(SamplePlans.file("one-update")).output()).doesNotContain("Note");
+        Cli enough = check(SamplePlans.file("one-update"), "--roster", roster);
         assertThat(enough.exit()).isEqualTo(Exit.HUMANS);
         assertThat(enough.output())
                 .contains("Note: ada, ben may approve it.")
@@ -145,11 +145,11 @@ class CheckCommandTest {
                 metadata: {name: x}
                 spec: {title: t, reasoning: r, requester: mallory}
                 """);
-        assertThat(check(Plans.file("one-update"), "--roster", roster, "--change", stranger.toString())
+        assertThat(check(SamplePlans.file("one-update"), "--roster", roster, "--change", stranger.toString())
                         .output())
                 .contains("nobody can get this plan approved: nobody on the roster answers for the account mallory");
 
-        Cli none = check(Plans.file("one-update"), "--roster", Plans.file("state"));
+        Cli none = check(SamplePlans.file("one-update"), "--roster", SamplePlans.file("state"));
         assertThat(none.exit()).isEqualTo(Exit.BAD_INPUT);
         assertThat(none.output()).contains("contains no ApproverRoster");
     }
@@ -162,11 +162,11 @@ class CheckCommandTest {
                 metadata: {name: p}
                 spec: {massDestroys: 3}
                 """);
-        Cli typo = check(Plans.file("one-update"), "--policy", policy.toString());
+        Cli typo = check(SamplePlans.file("one-update"), "--policy", policy.toString());
         assertThat(typo.exit()).isEqualTo(Exit.BAD_INPUT);
         assertThat(typo.output()).contains(policy + ": spec.massDestroys: unknown field; known are ");
 
-        Cli none = check(Plans.file("one-update"), "--policy", folder + "/none.yaml");
+        Cli none = check(SamplePlans.file("one-update"), "--policy", folder + "/none.yaml");
         assertThat(none.exit()).isEqualTo(Exit.BAD_INPUT);
         assertThat(none.output()).contains("there is no file " + folder + "/none.yaml");
     }
@@ -179,7 +179,7 @@ class CheckCommandTest {
 
     @Test
     void the_json_has_the_fields_that_were_promised_in_their_order() throws IOException {
-        JsonNode verdict = json(check(Plans.file("destroys-all"), "-o", "json"));
+        JsonNode verdict = json(check(SamplePlans.file("destroys-all"), "-o", "json"));
         assertThat(names(verdict)).containsExactly("format", "verdict", "tier", "approvals", "counts", "findings");
         assertThat(verdict.path("format").asText()).isEqualTo("holdpoint.dev/verdict/v1");
         assertThat(names(verdict.path("approvals"))).containsExactly("required", "signedTags", "hardwareTouch");
@@ -242,7 +242,7 @@ class CheckCommandTest {
     void a_dash_is_standard_input() throws IOException {
         InputStream usual = System.in;
         try {
-            System.setIn(new ByteArrayInputStream(Files.readAllBytes(Path.of(Plans.file("one-update")))));
+            System.setIn(new ByteArrayInputStream(Files.readAllBytes(Path.of(SamplePlans.file("one-update")))));
             assertThat(check("-").exit()).isEqualTo(Exit.HUMANS);
             System.setIn(new ByteArrayInputStream(new byte[0]));
             Cli empty = check("-");
@@ -260,13 +260,13 @@ class CheckCommandTest {
         int exit;
         try {
             System.setOut(new PrintStream(said, true, StandardCharsets.UTF_8));
-            exit = CheckCommand.literally("check", Plans.file("destroys-all"))
+            exit = CheckCommand.literally("check", SamplePlans.file("destroys-all"))
                     .orElseThrow()
                     .call();
         } finally {
             System.setOut(usual);
         }
-        Cli parsed = check(Plans.file("destroys-all"));
+        Cli parsed = check(SamplePlans.file("destroys-all"));
         assertThat(exit).isEqualTo(parsed.exit());
         assertThat(said.toString(StandardCharsets.UTF_8)).isEqualTo(parsed.output());
         assertThat(CheckCommand.literally("check", "--help")).isEmpty();
@@ -276,17 +276,17 @@ class CheckCommandTest {
 
     @Test
     void what_is_no_plan_is_bad_input_and_says_what_was_expected() throws IOException {
-        String whole = Files.readString(Path.of(Plans.file("one-update")));
+        String whole = Files.readString(Path.of(SamplePlans.file("one-update")));
         Path half = Files.writeString(folder.resolve("half.json"), whole.substring(0, whole.length() / 2));
         Cli truncated = check(half.toString());
         assertThat(truncated.exit()).isEqualTo(Exit.BAD_INPUT);
         assertThat(truncated.output()).startsWith("the plan " + half + " cannot be read");
 
-        Cli state = check(Plans.file("state"));
+        Cli state = check(SamplePlans.file("state"));
         assertThat(state.exit()).isEqualTo(Exit.BAD_INPUT);
         assertThat(state.output()).contains("it is a state, not a plan", "terraform show -json");
 
-        Cli plan = check(Plans.file("one-update"), "--state", half.toString());
+        Cli plan = check(SamplePlans.file("one-update"), "--state", half.toString());
         assertThat(plan.exit()).isEqualTo(Exit.BAD_INPUT);
         assertThat(plan.output()).startsWith("the state " + half + " cannot be read");
 

@@ -6,11 +6,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdpoint.api.InfrastructureStack;
 import dev.holdpoint.api.StackState;
-import dev.holdpoint.app.adapter.kube.KubeStateCustody;
-import dev.holdpoint.app.adapter.seal.HybridSeal;
+import dev.holdpoint.app.adapter.kube.KubeStateStore;
+import dev.holdpoint.app.adapter.seal.CipherKeys;
+import dev.holdpoint.app.adapter.seal.HybridCipher;
 import dev.holdpoint.app.adapter.seal.PrivateKeys;
-import dev.holdpoint.app.adapter.seal.SealKeys;
-import dev.holdpoint.app.port.StateCustody;
+import dev.holdpoint.app.port.StateStore;
 import dev.holdpoint.app.reconcile.ShopAtWork;
 import dev.holdpoint.app.reconcile.ShopWorld;
 import dev.holdpoint.app.reconcile.chores.OutputPublisher;
@@ -34,7 +34,7 @@ final class EncryptedStateTest {
     Path folder;
 
     private ShopWorld world;
-    private StateCustody custody;
+    private StateStore custody;
     private StateCli cli;
     private String statesKey;
     private String pipelineKey;
@@ -43,11 +43,11 @@ final class EncryptedStateTest {
     @BeforeEach
     void open() throws IOException, NoSuchAlgorithmException {
         world = new ShopWorld(Files.createDirectory(folder.resolve("world")));
-        custody = new KubeStateCustody(
-                world.kube.client(), ShopWorld.CLOCK, HybridSeal.of(SealKeys.OPENSSL, SealKeys.PUBLIC));
+        custody = new KubeStateStore(
+                world.kube.client(), ShopWorld.CLOCK, HybridCipher.of(CipherKeys.OPENSSL, CipherKeys.PUBLIC));
         cli = StateCli.on(world.kube, folder);
         statesKey =
-                Files.writeString(folder.resolve("states"), SealKeys.OPENSSL).toString();
+                Files.writeString(folder.resolve("states"), CipherKeys.OPENSSL).toString();
         byte[] der = KeyPairGenerator.getInstance("X25519")
                 .generateKeyPair()
                 .getPrivate()
@@ -79,7 +79,7 @@ final class EncryptedStateTest {
                 .withNamespace("holdpoint-system")
                 .withName("operator-signing")
                 .endMetadata()
-                .addToData("states", Base64.getEncoder().encodeToString(SealKeys.OPENSSL.getBytes(UTF_8)))
+                .addToData("states", Base64.getEncoder().encodeToString(CipherKeys.OPENSSL.getBytes(UTF_8)))
                 .build());
         assertThat(cli.state("pull", Shop.STACK).text()).isEqualTo(StateFileTest.STATE);
         assertThat(cli.output(Shop.STACK).text())
@@ -154,9 +154,9 @@ final class EncryptedStateTest {
 
     private void store(long serial, String state) {
         StackState held = custody.claim(
-                        custody.find(Shop.STACK).orElseThrow(), new StateCustody.Claim("a-pod", serial, "agents/one"))
+                        custody.find(Shop.STACK).orElseThrow(), new StateStore.Claim("a-pod", serial, "agents/one"))
                 .orElseThrow();
-        StateCustody.NewState next = new StateCustody.NewState(state.getBytes(UTF_8), "a-lineage", serial, true);
+        StateStore.NewState next = new StateStore.NewState(state.getBytes(UTF_8), "a-lineage", serial, true);
         custody.release(custody.write(held, "a-pod", next).orElseThrow(), "a-pod", false);
     }
 }

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Plans and settings as people and pipelines really save them. The fixtures are in {@code plans/cases}. */
 class EverydayInputTest {
     private static final Path CASES =
-            Path.of(Plans.file("cases/unprotects-orders")).getParent();
+            Path.of(SamplePlans.file("cases/unprotects-orders")).getParent();
 
     private static final String GUARD = """
             apiVersion: holdpoint.dev/v1alpha1
@@ -35,7 +35,7 @@ class EverydayInputTest {
 
     private static Cli guarded(Path guard, String... more) {
         String[] args = new String[3 + more.length];
-        args[0] = Plans.file("cases/unprotects-orders");
+        args[0] = SamplePlans.file("cases/unprotects-orders");
         args[1] = "--guard";
         args[2] = guard.toString();
         System.arraycopy(more, 0, args, 3, more.length);
@@ -98,8 +98,8 @@ class EverydayInputTest {
             Terraform will perform the following actions:                                              | a plan's text for people
             """)
     void other_files_are_named(String content, String named) throws IOException {
-        String text =
-                content.replace(" NL ", "\n").replace("PLAN", Files.readString(Path.of(Plans.file("one-update"))));
+        String text = content.replace(" NL ", "\n")
+                .replace("PLAN", Files.readString(Path.of(SamplePlans.file("one-update"))));
 
         Cli cli = check(Files.writeString(folder.resolve("plan.json"), text));
 
@@ -127,7 +127,11 @@ class EverydayInputTest {
         Path guard = CASES.resolve("guard-matches-nothing.yaml");
 
         assertThat(guarded(guard, "-o", "json").output()).contains("matches no resource");
-        assertThat(Cli.run(new ReviewCommand(), Plans.file("cases/unprotects-orders"), "--guard", guard.toString())
+        assertThat(Cli.run(
+                                new ReviewCommand(),
+                                SamplePlans.file("cases/unprotects-orders"),
+                                "--guard",
+                                guard.toString())
                         .output())
                 .containsSubsequence("> Note: in DeletionGuard `orders`", "matches no resource", "### Changes");
     }
@@ -213,7 +217,8 @@ class EverydayInputTest {
                 folder.resolve("policy.yaml"),
                 "apiVersion: holdpoint.dev/v1alpha1\nkind: ChangePolicy\nspec: {massDestroy: " + limit + "}\n");
 
-        Cli cli = Cli.run(new CheckCommand(), Plans.file("cases/mass-destroy-2-of-6"), "--policy", policy.toString());
+        Cli cli = Cli.run(
+                new CheckCommand(), SamplePlans.file("cases/mass-destroy-2-of-6"), "--policy", policy.toString());
 
         assertThat(cli.exit()).isEqualTo(exit);
         assertThat(cli.output().contains("Destroys or replaces 2 of 6 resources (33%). The limit is 20%."))
@@ -221,7 +226,7 @@ class EverydayInputTest {
     }
 
     private static String review(String plan) {
-        return Cli.run(new ReviewCommand(), Plans.file("cases/" + plan)).output();
+        return Cli.run(new ReviewCommand(), SamplePlans.file("cases/" + plan)).output();
     }
 
     @Test

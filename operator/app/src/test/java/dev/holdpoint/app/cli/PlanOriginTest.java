@@ -76,7 +76,7 @@ class PlanOriginTest {
                 base,
                 "resource \"terraform_data\" \"database\" {\n",
                 "resource \"terraform_data\" \"database\" {\n  lifecycle {\n    prevent_destroy = true\n  }\n");
-        String plan = Plans.file("one-update");
+        String plan = SamplePlans.file("one-update");
         assertThat(check(plan).output()).contains("needs `--base` and `--head`");
         assertThat(check(plan, "--base", base.toString(), "--head", head.toString())
                         .output())
@@ -105,7 +105,7 @@ class PlanOriginTest {
                                 repository.getParent().toString())
                         .output())
                 .doesNotContain("plan-forged");
-        Cli wrong = check(Plans.file("one-update"), "--stack", stack.toString(), "--head", repository.toString());
+        Cli wrong = check(SamplePlans.file("one-update"), "--stack", stack.toString(), "--head", repository.toString());
         assertThat(wrong.exit()).isEqualTo(Exit.BAD_INPUT);
         assertThat(wrong.output()).contains("stacks/shop is no folder", "is to be the repository");
     }
@@ -122,7 +122,7 @@ class PlanOriginTest {
         Path module = Files.createDirectories(work.resolve("net"));
         Files.writeString(module.resolve("main.tf"), "locals {}\n");
         Files.writeString(head.resolve("net.tf"), "module \"net\" {\n  source = \"" + source + "\"\n}\n");
-        String[] without = {Plans.file("one-update"), "--stack", stack.toString(), "--head", head.toString()};
+        String[] without = {SamplePlans.file("one-update"), "--stack", stack.toString(), "--head", head.toString()};
         Cli missing = check(without);
         assertThat(missing.exit()).isEqualTo(Exit.BAD_INPUT);
         assertThat(missing.output()).contains("not judged", "net (" + source + ")");
@@ -137,7 +137,7 @@ class PlanOriginTest {
 
     @Test
     void the_json_of_another_plan_is_not_judged_for_this_file() throws IOException {
-        Cli other = check(Plans.file("destroys-all"), "--plan-file", planFile.toString());
+        Cli other = check(SamplePlans.file("destroys-all"), "--plan-file", planFile.toString());
         assertThat(other.exit()).isEqualTo(Exit.BAD_INPUT);
         assertThat(other.output())
                 .contains("the JSON was not rendered from " + planFile, "terraform_data", "render it again");
@@ -164,11 +164,11 @@ class PlanOriginTest {
 
     @Test
     void what_cannot_be_read_or_compared_is_bad_input() throws IOException {
-        Cli half = check(Plans.file("one-update"), "--base", head.toString());
+        Cli half = check(SamplePlans.file("one-update"), "--base", head.toString());
         assertThat(half.exit()).isEqualTo(Exit.BAD_INPUT);
         assertThat(half.output()).contains("--head, which is missing");
         Files.writeString(planFile, "no plan");
-        Cli none = check(Plans.file("one-update"), "--plan-file", planFile.toString());
+        Cli none = check(SamplePlans.file("one-update"), "--plan-file", planFile.toString());
         assertThat(none.exit()).isEqualTo(Exit.BAD_INPUT);
         assertThat(none.output()).contains("the plan file " + planFile + " cannot be read");
     }
@@ -184,7 +184,7 @@ class PlanOriginTest {
                   }
                 }
                 """);
-        Cli said = check(Plans.file("one-update"), "--head", head.toString());
+        Cli said = check(SamplePlans.file("one-update"), "--head", head.toString());
         assertThat(said.exit()).isEqualTo(Exit.REFUSED);
         assertThat(said.output()).contains("refuse  scan-provisioner [high]  old.tf:3");
 
@@ -192,7 +192,8 @@ class PlanOriginTest {
                 head.resolve("old.tf"),
                 "locals { a = " + "(".repeat(400) + "1" + ")".repeat(400) + " }\n",
                 StandardOpenOption.APPEND);
-        assertThat(check(Plans.file("one-update"), "--head", head.toString()).output())
+        assertThat(check(SamplePlans.file("one-update"), "--head", head.toString())
+                        .output())
                 .contains("refuse  scan-unreadable");
     }
 
@@ -210,7 +211,8 @@ class PlanOriginTest {
                 metadata: {name: shop}
                 spec: {policies: [house]}
                 """);
-        assertThat(check(Plans.file("one-update"), "--stack", stack.toString()).output())
+        assertThat(check(SamplePlans.file("one-update"), "--stack", stack.toString())
+                        .output())
                 .contains("Not checked against these policies of the stack (give them with --policy): house.");
     }
 }

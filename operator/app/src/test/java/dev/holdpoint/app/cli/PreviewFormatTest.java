@@ -2,9 +2,9 @@ package dev.holdpoint.app.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdpoint.app.review.Dossier;
 import dev.holdpoint.app.review.PlanSummary;
 import dev.holdpoint.app.review.Review;
+import dev.holdpoint.app.review.ReviewModel;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.plan.Inputs;
 import java.io.ByteArrayOutputStream;
@@ -17,12 +17,12 @@ import picocli.CommandLine;
 class PreviewFormatTest {
     private static final String KNOWN = "format 9 21ab3d5dbfad0df653f48be8b6c2867fad3657f5b7e0ab137951bf8c5436fc77";
 
-    private static Dossier judged(String plan) {
+    private static ReviewModel judged(String plan) {
         ReviewCommand command = new ReviewCommand();
-        new CommandLine(command).parseArgs(Plans.file(plan));
+        new CommandLine(command).parseArgs(SamplePlans.file(plan));
         try {
             return command.input().judge();
-        } catch (PlanCase.BadInput e) {
+        } catch (PlanOptions.BadInput e) {
             throw new AssertionError(e);
         }
     }
@@ -31,7 +31,7 @@ class PreviewFormatTest {
     void other_bytes_of_a_preview_have_another_format() {
         ByteArrayOutputStream all = new ByteArrayOutputStream();
         for (String plan : List.of("destroys-all", "made-without-state", "nothing-changes", "one-update")) {
-            Dossier dossier = judged(plan);
+            ReviewModel dossier = judged(plan);
             all.writeBytes(Review.of(dossier).getBytes(StandardCharsets.UTF_8));
             all.writeBytes(PlanSummary.of(dossier));
         }

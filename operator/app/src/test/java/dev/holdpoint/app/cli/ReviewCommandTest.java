@@ -33,7 +33,7 @@ class ReviewCommandTest {
     @Test
     void the_review_is_the_page_of_the_pull_request_with_the_exit_code_of_check() throws IOException {
         Path change = Files.writeString(folder.resolve("change.yaml"), CHANGE);
-        Cli cli = review(Plans.file("one-update"), "--change", change.toString());
+        Cli cli = review(SamplePlans.file("one-update"), "--change", change.toString());
         assertThat(cli.exit()).isEqualTo(Exit.HUMANS);
         assertThat(cli.output())
                 .startsWith("## One person must approve this plan (tier normal).\n")
@@ -45,7 +45,7 @@ class ReviewCommandTest {
 
     @Test
     void a_refused_plan_is_shown_with_what_to_do_first_and_without_a_way_to_approve() {
-        Cli cli = review(Plans.file("made-without-state"), "--state", Plans.file("state"));
+        Cli cli = review(SamplePlans.file("made-without-state"), "--state", SamplePlans.file("state"));
         assertThat(cli.exit()).isEqualTo(Exit.REFUSED);
         assertThat(cli.output())
                 .startsWith("## Refused: this plan cannot be approved.")
@@ -55,14 +55,14 @@ class ReviewCommandTest {
 
     @Test
     void what_cannot_be_read_is_bad_input() {
-        Cli cli = review(Plans.file("state"));
+        Cli cli = review(SamplePlans.file("state"));
         assertThat(cli.exit()).isEqualTo(Exit.BAD_INPUT);
         assertThat(cli.output()).contains("cannot be read");
     }
 
     @Test
     void as_json_it_is_the_file_that_a_long_review_refers_to() {
-        Cli cli = review(Plans.file("one-update"), "-o", "json");
+        Cli cli = review(SamplePlans.file("one-update"), "-o", "json");
         assertThat(cli.exit()).isEqualTo(Exit.HUMANS);
         assertThat(cli.output()).startsWith("{").contains("holdpoint.dev/plan/v1", "terraform_data.service");
     }

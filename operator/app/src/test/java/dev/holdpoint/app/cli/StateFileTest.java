@@ -6,7 +6,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.holdpoint.app.port.StateCustody;
+import dev.holdpoint.app.port.StateStore;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Path;
@@ -74,7 +74,7 @@ final class StateFileTest {
     void what_a_stack_cannot_store_is_refused_before_people_approve_it() {
         assertRefused(STATE.replace("12", "1000001"), "at most 1000000");
         assertRefused(STATE.replace("0f6d3c1e", "with blank"), "its lineage must be");
-        assertRefused(new byte[StateCustody.MAX_STATE + 1], "limit of 64 MiB");
+        assertRefused(new byte[StateStore.MAX_STATE + 1], "limit of 64 MiB");
     }
 
     @Test

@@ -6,11 +6,11 @@ import dev.holdpoint.api.LockStatus;
 import dev.holdpoint.api.StackState;
 import dev.holdpoint.api.StackStateSpec;
 import dev.holdpoint.api.StackStateStatus;
-import dev.holdpoint.app.adapter.kube.KubeStateCustody;
-import dev.holdpoint.app.adapter.seal.HybridSeal;
-import dev.holdpoint.app.adapter.seal.SealKeys;
-import dev.holdpoint.app.port.Seal;
-import dev.holdpoint.app.port.StateCustody;
+import dev.holdpoint.app.adapter.kube.KubeStateStore;
+import dev.holdpoint.app.adapter.seal.CipherKeys;
+import dev.holdpoint.app.adapter.seal.HybridCipher;
+import dev.holdpoint.app.port.Cipher;
+import dev.holdpoint.app.port.StateStore;
 import dev.holdpoint.app.shop.KubeServer;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.utils.Serialization;
@@ -40,7 +40,7 @@ class StateOpenCommandTest {
 
     @BeforeEach
     void write() throws IOException {
-        key = Files.writeString(folder.resolve("states"), SealKeys.OPENSSL);
+        key = Files.writeString(folder.resolve("states"), CipherKeys.OPENSSL);
         byte[] noise = new byte[1 << 20];
         new Random(7).nextBytes(noise);
         state = "{\"lineage\": \"l\", \"outputs\": \"" + Base64.getEncoder().encodeToString(noise) + "\"}";
@@ -52,7 +52,7 @@ class StateOpenCommandTest {
     }
 
     /** As custody stores it, in several Secrets, and as kubectl prints them: by their names. */
-    private Path stored(Seal seal) throws IOException {
+    private Path stored(Cipher seal) throws IOException {
         StackState shop = new StackState();
         shop.getMetadata().setNamespace("holdpoint-state");
         shop.getMetadata().setName("shop");
@@ -65,8 +65,8 @@ class StateOpenCommandTest {
         shop.getStatus().lock.fence = 1L;
         shop.getStatus().lock.order = 1L;
         StackState held = kube.client().resource(shop).create();
-        List<String> names = new KubeStateCustody(kube.client(), Clock.systemUTC(), seal)
-                .write(held, "a-pod", new StateCustody.NewState(state.getBytes(StandardCharsets.UTF_8), "l", 1, true))
+        List<String> names = new KubeStateStore(kube.client(), Clock.systemUTC(), seal)
+                .write(held, "a-pod", new StateStore.NewState(state.getBytes(StandardCharsets.UTF_8), "l", 1, true))
                 .orElseThrow()
                 .getStatus()
                 .current
@@ -92,7 +92,7 @@ class StateOpenCommandTest {
 
     @Test
     void a_closed_state_is_printed_with_its_key() throws IOException {
-        Path secrets = stored(HybridSeal.toward(SealKeys.PUBLIC));
+        Path secrets = stored(HybridCipher.toward(CipherKeys.PUBLIC));
         Cli said = run("--key", key, secrets);
         assertThat(said.output().strip()).isEqualTo(state);
         assertThat(said.exit()).isZero();
@@ -100,7 +100,7 @@ class StateOpenCommandTest {
 
     @Test
     void one_that_was_stored_as_it_is_needs_none() throws IOException {
-        assertThat(run(stored(Seal.NONE)).output().strip()).isEqualTo(state);
+        assertThat(run(stored(Cipher.NONE)).output().strip()).isEqualTo(state);
     }
 
     @Test
@@ -119,7 +119,7 @@ class StateOpenCommandTest {
             assertThat(said.output()).as(wrong).contains("other.json");
             assertThat(said.exit()).as(wrong).isEqualTo(2);
         }
-        Cli said = run("--key", folder.resolve("none"), stored(Seal.NONE));
+        Cli said = run("--key", folder.resolve("none"), stored(Cipher.NONE));
         assertThat(said.output()).contains("cannot read the key");
         assertThat(said.exit()).isEqualTo(2);
     }

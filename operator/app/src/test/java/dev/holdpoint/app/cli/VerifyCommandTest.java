@@ -10,9 +10,9 @@ import dev.holdpoint.api.TierRule;
 import dev.holdpoint.app.shop.GitShop;
 import dev.holdpoint.app.shop.Processes;
 import dev.holdpoint.app.shop.Shop;
-import dev.holdpoint.core.approval.Cover;
+import dev.holdpoint.core.approval.ApprovalStatement;
+import dev.holdpoint.core.approval.AutoApproval;
 import dev.holdpoint.core.approval.Decision;
-import dev.holdpoint.core.approval.Template;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.record.ChangeEnded;
 import dev.holdpoint.core.record.Fact;
@@ -100,7 +100,7 @@ class VerifyCommandTest {
 
     @Test
     void the_attestor_itself_cannot_ask_for_fewer_people_than_the_recorded_policy() {
-        Template template = shop.template(Tier.NORMAL, stricter());
+        ApprovalStatement template = shop.template(Tier.NORMAL, stricter());
         Cli cli = audited(
                 shop.settings(stricter(), "ada", "ben"),
                 shop.vote("ada", "approve", template),
@@ -114,7 +114,7 @@ class VerifyCommandTest {
 
     @Test
     void nor_for_fewer_than_its_tier_asks_for_where_no_policy_says_how_many() {
-        Template template = shop.template(Tier.HIGH, shop.policy(1));
+        ApprovalStatement template = shop.template(Tier.HIGH, shop.policy(1));
         Cli cli = audited(shop.vote("ada", "approve", template), shop.approved(template, 1, "ada"));
         assertThat(cli.output()).contains("ask at tier high for Required 2, Signed-Tags 1");
         assertThat(cli.exit()).isEqualTo(Exit.REFUSED);
@@ -127,15 +127,15 @@ class VerifyCommandTest {
         assertThat(cli.exit()).isEqualTo(Exit.REFUSED);
     }
 
-    private static Cover cover(long version, String until) {
-        return new Cover("default", version, "small-things", Instant.parse(until));
+    private static AutoApproval cover(long version, String until) {
+        return new AutoApproval("default", version, "small-things", Instant.parse(until));
     }
 
     /** The first plan is approved by the rule; then what else the attestor wrote. */
-    private Cli covered(ChangePolicy policy, Cover cover, Template... more) {
+    private Cli covered(ChangePolicy policy, AutoApproval cover, ApprovalStatement... more) {
         List<Fact> facts = new ArrayList<>(List.of(shop.settings(policy, "ada", "ben")));
         facts.add(shop.covered(shop.template(Tier.NORMAL, policy), 1, cover));
-        for (Template template : more) {
+        for (ApprovalStatement template : more) {
             facts.add(shop.covered(template, facts.size(), cover));
         }
         return audited(facts.toArray(Fact[]::new));

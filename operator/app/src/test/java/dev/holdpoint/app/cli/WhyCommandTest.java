@@ -8,7 +8,7 @@ import dev.holdpoint.app.audit.LedgerProof;
 import dev.holdpoint.app.shop.GitShop;
 import dev.holdpoint.app.shop.Processes;
 import dev.holdpoint.app.shop.Shop;
-import dev.holdpoint.core.approval.Template;
+import dev.holdpoint.core.approval.ApprovalStatement;
 import dev.holdpoint.core.record.ChangeEnded;
 import dev.holdpoint.core.record.ChangeRefused;
 import dev.holdpoint.core.record.Enclosed;
@@ -96,7 +96,7 @@ class WhyCommandTest {
 
     @Test
     void an_order_behind_another_on_the_same_stack_says_which_one_is_in_front_until_that_one_has_ended() {
-        Template other = git.shop.template("less-disk", "11111111-9b0d-4c02-9a55-0d3f3a2f4b61", 1);
+        ApprovalStatement other = git.shop.template("less-disk", "11111111-9b0d-4c02-9a55-0d3f3a2f4b61", 1);
         git.append(with(
                 git.shop.vote("ada", "approve", other),
                 git.shop.approved(other, 1, "ada"),
@@ -120,8 +120,8 @@ class WhyCommandTest {
     /** What was approved beside a state that moved is before people again, in a new round: it blocks nobody. */
     @Test
     void an_approval_that_the_end_of_another_order_made_old_is_not_in_front() {
-        Template first = git.shop.template("less-disk", "11111111-9b0d-4c02-9a55-0d3f3a2f4b61", 1);
-        Template second = git.shop.template("more-disk", "22222222-9b0d-4c02-9a55-0d3f3a2f4b61", 1);
+        ApprovalStatement first = git.shop.template("less-disk", "11111111-9b0d-4c02-9a55-0d3f3a2f4b61", 1);
+        ApprovalStatement second = git.shop.template("more-disk", "22222222-9b0d-4c02-9a55-0d3f3a2f4b61", 1);
         git.append(with(
                 git.shop.vote("ada", "approve", first),
                 git.shop.approved(first, 1, "ada"),

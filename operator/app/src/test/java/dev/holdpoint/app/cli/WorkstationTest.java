@@ -2,7 +2,7 @@ package dev.holdpoint.app.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdpoint.app.adapter.kube.Examination.Finding;
+import dev.holdpoint.app.adapter.kube.DoctorChecks.Finding;
 import dev.holdpoint.app.adapter.kube.OwnAccess;
 import dev.holdpoint.app.adapter.workstation.Login;
 import dev.holdpoint.core.approval.Person;

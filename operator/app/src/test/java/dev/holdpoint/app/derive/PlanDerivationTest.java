@@ -23,25 +23,25 @@ import dev.holdpoint.app.adapter.engine.EngineFormats;
 import dev.holdpoint.app.review.PlanSummary;
 import dev.holdpoint.app.settings.CanonicalSettings;
 import dev.holdpoint.app.shop.Shop;
-import dev.holdpoint.core.approval.Cover;
+import dev.holdpoint.core.approval.AutoApproval;
 import dev.holdpoint.core.approval.Parsed;
 import dev.holdpoint.core.approval.Quorum;
 import dev.holdpoint.core.approval.Roster;
-import dev.holdpoint.core.approval.SignedRule;
+import dev.holdpoint.core.approval.SignedAutoApprovalRule;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.plan.Effect;
-import dev.holdpoint.core.plan.Held;
-import dev.holdpoint.core.plan.Outline;
 import dev.holdpoint.core.plan.PlanContents;
+import dev.holdpoint.core.plan.PlanOutline;
 import dev.holdpoint.core.plan.PlanReading;
 import dev.holdpoint.core.plan.PriorState;
 import dev.holdpoint.core.plan.StateReading;
-import dev.holdpoint.core.scan.Snapshot;
+import dev.holdpoint.core.plan.StateResource;
+import dev.holdpoint.core.scan.ConfigurationSnapshot;
 import dev.holdpoint.core.scan.StackSource;
 import dev.holdpoint.core.verdict.Finding;
 import dev.holdpoint.core.verdict.Tier;
 import dev.holdpoint.core.verdict.Verdict;
-import dev.holdpoint.core.verdict.check.StandingRule;
+import dev.holdpoint.core.verdict.check.AutoApprovalRule;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -87,9 +87,9 @@ class PlanDerivationTest {
 
     private static final Instant UNTIL = Instant.parse("2026-12-01T00:00:00Z");
 
-    private static final Snapshot NO_FILES = new Snapshot(new TreeMap<>());
+    private static final ConfigurationSnapshot NO_FILES = new ConfigurationSnapshot(new TreeMap<>());
 
-    private Function<Outline, Formats.PlanFileReading> planFile = outline -> made(outline, "l", 7);
+    private Function<PlanOutline, Formats.PlanFileReading> planFile = outline -> made(outline, "l", 7);
     private Optional<String> state = Optional.of(STATE);
     private boolean established = true;
     private Stage stage = Stage.Production;
@@ -98,7 +98,7 @@ class PlanDerivationTest {
     private Optional<LocalDate> disposable = Optional.empty();
     private Optional<DeclaredIntent> intent = Optional.empty();
     private RosterProfile profile = RosterProfile.Standard;
-    private StandingRules standing = StandingRules.NONE;
+    private AutoApprovalRules standing = AutoApprovalRules.NONE;
     private FloorSpec floor;
     private String reasoning = "Reason";
 
@@ -129,8 +129,8 @@ class PlanDerivationTest {
             public PlanFileReading planFile(byte[] file, String root) {
                 return planFile.apply(
                         engine.plan(json.getBytes(StandardCharsets.UTF_8)) instanceof PlanReading.Sound(var plan)
-                                ? Outline.of(plan)
-                                : new Outline("", Map.of()));
+                                ? PlanOutline.of(plan)
+                                : new PlanOutline("", Map.of()));
             }
         };
         InfrastructureStack stack = new InfrastructureStack();
@@ -159,8 +159,8 @@ class PlanDerivationTest {
     }
 
     /** A plan file that was made on a state with the same things as the registered one. */
-    private static Formats.PlanFileReading made(Outline outline, String lineage, long serial) {
-        Map<String, Held> held = !lineage.isEmpty()
+    private static Formats.PlanFileReading made(PlanOutline outline, String lineage, long serial) {
+        Map<String, StateResource> held = !lineage.isEmpty()
                         && new EngineFormats().state(STATE.getBytes(StandardCharsets.UTF_8))
                                 instanceof StateReading.Sound(var sound)
                 ? sound.held()
@@ -228,14 +228,14 @@ class PlanDerivationTest {
 
     /** Of a policy without any other word; ada signed it for ten times, of which so many were used. */
     private void stands(int used, String... blind) {
-        SignedRule rule = new SignedRule(
-                new Cover("team", 3, "inputs", UNTIL),
-                new StandingRule(
+        SignedAutoApprovalRule rule = new SignedAutoApprovalRule(
+                new AutoApproval("team", 3, "inputs", UNTIL),
+                new AutoApprovalRule(
                         "inputs", Set.of("terraform_data"), Set.of(Effect.UPDATE), Set.of("input"), List.of(), 1),
                 List.of("ada", "ben"),
                 used,
                 10);
-        standing = new StandingRules(List.of(rule), Shop.NOW, List.of(blind));
+        standing = new AutoApprovalRules(List.of(rule), Shop.NOW, List.of(blind));
         policies.clear();
         policies.add(policy("team", null));
     }
@@ -271,7 +271,7 @@ class PlanDerivationTest {
         stands(9);
         Derived derived = derive(update());
 
-        assertThat(derived.cover()).hasValue(new Cover("team", 3, "inputs", UNTIL));
+        assertThat(derived.cover()).hasValue(new AutoApproval("team", 3, "inputs", UNTIL));
         assertThat(derived.asked()).isEqualTo(Quorum.nobody());
         assertThat(derived.quorum()).as("where it ends too early").isEqualTo(new Quorum(1, 0, false));
         assertThat(review(derived))
@@ -286,7 +286,7 @@ class PlanDerivationTest {
         stands(10);
         asksAPersonBecause("it is used up; people signed it for 10 plans");
         stands(0);
-        standing = new StandingRules(standing.signed(), UNTIL, List.of());
+        standing = new AutoApprovalRules(standing.signed(), UNTIL, List.of());
         asksAPersonBecause("it ended at 2026-12-01T00:00:00Z");
     }
 
@@ -401,7 +401,8 @@ class PlanDerivationTest {
 
     @Test
     void a_plan_file_that_deletes_what_its_rendering_updates_is_refused() {
-        planFile = outline -> made(new Outline("", Map.of("terraform_data.service", List.of(Effect.DELETE))), "l", 7);
+        planFile =
+                outline -> made(new PlanOutline("", Map.of("terraform_data.service", List.of(Effect.DELETE))), "l", 7);
 
         Derived derived = derive(update());
 

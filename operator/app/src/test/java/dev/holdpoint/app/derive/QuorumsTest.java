@@ -12,7 +12,7 @@ import dev.holdpoint.api.TouchNeed;
 import dev.holdpoint.app.adapter.catalog.CatalogFiles;
 import dev.holdpoint.core.approval.Quorum;
 import dev.holdpoint.core.verdict.Tier;
-import dev.holdpoint.core.verdict.evidence.Terms;
+import dev.holdpoint.core.verdict.evidence.EffectivePolicy;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -92,15 +92,19 @@ class QuorumsTest {
     void no_policy_goes_below_what_the_stack_keeps_for_itself() {
         StackSpec stack = new StackSpec();
         List<PolicySpec> lax = List.of(policy(rule(TierName.High, 1)));
-        assertThat(Quorums.of(Tier.HIGH, Floor.under(lax, stack)).required()).isEqualTo(1);
+        assertThat(Quorums.of(Tier.HIGH, MinimumQuorum.under(lax, stack)).required())
+                .isEqualTo(1);
 
         stack.floor = new FloorSpec();
-        assertThat(Quorums.of(Tier.HIGH, Floor.under(lax, stack)).required()).isEqualTo(2);
+        assertThat(Quorums.of(Tier.HIGH, MinimumQuorum.under(lax, stack)).required())
+                .isEqualTo(2);
         stack.floor.tiers = List.of(rule(TierName.High, 3));
         stack.floor.massDestroy = new MassDestroySpec();
         stack.floor.massDestroy.count = 1;
-        assertThat(Quorums.of(Tier.HIGH, Floor.under(lax, stack)).required()).isEqualTo(3);
-        assertThat(SettingsTerms.of(Optional.of(stack), Floor.under(lax, stack), Map.of(), CatalogFiles.load())
+        assertThat(Quorums.of(Tier.HIGH, MinimumQuorum.under(lax, stack)).required())
+                .isEqualTo(3);
+        assertThat(EffectivePolicies.of(
+                                Optional.of(stack), MinimumQuorum.under(lax, stack), Map.of(), CatalogFiles.load())
                         .massDestroy()
                         .count())
                 .isEqualTo(1);
@@ -111,9 +115,13 @@ class QuorumsTest {
         StackSpec stack = new StackSpec();
         stack.floor = new FloorSpec();
         stack.floor.tiers = List.of(rule(TierName.High, 3));
-        assertThat(SettingsTerms.of(Optional.of(stack), Floor.under(List.of(), stack), Map.of(), CatalogFiles.load())
+        assertThat(EffectivePolicies.of(
+                                Optional.of(stack),
+                                MinimumQuorum.under(List.of(), stack),
+                                Map.of(),
+                                CatalogFiles.load())
                         .massDestroy())
-                .isEqualTo(Terms.MassDestroy.DEFAULT);
+                .isEqualTo(EffectivePolicy.MassDestroy.DEFAULT);
     }
 
     @Test

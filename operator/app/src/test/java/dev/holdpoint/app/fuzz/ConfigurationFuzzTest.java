@@ -80,7 +80,7 @@ class ConfigurationFuzzTest {
         if (text.length() > SHORTEST
                 && FORBIDDEN.matcher(text).find()
                 && Tree.read(List.of(entry)) instanceof Tree.Reading.Sound(Tree tree)) {
-            assertThat(Patience.within(() -> StaticScan.withoutStack(tree)).refused())
+            assertThat(TimeLimit.within(() -> StaticScan.withoutStack(tree)).refused())
                     .as(text)
                     .isNotEmpty()
                     .allSatisfy(finding -> assertThat(finding.file()).isNotEmpty());

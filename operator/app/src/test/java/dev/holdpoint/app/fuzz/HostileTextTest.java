@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.core.io.JsonStringEncoder;
 import dev.holdpoint.app.adapter.engine.PlanJson;
 import dev.holdpoint.app.review.Corpus;
-import dev.holdpoint.app.review.Dossier;
 import dev.holdpoint.app.review.PlanSummary;
 import dev.holdpoint.app.review.Review;
+import dev.holdpoint.app.review.ReviewModel;
 import dev.holdpoint.core.plan.PlanReading;
 import dev.holdpoint.core.verdict.Finding;
 import java.io.ByteArrayInputStream;
@@ -74,14 +74,14 @@ class HostileTextTest {
     }
 
     /**
-     * @param inputs see {@link Patience#within(int, java.util.concurrent.Callable)}
+     * @param inputs see {@link TimeLimit#within(int, java.util.concurrent.Callable)}
      * @param secret that must not be in the review
      */
     private static List<Finding> written(int inputs, List<String> changes, String secret) {
         String plan = "{\"format_version\": \"1.2\", \"terraform_version\": \"1.11.4\", \"errored\": false,"
                 + " \"resource_changes\": [" + String.join(",", changes) + "]}";
-        return Patience.within(inputs, () -> {
-            Dossier dossier = Corpus.dossier(plan.getBytes(StandardCharsets.UTF_8), Optional.empty());
+        return TimeLimit.within(inputs, () -> {
+            ReviewModel dossier = Corpus.dossier(plan.getBytes(StandardCharsets.UTF_8), Optional.empty());
             assertThat(Review.of(dossier))
                     .hasSizeLessThanOrEqualTo(Review.LIMIT)
                     .doesNotContain(secret);
@@ -207,7 +207,7 @@ class HostileTextTest {
         Letters letters = new Letters(1L << 30);
         InputStream plan =
                 new SequenceInputStream(new ByteArrayInputStream(head.getBytes(StandardCharsets.UTF_8)), letters);
-        assertThat(Patience.within(() -> PlanJson.read(plan))).isInstanceOf(PlanReading.Unreadable.class);
+        assertThat(TimeLimit.within(() -> PlanJson.read(plan))).isInstanceOf(PlanReading.Unreadable.class);
         assertThat(letters.read).isLessThanOrEqualTo((megabytes + 1L) << 20);
     }
 

@@ -52,7 +52,7 @@ class PlanFileFuzzTest {
     }
 
     private static PlanFileReading ours(byte[] file) {
-        return Patience.within(() -> new EngineFormats().planFile(file, ""));
+        return TimeLimit.within(() -> new EngineFormats().planFile(file, ""));
     }
 
     /** Lengths stand before all that a message holds: only bytes that are written over reach what lies deep in it. */
@@ -79,7 +79,7 @@ class PlanFileFuzzTest {
         forged.put(name, spoiled(name, real.get(name), random));
         byte[] file = zip(forged);
 
-        Patience.within(() -> EngineFormats.foreignPlanFile(file, ""));
+        TimeLimit.within(() -> EngineFormats.foreignPlanFile(file, ""));
         PlanFileReading reading = ours(file);
         if (name.endsWith(".tf") && !Arrays.equals(forged.get(name), real.get(name))) {
             assertThat(reading).as("another " + name + " is seen").isNotEqualTo(ours(zip(real)));

@@ -61,7 +61,7 @@ class PlanFuzzTest {
         Path file = Files.createTempFile("spoiled", ".json");
         try {
             Files.write(file, plan);
-            return Patience.within(() -> Cli.run(new CheckCommand(), file.toString(), "-o", format));
+            return TimeLimit.within(() -> Cli.run(new CheckCommand(), file.toString(), "-o", format));
         } finally {
             Files.delete(file);
         }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.holdpoint.app.review.Corpus;
-import dev.holdpoint.app.review.Dossier;
+import dev.holdpoint.app.review.ReviewModel;
 import dev.holdpoint.core.verdict.Finding;
 import dev.holdpoint.core.verdict.Severity;
 import java.nio.charset.StandardCharsets;
@@ -42,8 +42,8 @@ class PolicyFuzzTest {
                   "provider_name": "p", "change": {"actions": ["create"], "before": null,
                    "after": {"name": "x", "policy": POLICY}, "after_unknown": {}}}]}
                 """.replace("POLICY", JSON.writeValueAsString(policy));
-        Dossier dossier =
-                Patience.within(() -> Corpus.dossier(plan.getBytes(StandardCharsets.UTF_8), Optional.empty()));
+        ReviewModel dossier =
+                TimeLimit.within(() -> Corpus.dossier(plan.getBytes(StandardCharsets.UTF_8), Optional.empty()));
         return dossier.verdict().findings().stream()
                 .filter(finding -> finding.severity() != Severity.NOTE)
                 .map(Finding::rule)

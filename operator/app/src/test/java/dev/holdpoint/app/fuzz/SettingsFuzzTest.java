@@ -114,11 +114,11 @@ class SettingsFuzzTest {
         Path roster = Files.writeString(Files.createTempFile("roster", ".yaml"), demo("10-roster.yaml"));
         try {
             Files.write(file, text.getBytes(StandardCharsets.UTF_8));
-            Cli verified = Patience.within(
+            Cli verified = TimeLimit.within(
                     () -> Cli.run(new SettingsVerifyCommand(), "-f", file.toString(), "--roster", roster.toString()));
             assertThat(verified.exit()).as(text + "\n" + verified.output()).isIn(0, 2, 4);
             if (!option.equals("--roster")) {
-                Cli checked = Patience.within(() -> Cli.run(new CheckCommand(), PLAN, option, file.toString()));
+                Cli checked = TimeLimit.within(() -> Cli.run(new CheckCommand(), PLAN, option, file.toString()));
                 assertThat(checked.exit()).as(text + "\n" + checked.output()).isIn(0, 2, 3, 4);
                 if (checked.exit() != Exit.BAD_INPUT) {
                     assertThat(CrdOracle.objections(new YAMLMapper().readTree(text)))

@@ -37,7 +37,7 @@ class SwollenPlansTest {
     private void review(Swollen place, Swollen.Before before, int times) {
         try {
             Path file = Files.write(folder.resolve("plan.json"), place.plan(times * BYTES, before));
-            Cli said = Patience.within(times, () -> Cli.run(new ReviewCommand(), file.toString()));
+            Cli said = TimeLimit.within(times, () -> Cli.run(new ReviewCommand(), file.toString()));
             assertThat(said.exit()).as(place + ": " + said.output()).isIn(Exit.HUMANS, Exit.REFUSED);
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -90,12 +90,12 @@ final class CommandsTest {
 
     @Test
     void the_rehearsal_that_speeds_up_the_launcher_does_real_work() throws IOException {
-        assertThat(Rehearsal.sound()).isTrue();
+        assertThat(CdsTraining.sound()).isTrue();
     }
 
     @Test
     void the_rehearsal_of_run_pods_does_real_work() throws IOException, InterruptedException {
-        assertThat(Rehearsal.runs(new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8)))
+        assertThat(CdsTraining.runs(new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8)))
                 .isTrue();
     }
 

@@ -52,7 +52,7 @@ class EndSignalTest {
         assertThat(List.of(given.get("attestor"), given.get("operator")))
                 .allSatisfy(time -> assertThat(time).isGreaterThan(RoleCommand.GRACE));
         assertThat(List.of(given.get("canary"), given.get("retention")))
-                .allSatisfy(time -> assertThat(time).isGreaterThan(Lookout.GRACE));
+                .allSatisfy(time -> assertThat(time).isGreaterThan(PeriodicRunner.GRACE));
     }
 
     @Test

@@ -3,9 +3,9 @@ package dev.holdpoint.app.main;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.holdpoint.app.adapter.seal.SealKeys;
+import dev.holdpoint.app.adapter.seal.CipherKeys;
+import dev.holdpoint.app.port.Cipher;
 import dev.holdpoint.app.port.GitLogin;
-import dev.holdpoint.app.port.Seal;
 import dev.holdpoint.app.port.Stalled;
 import dev.holdpoint.app.shop.Processes;
 import java.io.IOException;
@@ -21,22 +21,22 @@ class RoleFilesTest {
     @Test
     void where_keys_are_in_secrets_states_may_stay_open() {
         Path none = folder.resolve("states");
-        assertThat(RoleFiles.of("").seal(none, "")).isSameAs(Seal.NONE);
-        assertThat(RoleFiles.of("secrets").seal(none, "")).isSameAs(Seal.NONE);
+        assertThat(RoleFiles.of("").seal(none, "")).isSameAs(Cipher.NONE);
+        assertThat(RoleFiles.of("secrets").seal(none, "")).isSameAs(Cipher.NONE);
     }
 
     /** Which key closes is installed, and not up to whoever can write a Secret: states closed with another one are lost. */
     @Test
     void a_key_that_lies_there_closes_nothing_unless_it_is_the_installed_one() throws IOException {
-        Path file = Files.writeString(folder.resolve("states"), SealKeys.OPENSSL);
+        Path file = Files.writeString(folder.resolve("states"), CipherKeys.OPENSSL);
         byte[] state = {0x1f, (byte) 0x8b, 8};
         assertThat(RoleFiles.of("secrets").seal(file, "").close(state, "state")).isEqualTo(state);
-        assertThat(RoleFiles.of("secrets").seal(file, SealKeys.PUBLIC).close(state, "state"))
+        assertThat(RoleFiles.of("secrets").seal(file, CipherKeys.PUBLIC).close(state, "state"))
                 .isNotEqualTo(state);
         assertThatThrownBy(() -> RoleFiles.of("secrets").seal(file, "A".repeat(43) + "="))
                 .isInstanceOf(Stalled.class)
-                .hasMessageContainingAll(SealKeys.PUBLIC, "docs/keys.md");
-        assertThatThrownBy(() -> RoleFiles.of("secrets").seal(folder.resolve("none"), SealKeys.PUBLIC))
+                .hasMessageContainingAll(CipherKeys.PUBLIC, "docs/keys.md");
+        assertThatThrownBy(() -> RoleFiles.of("secrets").seal(folder.resolve("none"), CipherKeys.PUBLIC))
                 .isInstanceOf(Stalled.class);
     }
 
@@ -62,7 +62,7 @@ class RoleFilesTest {
     void where_keys_are_outside_each_has_to_be_there() {
         RoleFiles files = RoleFiles.of("aws-kms");
         for (String name : new String[] {"key", "states"}) {
-            assertThatThrownBy(() -> files.seal(folder.resolve(name), SealKeys.PUBLIC))
+            assertThatThrownBy(() -> files.seal(folder.resolve(name), CipherKeys.PUBLIC))
                     .isInstanceOf(Stalled.class)
                     .hasMessageContaining(name + ".aws-kms");
         }

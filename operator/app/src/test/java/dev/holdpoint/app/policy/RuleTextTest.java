@@ -96,7 +96,7 @@ class RuleTextTest {
         try (Stream<Path> files = Files.list(
                 Path.of(System.getProperty("holdpoint.root", "../..")).resolve("crds"))) {
             assertThat(files.map(file -> file.getFileName().toString().replace(".yaml", "")))
-                    .containsExactlyInAnyOrderElementsOf(Kinds.names());
+                    .containsExactlyInAnyOrderElementsOf(ReleaseCrds.names());
         }
     }
 

@@ -7,7 +7,7 @@ import dev.holdpoint.app.adapter.git.JGitRepository;
 import dev.holdpoint.app.adapter.ledger.GitLedger;
 import dev.holdpoint.app.reconcile.settings.SettingsRecorder;
 import dev.holdpoint.app.settings.CanonicalSettings;
-import dev.holdpoint.app.settings.SettingsDocket;
+import dev.holdpoint.app.settings.PendingSettings;
 import dev.holdpoint.app.shop.Shop;
 import dev.holdpoint.core.record.History;
 import io.fabric8.kubernetes.api.model.Event;
@@ -111,6 +111,6 @@ class AlarmsTest {
                 world.kube.client(),
                 world.ports(),
                 any -> ledger,
-                new SettingsDocket(new CanonicalSettings(), world.shop.root()));
+                new PendingSettings(new CanonicalSettings(), world.shop.root()));
     }
 }

@@ -62,7 +62,7 @@ class ChangeReconcilerTest {
             @Override
             public Duration pass(InfrastructureChange seen) {
                 pass.run();
-                return Cadence.IDLE;
+                return RequeueIntervals.IDLE;
             }
 
             @Override
@@ -86,7 +86,7 @@ class ChangeReconcilerTest {
     @Test
     void what_the_api_server_denies_is_told_to_whoever_looks_at_the_change_with_its_reason() {
         assertThat(after(() -> api(403, "ValidatingAdmissionPolicy 'holdpoint-f5' denied request")))
-                .hasValue(Cadence.AGAIN);
+                .hasValue(RequeueIntervals.AGAIN);
         assertThat(told)
                 .containsExactly("administrator: the API server denies what comes next:"
                         + " ValidatingAdmissionPolicy 'holdpoint-f5' denied request");
@@ -96,7 +96,7 @@ class ChangeReconcilerTest {
     @Test
     void what_the_kind_itself_does_not_allow_is_told_as_well() {
         assertThat(after(() -> api(422, "status.phase: Invalid value: \"string\": holdpoint/F1")))
-                .hasValue(Cadence.AGAIN);
+                .hasValue(RequeueIntervals.AGAIN);
         assertThat(told)
                 .containsExactly("administrator: the API server denies what comes next:"
                         + " status.phase: Invalid value: \"string\": holdpoint/F1");
@@ -104,13 +104,13 @@ class ChangeReconcilerTest {
 
     @Test
     void a_lost_race_is_told_to_nobody_and_decided_again_at_once() {
-        assertThat(after(() -> api(409, "the object has been modified"))).hasValue(Cadence.AT_ONCE);
+        assertThat(after(() -> api(409, "the object has been modified"))).hasValue(RequeueIntervals.AT_ONCE);
         assertThat(told).isEmpty();
     }
 
     @Test
     void an_api_server_that_fails_is_asked_again_and_nobody_is_blamed() {
-        assertThat(after(() -> api(500, "etcd leader changed"))).hasValue(Cadence.AGAIN);
+        assertThat(after(() -> api(500, "etcd leader changed"))).hasValue(RequeueIntervals.AGAIN);
         assertThat(told).isEmpty();
     }
 
@@ -122,7 +122,7 @@ class ChangeReconcilerTest {
 
         @Override
         public Duration pass(InfrastructureChange seen) {
-            return Cadence.IDLE;
+            return RequeueIntervals.IDLE;
         }
 
         @Override
@@ -141,14 +141,14 @@ class ChangeReconcilerTest {
             assertThat(new ChangeReconciler(idle, new Changes(away))
                             .reconcile(change, null)
                             .getScheduleDelay())
-                    .hasValue(Cadence.AGAIN.toMillis());
+                    .hasValue(RequeueIntervals.AGAIN.toMillis());
         }
     }
 
     @Test
     void what_time_heals_and_what_an_administrator_must_heal_are_told_apart() {
-        assertThat(after(() -> new Unavailable("no answer"))).hasValue(Cadence.AGAIN);
-        assertThat(after(() -> new Stalled("another host key"))).hasValue(Cadence.AGAIN);
+        assertThat(after(() -> new Unavailable("no answer"))).hasValue(RequeueIntervals.AGAIN);
+        assertThat(after(() -> new Stalled("another host key"))).hasValue(RequeueIntervals.AGAIN);
         assertThat(told).containsExactly("time: no answer", "administrator: another host key");
     }
 
@@ -168,7 +168,7 @@ class ChangeReconcilerTest {
                         if (answers.removeFirst() == 0) {
                             throw new Unavailable("no answer");
                         }
-                        return Cadence.IDLE;
+                        return RequeueIntervals.IDLE;
                     }
 
                     @Override
@@ -179,7 +179,7 @@ class ChangeReconcilerTest {
         assertThat(Stream.generate(() -> reconciler.reconcile(change, null))
                         .limit(answers.size())
                         .map(done -> done.getScheduleDelay().orElseThrow() / 1000))
-                .containsExactly(3L, 6L, 12L, 24L, 30L, 30L, Cadence.IDLE.toSeconds(), 3L);
+                .containsExactly(3L, 6L, 12L, 24L, 30L, 30L, RequeueIntervals.IDLE.toSeconds(), 3L);
     }
 
     /** A spec may be nested as deeply as an agent likes; the role must not start again and meet the same change. */
@@ -188,7 +188,7 @@ class ChangeReconcilerTest {
         assertThat(trouble(() -> {
                     throw new StackOverflowError();
                 }))
-                .hasValue(Cadence.IDLE);
+                .hasValue(RequeueIntervals.IDLE);
         assertThat(told).containsExactly("administrator: something of it is nested too deeply to be looked at");
     }
 
@@ -249,7 +249,8 @@ class ChangeReconcilerTest {
 
     @Test
     void a_change_whose_end_was_seen_is_over_until_a_pass_says_otherwise() {
-        List<Duration> answers = new ArrayList<>(List.of(Cadence.OVER, Cadence.QUEUED, Cadence.OVER));
+        List<Duration> answers =
+                new ArrayList<>(List.of(RequeueIntervals.OVER, RequeueIntervals.QUEUED, RequeueIntervals.OVER));
         ChangeReconciler reconciler = new ChangeReconciler(
                 new Role() {
                     @Override

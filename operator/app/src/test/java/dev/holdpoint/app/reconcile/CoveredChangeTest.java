@@ -6,7 +6,7 @@ import dev.holdpoint.api.ChangePolicy;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.app.runner.ApplyGate.Opening;
 import dev.holdpoint.app.shop.Shop;
-import dev.holdpoint.core.approval.Cover;
+import dev.holdpoint.core.approval.AutoApproval;
 import dev.holdpoint.core.record.History;
 import dev.holdpoint.core.record.PlanApproved;
 import java.nio.file.Path;
@@ -44,8 +44,8 @@ class CoveredChangeTest {
         world.close();
     }
 
-    private Cover cover() {
-        return new Cover("default", 2, "small-things", Instant.parse(UNTIL));
+    private AutoApproval cover() {
+        return new AutoApproval("default", 2, "small-things", Instant.parse(UNTIL));
     }
 
     private Opening engineStarts() {

@@ -12,8 +12,8 @@ import dev.holdpoint.app.adapter.engine.EngineFormats;
 import dev.holdpoint.app.derive.Derivation;
 import dev.holdpoint.app.derive.Derived;
 import dev.holdpoint.app.derive.PlanDerivation;
-import dev.holdpoint.app.port.StateCustody;
-import dev.holdpoint.core.plan.Thing;
+import dev.holdpoint.app.port.StateStore;
+import dev.holdpoint.core.plan.ResourceIdentity;
 import java.lang.reflect.Proxy;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -45,7 +45,8 @@ class HeldElsewhereTest {
     /** The real derivation; but the plan, which is of an engine without providers, imports a database besides. */
     private static Derivation importing() {
         Derivation real = new PlanDerivation(new EngineFormats(), CatalogFiles.load(), new CelRules());
-        Map<String, Thing> imported = Map.of("aws_db_instance.main", new Thing("aws_db_instance", "payments", ARN));
+        Map<String, ResourceIdentity> imported =
+                Map.of("aws_db_instance.main", new ResourceIdentity("aws_db_instance", "payments", ARN));
         return (Derivation) Proxy.newProxyInstance(
                 Derivation.class.getClassLoader(), new Class<?>[] {Derivation.class}, (proxy, method, given) -> {
                     Object answer = method.invoke(real, given);
@@ -73,16 +74,16 @@ class HeldElsewhereTest {
         state.getSpec().stack = "payments";
         state.getSpec().applyAccount = "payments";
         world.install(state);
-        StateCustody custody = world.ports().custody();
+        StateStore custody = world.ports().custody();
         StackState held = custody.claim(
-                        custody.find("payments").orElseThrow(), new StateCustody.Claim("its-pod", 1, "agents/other"))
+                        custody.find("payments").orElseThrow(), new StateStore.Claim("its-pod", 1, "agents/other"))
                 .orElseThrow();
         byte[] bytes = """
                 {"version": 4, "serial": 1, "lineage": "l", "resources": [{"mode": "managed", "type": "aws_db_instance",
                  "name": "main", "provider": "provider[\\"registry.opentofu.org/hashicorp/aws\\"]",
                  "instances": [{"index_key": "of-somebody", "attributes": {"id": "payments", "arn": "%s"}}]}]}""".formatted(arn).getBytes(StandardCharsets.UTF_8);
         custody.release(
-                custody.write(held, "its-pod", new StateCustody.NewState(bytes, "l", 1, true))
+                custody.write(held, "its-pod", new StateStore.NewState(bytes, "l", 1, true))
                         .orElseThrow(),
                 "its-pod",
                 false);

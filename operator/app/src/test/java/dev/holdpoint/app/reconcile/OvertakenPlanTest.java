@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.StateVersion;
-import dev.holdpoint.app.port.RunDesk.Receipt;
+import dev.holdpoint.app.port.RunApi.Receipt;
 import dev.holdpoint.app.shop.Processes;
 import dev.holdpoint.core.digest.Sha256;
 import java.nio.file.Path;

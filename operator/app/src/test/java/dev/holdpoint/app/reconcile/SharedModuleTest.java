@@ -13,7 +13,7 @@ import dev.holdpoint.app.runner.ApplyGate.Opening;
 import dev.holdpoint.app.shop.Processes;
 import dev.holdpoint.app.shop.Shop;
 import dev.holdpoint.core.change.RepoPath;
-import dev.holdpoint.core.flow.Source;
+import dev.holdpoint.core.flow.SourceStatus;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -85,7 +85,7 @@ class SharedModuleTest {
     private void refusedFor(String... words) {
         assertThat(found().source())
                 .isInstanceOfSatisfying(
-                        Source.Refused.class,
+                        SourceStatus.Refused.class,
                         refused -> assertThat(refused.findings())
                                 .singleElement()
                                 .asString()

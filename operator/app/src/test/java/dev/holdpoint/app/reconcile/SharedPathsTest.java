@@ -11,12 +11,12 @@ import dev.holdpoint.api.SecretValue;
 import dev.holdpoint.api.StackSecrets;
 import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.app.reconcile.scene.ChangeBranch;
-import dev.holdpoint.app.reconcile.scene.Scene;
+import dev.holdpoint.app.reconcile.scene.ChangeContext;
 import dev.holdpoint.app.runner.ApplyGate.Opening;
 import dev.holdpoint.app.shop.Processes;
 import dev.holdpoint.app.shop.Shop;
 import dev.holdpoint.core.change.RepoPath;
-import dev.holdpoint.core.flow.Source;
+import dev.holdpoint.core.flow.SourceStatus;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -97,7 +97,7 @@ class SharedPathsTest {
     private void assertRefused(InfrastructureChange change, String... words) {
         assertThat(found(change).source())
                 .isInstanceOfSatisfying(
-                        Source.Refused.class,
+                        SourceStatus.Refused.class,
                         refused -> assertThat(refused.findings())
                                 .singleElement()
                                 .asString()
@@ -106,7 +106,7 @@ class SharedPathsTest {
 
     private List<String> remarks(InfrastructureChange change) {
         world.branch(change);
-        Scene scene = world.scene(change);
+        ChangeContext scene = world.scene(change);
         return found(change).standing().orElseThrow().shared().remarks(scene, world.plan(change, "a plan"));
     }
 
@@ -162,7 +162,7 @@ class SharedPathsTest {
                 .resources(InfrastructureStack.class)
                 .withName("other")
                 .delete();
-        assertThat(found(change).source()).isInstanceOf(Source.Unbuilt.class);
+        assertThat(found(change).source()).isInstanceOf(SourceStatus.Unbuilt.class);
     }
 
     @Test
@@ -187,10 +187,10 @@ class SharedPathsTest {
         world.branch(change);
 
         push("other/more.tf", "", "modules/cache/main.tf", "");
-        assertThat(found(change).source()).isInstanceOf(Source.Built.class);
+        assertThat(found(change).source()).isInstanceOf(SourceStatus.Built.class);
 
         push("modules/db/outputs.tf", "");
-        assertThat(found(change).source()).isInstanceOf(Source.Moved.class);
+        assertThat(found(change).source()).isInstanceOf(SourceStatus.Moved.class);
     }
 
     @Test
@@ -201,7 +201,7 @@ class SharedPathsTest {
 
         push("modules/README.md", "theirs");
 
-        assertThat(found(change).source()).isNotInstanceOf(Source.Built.class);
+        assertThat(found(change).source()).isNotInstanceOf(SourceStatus.Built.class);
     }
 
     @Test
@@ -254,7 +254,7 @@ class SharedPathsTest {
     void a_new_use_of_a_secret_is_refused_before_there_is_a_branch() throws IOException {
         withSecret(Shop.STACK, "shop");
         InfrastructureChange change = edit(EditOperation.Create, "modules/db/more.tf", "locals { a = 1 }\n");
-        assertThat(found(change).source()).isInstanceOf(Source.Unbuilt.class);
+        assertThat(found(change).source()).isInstanceOf(SourceStatus.Unbuilt.class);
 
         change.getSpec().source.files.getFirst().content = "locals { a = var.password }\n";
         assertRefused(change, "scan-secret-use", "modules/db/more.tf:1");
@@ -281,6 +281,6 @@ class SharedPathsTest {
 
         push("other/main.tf", CALL);
 
-        assertThat(found(change).source()).isInstanceOf(Source.Moved.class);
+        assertThat(found(change).source()).isInstanceOf(SourceStatus.Moved.class);
     }
 }

@@ -10,18 +10,18 @@ import dev.holdpoint.app.port.Forges;
 import dev.holdpoint.app.port.Ledger;
 import dev.holdpoint.app.port.Plans;
 import dev.holdpoint.app.port.Repository;
-import dev.holdpoint.app.port.RunDesk;
-import dev.holdpoint.app.port.RunDesk.RunPod;
+import dev.holdpoint.app.port.RunApi;
+import dev.holdpoint.app.port.RunApi.RunPod;
 import dev.holdpoint.app.port.RunKind;
 import dev.holdpoint.app.port.Runs;
-import dev.holdpoint.app.port.StateCustody;
-import dev.holdpoint.app.reconcile.attestor.AttestorAssembly;
-import dev.holdpoint.app.reconcile.controller.ControllerAssembly;
+import dev.holdpoint.app.port.StateStore;
+import dev.holdpoint.app.reconcile.attestor.AttestorWiring;
+import dev.holdpoint.app.reconcile.controller.ControllerWiring;
 import dev.holdpoint.app.reconcile.gate.ShopGate;
 import dev.holdpoint.app.reconcile.scene.StateView;
 import dev.holdpoint.app.runner.ApplyGate;
 import dev.holdpoint.app.settings.CanonicalSettings;
-import dev.holdpoint.app.settings.SettingsDocket;
+import dev.holdpoint.app.settings.PendingSettings;
 import dev.holdpoint.app.shop.Processes;
 import dev.holdpoint.app.shop.Shop;
 import java.io.IOException;
@@ -51,8 +51,8 @@ public final class ShopAtWork {
     private static final String BRANCH = "holdpoint/agents/more-memory";
 
     private final ShopWorld world;
-    private final ControllerAssembly controller;
-    private final AttestorAssembly attestor;
+    private final ControllerWiring controller;
+    private final AttestorWiring attestor;
     private String template = "";
     private String plan = "opentofu-1.11.14";
 
@@ -68,17 +68,17 @@ public final class ShopAtWork {
     /** The same with each role's own access to a forge. */
     public ShopAtWork(ShopWorld world, Instant when, Forges ofOperator, Forges ofAttestor) {
         this.world = world;
-        RoleParts parts = new RoleParts(
+        RoleDependencies parts = new RoleDependencies(
                 world.kube.client(),
                 with(world.ports().plans(), world.ports().custody(), Clock.fixed(when, ZoneOffset.UTC)),
                 OperatorSignatures::good,
                 Duration.ofMinutes(1),
                 Runnable::run);
-        controller = new ControllerAssembly(parts.with(ofOperator), world.shop.key("ada"));
-        attestor = new AttestorAssembly(
+        controller = new ControllerWiring(parts.with(ofOperator), world.shop.key("ada"));
+        attestor = new AttestorWiring(
                 parts.with(ofAttestor),
                 any -> ledger(),
-                new SettingsDocket(new CanonicalSettings(), world.shop.root()));
+                new PendingSettings(new CanonicalSettings(), world.shop.root()));
     }
 
     private Ledger ledger() {
@@ -121,8 +121,8 @@ public final class ShopAtWork {
 
     private void planRound(byte[] rendered) {
         control();
-        hand(controller.desk(), RunKind.PLAN, new RunDesk.Delivery.Plan(ShopPlanFile.of(world.git, BRANCH, plan), ""));
-        hand(controller.desk(), RunKind.RENDER, new RunDesk.Delivery.Rendered(rendered));
+        hand(controller.desk(), RunKind.PLAN, new RunApi.Delivery.Plan(ShopPlanFile.of(world.git, BRANCH, plan), ""));
+        hand(controller.desk(), RunKind.RENDER, new RunApi.Delivery.Rendered(rendered));
         control();
     }
 
@@ -134,10 +134,10 @@ public final class ShopAtWork {
     }
 
     /** It hands its plan over, whoever still wants it. */
-    RunDesk.Receipt endPlan() {
+    RunApi.Receipt endPlan() {
         return controller
                 .desk()
-                .deliver(pod(RunKind.PLAN), new RunDesk.Delivery.Plan(ShopPlanFile.of(world.git, BRANCH, plan), ""));
+                .deliver(pod(RunKind.PLAN), new RunApi.Delivery.Plan(ShopPlanFile.of(world.git, BRANCH, plan), ""));
     }
 
     /** Plans the change and puts it before the reviewers. */
@@ -148,8 +148,8 @@ public final class ShopAtWork {
 
     /** The controller's plan and render runs, played by a real engine: each turns its assignment into its product. */
     public void plan(
-            Function<RunDesk.Assignment, RunDesk.Delivery> planRun,
-            Function<RunDesk.Assignment, RunDesk.Delivery> renderRun) {
+            Function<RunApi.Assignment, RunApi.Delivery> planRun,
+            Function<RunApi.Assignment, RunApi.Delivery> renderRun) {
         control();
         play(controller.desk(), RunKind.PLAN, planRun);
         play(controller.desk(), RunKind.RENDER, renderRun);
@@ -157,12 +157,12 @@ public final class ShopAtWork {
     }
 
     /** The attestor's render run, played the same way; people can vote afterwards. */
-    public void render(Function<RunDesk.Assignment, RunDesk.Delivery> renderRun) {
+    public void render(Function<RunApi.Assignment, RunApi.Delivery> renderRun) {
         play(attestor.desk(), RunKind.RENDER, renderRun);
         readTemplate();
     }
 
-    private void play(RunDesk desk, RunKind kind, Function<RunDesk.Assignment, RunDesk.Delivery> run) {
+    private void play(RunApi desk, RunKind kind, Function<RunApi.Assignment, RunApi.Delivery> run) {
         hand(desk, kind, run.apply(desk.assignment(pod(kind)).orElseThrow()));
     }
 
@@ -172,7 +172,7 @@ public final class ShopAtWork {
 
     /** The attestor's own render run is done. */
     void render() {
-        hand(attestor.desk(), RunKind.RENDER, new RunDesk.Delivery.Rendered(rendered(plan)));
+        hand(attestor.desk(), RunKind.RENDER, new RunApi.Delivery.Rendered(rendered(plan)));
     }
 
     /** A person's own git signs what was published, on what the branch points at now, and pushes it. */
@@ -257,18 +257,18 @@ public final class ShopAtWork {
 
     /** The apply pod says why its engine never started. */
     public void refuse(String why) {
-        hand(controller.desk(), RunKind.APPLY, new RunDesk.Delivery.Failed(why));
+        hand(controller.desk(), RunKind.APPLY, new RunApi.Delivery.Failed(why));
     }
 
     /** What the controller hands to the apply pod. */
-    public RunDesk.Assignment assignment() {
+    public RunApi.Assignment assignment() {
         return controller.desk().assignment(pod(RunKind.APPLY)).orElseThrow();
     }
 
     /** The same with another state and another plan. */
-    public RunDesk.Assignment assignment(Optional<byte[]> state, Optional<byte[]> plan) {
-        RunDesk.Assignment honest = assignment();
-        return new RunDesk.Assignment(
+    public RunApi.Assignment assignment(Optional<byte[]> state, Optional<byte[]> plan) {
+        RunApi.Assignment honest = assignment();
+        return new RunApi.Assignment(
                 honest.engine(),
                 honest.engineVersion(),
                 honest.engineSha256(),
@@ -284,28 +284,28 @@ public final class ShopAtWork {
     }
 
     /** {@link #POD} asks whether its engine may start. */
-    public ApplyGate.Opening open(RunDesk.Assignment assignment) {
+    public ApplyGate.Opening open(RunApi.Assignment assignment) {
         return open(with(world.ports().plans(), world.ports().custody()), assignment, () -> {});
     }
 
     /** @param claimed happens when the pod has the lock and the change stands at Applying */
-    public ApplyGate.Opening open(Ports ports, RunDesk.Assignment assignment, Runnable claimed) {
+    public ApplyGate.Opening open(Ports ports, RunApi.Assignment assignment, Runnable claimed) {
         return gate(ports, assignment, claimed).open(rendered(plan));
     }
 
     /** What a companion of {@link #POD} has when it was just started. */
-    public ApplyGate gate(Ports ports, RunDesk.Assignment assignment, Runnable claimed) {
+    public ApplyGate gate(Ports ports, RunApi.Assignment assignment, Runnable claimed) {
         return ShopGate.of(world, ports, assignment, claimed);
     }
 
     /** The world with these two, and with a clock that goes on, since a gate does not wait for ever. */
-    public Ports with(Plans plans, StateCustody custody) {
+    public Ports with(Plans plans, StateStore custody) {
         Instant began = Instant.now();
         InstantSource goesOn = () -> world.now.plus(Duration.between(began, Instant.now()));
         return with(plans, custody, goesOn.withZone(ZoneOffset.UTC));
     }
 
-    private Ports with(Plans plans, StateCustody custody, Clock clock) {
+    private Ports with(Plans plans, StateStore custody, Clock clock) {
         Ports ports = world.ports();
         return new Ports(
                 ports.settings(),
@@ -339,8 +339,8 @@ public final class ShopAtWork {
     }
 
     /** A run asks for its assignment and hands its product over. */
-    private void hand(RunDesk desk, RunKind kind, RunDesk.Delivery product) {
-        if (desk.assignment(pod(kind)).isEmpty() || desk.deliver(pod(kind), product) != RunDesk.Receipt.STORED) {
+    private void hand(RunApi desk, RunKind kind, RunApi.Delivery product) {
+        if (desk.assignment(pod(kind)).isEmpty() || desk.deliver(pod(kind), product) != RunApi.Receipt.STORED) {
             throw new IllegalStateException("no " + kind.word() + " run is wanted");
         }
     }
@@ -362,6 +362,6 @@ public final class ShopAtWork {
         long again;
         do {
             again = role.reconcile(change(), null).getScheduleDelay().orElseThrow();
-        } while (again == Cadence.AT_ONCE.toMillis());
+        } while (again == RequeueIntervals.AT_ONCE.toMillis());
     }
 }

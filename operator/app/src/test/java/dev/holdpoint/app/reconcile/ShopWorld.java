@@ -20,30 +20,30 @@ import dev.holdpoint.app.adapter.catalog.CatalogFiles;
 import dev.holdpoint.app.adapter.cel.CelRules;
 import dev.holdpoint.app.adapter.engine.EngineFormats;
 import dev.holdpoint.app.adapter.git.JGitRepository;
-import dev.holdpoint.app.adapter.kube.CanaryWords;
+import dev.holdpoint.app.adapter.kube.CanaryMessages;
+import dev.holdpoint.app.adapter.kube.KubeAdmissionHealth;
 import dev.holdpoint.app.adapter.kube.KubeGrants;
 import dev.holdpoint.app.adapter.kube.KubePlans;
 import dev.holdpoint.app.adapter.kube.KubeSettings;
-import dev.holdpoint.app.adapter.kube.KubeStateCustody;
-import dev.holdpoint.app.adapter.kube.KubeVigil;
+import dev.holdpoint.app.adapter.kube.KubeStateStore;
 import dev.holdpoint.app.adapter.ledger.GitLedgerReader;
 import dev.holdpoint.app.derive.Derivation;
 import dev.holdpoint.app.derive.PlanDerivation;
 import dev.holdpoint.app.derive.RoundDerivation;
+import dev.holdpoint.app.port.AdmissionHealth;
+import dev.holdpoint.app.port.Cipher;
 import dev.holdpoint.app.port.RefMove;
-import dev.holdpoint.app.port.Seal;
-import dev.holdpoint.app.port.StateCustody;
 import dev.holdpoint.app.port.StateHead;
-import dev.holdpoint.app.port.Vigil;
+import dev.holdpoint.app.port.StateStore;
 import dev.holdpoint.app.reconcile.runs.ScriptedRuns;
 import dev.holdpoint.app.reconcile.scene.ChangeBranch;
+import dev.holdpoint.app.reconcile.scene.ChangeContext;
+import dev.holdpoint.app.reconcile.scene.ChangeContextLoader;
 import dev.holdpoint.app.reconcile.scene.EditsOfChange;
 import dev.holdpoint.app.reconcile.scene.IntakeEdits;
-import dev.holdpoint.app.reconcile.scene.Scene;
-import dev.holdpoint.app.reconcile.scene.Scenery;
 import dev.holdpoint.app.scan.StaticScan;
 import dev.holdpoint.app.settings.CanonicalSettings;
-import dev.holdpoint.app.settings.SettingsCourt;
+import dev.holdpoint.app.settings.SettingsVerifier;
 import dev.holdpoint.app.shop.GitShop;
 import dev.holdpoint.app.shop.KubeServer;
 import dev.holdpoint.app.shop.Processes;
@@ -124,33 +124,33 @@ public final class ShopWorld implements AutoCloseable {
         KubeSettings settings = new KubeSettings(kube.client());
         ports = new Ports(
                 settings,
-                new SettingsCourt(settings, new CanonicalSettings(), shop.root()),
+                new SettingsVerifier(settings, new CanonicalSettings(), shop.root()),
                 any -> repository,
                 any -> ledger,
-                new KubePlans(kube.client(), Seal.NONE),
+                new KubePlans(kube.client(), Cipher.NONE),
                 new KubeGrants(kube.client()),
                 runs,
-                new KubeStateCustody(kube.client(), clock, Seal.NONE),
+                new KubeStateStore(kube.client(), clock, Cipher.NONE),
                 new RoundDerivation(derivation, StaticScan::of),
                 clock,
                 steady,
-                new KubeVigil(kube.client(), CLOCK));
-        says(new CanaryWords(List.of(), Optional.empty(), Shop.RELEASE));
+                new KubeAdmissionHealth(kube.client(), CLOCK));
+        says(new CanaryMessages(List.of(), Optional.empty(), Shop.RELEASE));
     }
 
     /** The canary looks and says this; until a test has it say something else, all is well. It is never late. */
-    public void says(CanaryWords canary) {
+    public void says(CanaryMessages canary) {
         canary.leave(kube.client(), CLOCK);
     }
 
     /** The same when this is what is wrong with the rules. */
     public void saysOfRules(String... troubles) {
-        says(new CanaryWords(List.of(troubles), Optional.empty(), Shop.RELEASE));
+        says(new CanaryMessages(List.of(troubles), Optional.empty(), Shop.RELEASE));
     }
 
     /** The same when another release is installed. */
-    public void saysInstalled(Vigil.Installed release) {
-        says(new CanaryWords(List.of(), Optional.empty(), release));
+    public void saysInstalled(AdmissionHealth.Installed release) {
+        says(new CanaryMessages(List.of(), Optional.empty(), release));
     }
 
     /** Happens before somebody reads what the canary said; what this does itself does not count. */
@@ -177,10 +177,10 @@ public final class ShopWorld implements AutoCloseable {
     }
 
     /** The operator's key is ada's: see the shop's repository. */
-    public Scene scene(InfrastructureChange change) {
-        return switch (new Scenery(ports).of(change)) {
-            case Scenery.Found.Set(var scene) -> scene;
-            case Scenery.Found.Missing missing -> throw new IllegalStateException(missing.why());
+    public ChangeContext scene(InfrastructureChange change) {
+        return switch (new ChangeContextLoader(ports).of(change)) {
+            case ChangeContextLoader.Found.Set(var scene) -> scene;
+            case ChangeContextLoader.Found.Missing missing -> throw new IllegalStateException(missing.why());
         };
     }
 
@@ -250,7 +250,7 @@ public final class ShopWorld implements AutoCloseable {
 
     /** Makes the branch of the change, as the controller does; returns its commit. */
     public String branch(InfrastructureChange change) {
-        Scene scene = scene(change);
+        ChangeContext scene = scene(change);
         return switch (branches().fresh(scene)) {
             case EditsOfChange.Building.Refused refused -> throw new IllegalStateException(refused.toString());
             case EditsOfChange.Building.Ready ready -> {
@@ -298,13 +298,13 @@ public final class ShopWorld implements AutoCloseable {
         StateHead head = StateHead.read(bytes).orElseThrow();
         StackState seen = ports.custody().find(Shop.STACK).orElseThrow();
         StackState held = ports.custody()
-                .claim(seen, new StateCustody.Claim("a-pod", 1, "agents/more-memory"))
+                .claim(seen, new StateStore.Claim("a-pod", 1, "agents/more-memory"))
                 .orElseThrow();
         StackState written = ports.custody()
                 .write(
                         held,
                         "a-pod",
-                        new StateCustody.NewState(bytes, head.lineage(), head.serial(), head.holdsManaged()))
+                        new StateStore.NewState(bytes, head.lineage(), head.serial(), head.holdsManaged()))
                 .orElseThrow();
         ports.custody().release(written, "a-pod", false);
     }

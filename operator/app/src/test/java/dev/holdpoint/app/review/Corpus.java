@@ -4,14 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdpoint.app.adapter.catalog.CatalogFiles;
 import dev.holdpoint.app.adapter.engine.PlanJson;
+import dev.holdpoint.app.derive.EffectivePolicies;
 import dev.holdpoint.app.derive.Quorums;
-import dev.holdpoint.app.derive.SettingsTerms;
 import dev.holdpoint.core.plan.Plan;
 import dev.holdpoint.core.plan.PlanReading;
 import dev.holdpoint.core.verdict.Verdict;
 import dev.holdpoint.core.verdict.catalog.Catalog;
 import dev.holdpoint.core.verdict.check.Checks;
-import dev.holdpoint.core.verdict.evidence.Case;
+import dev.holdpoint.core.verdict.evidence.CheckInput;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -75,19 +75,19 @@ public final class Corpus {
         }
     }
 
-    public static Dossier dossier(byte[] json, Optional<Subject> subject) {
+    public static ReviewModel dossier(byte[] json, Optional<Subject> subject) {
         return dossier(json, subject, CatalogFiles.load());
     }
 
-    static Dossier dossier(byte[] json, Optional<Subject> subject, Catalog catalog) {
+    static ReviewModel dossier(byte[] json, Optional<Subject> subject, Catalog catalog) {
         PlanReading reading = PlanJson.read(json);
         assertThat(reading).isInstanceOf(PlanReading.Sound.class);
         Plan plan = ((PlanReading.Sound) reading).plan();
-        Case seen = Case.of(plan, SettingsTerms.of(Optional.empty(), List.of(), Map.of(), catalog))
+        CheckInput seen = CheckInput.of(plan, EffectivePolicies.of(Optional.empty(), List.of(), Map.of(), catalog))
                 .after(List.of());
         Redactor redactor = Redactor.of(seen);
         Verdict verdict = redactor.verdict(Checks.judge(seen));
-        return new Dossier(
+        return new ReviewModel(
                 seen,
                 verdict,
                 Quorums.of(verdict.tier(), List.of()),
@@ -99,7 +99,7 @@ public final class Corpus {
     }
 
     /** In one line: whether it is refused, the tier, and each rule that spoke, in the order of the alphabet. */
-    public static String outcome(Dossier dossier) {
+    public static String outcome(ReviewModel dossier) {
         String kind = dossier.verdict() instanceof Verdict.Refused ? "refused" : "humans";
         return Stream.concat(
                         Stream.of(kind + " " + dossier.verdict().tier()),

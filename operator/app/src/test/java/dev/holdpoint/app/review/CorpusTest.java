@@ -53,7 +53,7 @@ class CorpusTest {
     @ParameterizedTest(name = "{0}")
     @CsvSource(textBlock = Corpus.OUTCOMES)
     void a_real_plan_gets_its_verdict(String file, String outcome) {
-        Dossier dossier = Corpus.dossier(Corpus.bytes(file + ".json"), Optional.empty());
+        ReviewModel dossier = Corpus.dossier(Corpus.bytes(file + ".json"), Optional.empty());
         assertThat(Corpus.outcome(dossier)).isEqualTo(outcome);
         assertThat(dossier.verdict().findings())
                 .as("a finding that is more than a note says what to do, and who")
@@ -82,7 +82,7 @@ class CorpusTest {
         "32-create-before-destroy, destroy, aws_instance.bastion",
     })
     void the_rule_names_the_thing(String file, String rule, String address) {
-        Dossier dossier = Corpus.dossier(Corpus.bytes(file + ".json"), Optional.empty());
+        ReviewModel dossier = Corpus.dossier(Corpus.bytes(file + ".json"), Optional.empty());
         assertThat(dossier.verdict().findings())
                 .filteredOn(finding -> finding.rule().equals(rule))
                 .extracting(Finding::address)

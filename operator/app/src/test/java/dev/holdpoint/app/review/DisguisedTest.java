@@ -10,9 +10,9 @@ import dev.holdpoint.core.scan.QuietChange;
 import dev.holdpoint.core.verdict.Finding;
 import dev.holdpoint.core.verdict.Severity;
 import dev.holdpoint.core.verdict.check.Checks;
-import dev.holdpoint.core.verdict.evidence.Case;
+import dev.holdpoint.core.verdict.evidence.CheckInput;
+import dev.holdpoint.core.verdict.evidence.EffectivePolicy;
 import dev.holdpoint.core.verdict.evidence.Guard;
-import dev.holdpoint.core.verdict.evidence.Terms;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,7 +30,7 @@ class DisguisedTest {
             Path.of(System.getProperty("holdpoint.root"), "operator/app/src/test/resources/plans/disguised");
 
     /** A plan with the tree that it was made of. */
-    static Case read(Path folder) throws IOException {
+    static CheckInput read(Path folder) throws IOException {
         List<TreeEntry> files = new ArrayList<>();
         try (Stream<Path> all = Files.walk(folder)) {
             for (Path file : all.filter(one -> one.toString().endsWith(".tf")).toList()) {
@@ -91,7 +91,7 @@ class DisguisedTest {
         """)
     void a_loss_is_refused_all_the_same(String folder, String address, String guarded, String rule, String trick)
             throws IOException {
-        Case plain = read(CASES.resolve(folder));
+        CheckInput plain = read(CASES.resolve(folder));
         List<Guard> guards =
                 guarded == null ? List.of() : List.of(new Guard("dear", List.of(guarded), List.of(), Set.of()));
         assertThat(Checks.judge(guarded(plain, guards)).findings())
@@ -103,7 +103,7 @@ class DisguisedTest {
 
     @Test
     void a_guard_on_a_type_holds_what_is_moved_out_of_it() throws IOException {
-        Case plain = read(CASES.resolve("two-moves"));
+        CheckInput plain = read(CASES.resolve("two-moves"));
         Guard buckets = new Guard("buckets", List.of(), List.of("aws_s3_bucket"), Set.of());
         assertThat(Checks.judge(guarded(plain, List.of(buckets))).findings())
                 .anyMatch(finding -> finding.rule().equals("guarded") && finding.severity() == Severity.REFUSE);
@@ -118,7 +118,7 @@ class DisguisedTest {
     })
     void an_object_is_not_written_anew_in_another_region(
             String region, String first, String then, String rule, boolean refused) {
-        Case plain = WrittenNamesTest.read("""
+        CheckInput plain = WrittenNamesTest.read("""
                 {"format_version": "1.2", "terraform_version": "1.11.4", "errored": false, "resource_changes": [
                  {"address": "aws_s3_object.x", "mode": "managed", "type": "aws_s3_object", "name": "x", "provider_name": "p",
                   "change": {"actions": ["%s", "%s"], "before": {"bucket": "b", "key": "k", "region": "eu-west-1"},
@@ -132,19 +132,19 @@ class DisguisedTest {
     /** From {@code null_resource} to {@code terraform_data}, which has another provider. */
     @Test
     void a_move_to_the_successor_of_a_type_is_no_disguise() throws IOException {
-        Case moved = read(CASES.resolve("honest-move"))
+        CheckInput moved = read(CASES.resolve("honest-move"))
                 .after(List.of(new QuietChange.Rebound("terraform_data.n", "null", "terraform", false)));
         assertThat(Checks.judge(moved).findings()).noneMatch(finding -> finding.severity() == Severity.REFUSE);
     }
 
-    private static Case guarded(Case plain, List<Guard> guards) {
-        return Case.of(
+    private static CheckInput guarded(CheckInput plain, List<Guard> guards) {
+        return CheckInput.of(
                 plain.plan(),
-                new Terms(
+                new EffectivePolicy(
                         true,
                         guards,
-                        Terms.MassDestroy.DEFAULT,
-                        Terms.Permits.NONE,
+                        EffectivePolicy.MassDestroy.DEFAULT,
+                        EffectivePolicy.Permits.NONE,
                         plain.terms().catalog()));
     }
 }

@@ -3,12 +3,12 @@ package dev.holdpoint.app.review;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdpoint.core.plan.RegisteredState;
-import dev.holdpoint.core.plan.Thing;
+import dev.holdpoint.core.plan.ResourceIdentity;
 import dev.holdpoint.core.verdict.Finding;
 import dev.holdpoint.core.verdict.Severity;
 import dev.holdpoint.core.verdict.check.Checks;
-import dev.holdpoint.core.verdict.evidence.Case;
-import dev.holdpoint.core.verdict.evidence.Registered;
+import dev.holdpoint.core.verdict.evidence.CheckInput;
+import dev.holdpoint.core.verdict.evidence.StateFacts;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,7 +23,7 @@ class JoinedGroupsTest {
     private static final String BOTH = "[aws_security_group.new.id, aws_security_group.other.id]";
 
     /** The database is in {@code sg-db}; {@code sg-web} lets everybody in, as it always did. */
-    private static Case plan(String actions, String id, String more) {
+    private static CheckInput plan(String actions, String id, String more) {
         return WrittenNamesTest.read(json(actions, id, more));
     }
 
@@ -46,20 +46,20 @@ class JoinedGroupsTest {
                 .replace("LIST", LIST);
     }
 
-    private static Case registered(Case seen, String id) {
+    private static CheckInput registered(CheckInput seen, String id) {
         String address = "aws_security_group.other";
-        Map<String, Thing> things = Map.of(address, new Thing("aws_security_group", id, ""));
+        Map<String, ResourceIdentity> things = Map.of(address, new ResourceIdentity("aws_security_group", id, ""));
         RegisteredState state = new RegisteredState("ours", 1, Set.of(address), things, Map.of(), Set.of());
-        return seen.on(new Registered.At(state, true), Optional.empty());
+        return seen.on(new StateFacts.At(state, true), Optional.empty());
     }
 
-    private static List<Finding> exposures(Case seen) {
+    private static List<Finding> exposures(CheckInput seen) {
         return Checks.judge(seen).findings().stream()
                 .filter(finding -> finding.rule().equals("network-exposure"))
                 .toList();
     }
 
-    private static List<Finding> exposures(Case seen, String expression) {
+    private static List<Finding> exposures(CheckInput seen, String expression) {
         return exposures(WrittenNamesTest.written(seen, "aws_db_instance", LIST, expression));
     }
 
@@ -97,7 +97,7 @@ class JoinedGroupsTest {
 
     @Test
     void a_new_replica_may_join_the_new_group_alone() {
-        Case replica = WrittenNamesTest.read(json("[\"update\"]", "sg-db", "")
+        CheckInput replica = WrittenNamesTest.read(json("[\"update\"]", "sg-db", "")
                 .replace(
                         "[\"update\"], \"before\": {\"" + LIST + "\": [\"sg-db\"]}, \"after\": {}",
                         "[\"create\"], \"before\": null, \"after\": {\"replicate_source_db\": \"orders\"}"));
@@ -111,7 +111,7 @@ class JoinedGroupsTest {
 
     @Test
     void a_group_that_moved_is_not_the_one_that_stood_at_its_address() {
-        Case moved = plan("[\"no-op\"]", "sg-web", "\"previous_address\": \"aws_security_group.web\",");
+        CheckInput moved = plan("[\"no-op\"]", "sg-web", "\"previous_address\": \"aws_security_group.web\",");
         assertAsked(exposures(registered(moved, "sg-db"), BOTH), true);
     }
 

@@ -4,15 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdpoint.app.adapter.catalog.CatalogFiles;
 import dev.holdpoint.app.adapter.engine.PlanJson;
-import dev.holdpoint.app.fuzz.Patience;
+import dev.holdpoint.app.fuzz.TimeLimit;
 import dev.holdpoint.core.plan.PlanReading;
 import dev.holdpoint.core.verdict.Finding;
 import dev.holdpoint.core.verdict.Severity;
 import dev.holdpoint.core.verdict.catalog.Holds;
 import dev.holdpoint.core.verdict.check.Checks;
-import dev.holdpoint.core.verdict.evidence.Case;
+import dev.holdpoint.core.verdict.evidence.CheckInput;
+import dev.holdpoint.core.verdict.evidence.EffectivePolicy;
 import dev.holdpoint.core.verdict.evidence.Guard;
-import dev.holdpoint.core.verdict.evidence.Terms;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
@@ -37,11 +37,16 @@ class LossRulesTest {
     }
 
     private static List<Finding> judged(byte[] json, List<Guard> guards) {
-        Terms terms = new Terms(true, guards, new Terms.MassDestroy(9, 100), Terms.Permits.NONE, CatalogFiles.load());
+        EffectivePolicy terms = new EffectivePolicy(
+                true,
+                guards,
+                new EffectivePolicy.MassDestroy(9, 100),
+                EffectivePolicy.Permits.NONE,
+                CatalogFiles.load());
         if (!(PlanJson.read(json) instanceof PlanReading.Sound(var plan))) {
             throw new AssertionError("not a plan");
         }
-        return Checks.judge(Case.of(plan, terms)).findings().stream()
+        return Checks.judge(CheckInput.of(plan, terms)).findings().stream()
                 .filter(finding -> finding.severity() != Severity.NOTE)
                 .toList();
     }
@@ -124,7 +129,7 @@ class LossRulesTest {
                 {"format_version": "1.2", "terraform_version": "1.11.4", "errored": false, "resource_changes": [
                  {"address": "terraform_data.x", "mode": "managed", "type": "terraform_data", "name": "x",
                   "change": {"actions": ["update"], "before": {"input": [%s]}, "after": {"input": [%s]}}}]}""".formatted(numbers(0), numbers(100_000));
-        assertThat(Patience.within(() -> rules(json.getBytes(StandardCharsets.UTF_8), List.of())))
+        assertThat(TimeLimit.within(() -> rules(json.getBytes(StandardCharsets.UTF_8), List.of())))
                 .isEmpty();
     }
 

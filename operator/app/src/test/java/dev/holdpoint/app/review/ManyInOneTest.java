@@ -8,8 +8,8 @@ import dev.holdpoint.app.adapter.engine.PlanJson;
 import dev.holdpoint.core.plan.PlanReading;
 import dev.holdpoint.core.verdict.Severity;
 import dev.holdpoint.core.verdict.check.Checks;
-import dev.holdpoint.core.verdict.evidence.Case;
-import dev.holdpoint.core.verdict.evidence.Terms;
+import dev.holdpoint.core.verdict.evidence.CheckInput;
+import dev.holdpoint.core.verdict.evidence.EffectivePolicy;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.function.IntFunction;
@@ -30,8 +30,8 @@ class ManyInOneTest {
     private static final int STATEMENTS = 10_000;
     private static final int WORDS = 60_000;
 
-    private static final Terms TERMS =
-            new Terms(true, List.of(), Terms.MassDestroy.DEFAULT, Terms.Permits.NONE, CatalogFiles.load());
+    private static final EffectivePolicy TERMS = new EffectivePolicy(
+            true, List.of(), EffectivePolicy.MassDestroy.DEFAULT, EffectivePolicy.Permits.NONE, CatalogFiles.load());
 
     private static String many(int count, IntFunction<String> one) {
         return IntStream.range(0, count).mapToObj(one).collect(Collectors.joining(",", "[", "]"));
@@ -50,7 +50,7 @@ class ManyInOneTest {
         if (!(PlanJson.read(json.getBytes(StandardCharsets.UTF_8)) instanceof PlanReading.Sound(var plan))) {
             throw new AssertionError("not a plan");
         }
-        return Checks.judge(Case.of(plan, TERMS)).findings().stream()
+        return Checks.judge(CheckInput.of(plan, TERMS)).findings().stream()
                 .filter(finding -> finding.rule().equals(rule) && finding.severity() != Severity.NOTE)
                 .map(finding -> finding.saw())
                 .toList();

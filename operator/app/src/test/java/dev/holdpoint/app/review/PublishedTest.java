@@ -6,8 +6,8 @@ import dev.holdpoint.app.adapter.catalog.CatalogFiles;
 import dev.holdpoint.app.adapter.engine.PlanJson;
 import dev.holdpoint.core.plan.PlanReading;
 import dev.holdpoint.core.verdict.check.Checks;
-import dev.holdpoint.core.verdict.evidence.Case;
-import dev.holdpoint.core.verdict.evidence.Terms;
+import dev.holdpoint.core.verdict.evidence.CheckInput;
+import dev.holdpoint.core.verdict.evidence.EffectivePolicy;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -15,8 +15,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** A password that a secret holds, and where else it comes to stand. */
 class PublishedTest {
-    private static final Terms TERMS =
-            new Terms(true, List.of(), Terms.MassDestroy.DEFAULT, Terms.Permits.NONE, CatalogFiles.load());
+    private static final EffectivePolicy TERMS = new EffectivePolicy(
+            true, List.of(), EffectivePolicy.MassDestroy.DEFAULT, EffectivePolicy.Permits.NONE, CatalogFiles.load());
 
     private static String change(String type, String before, String after, String sensitive) {
         return """
@@ -159,7 +159,7 @@ class PublishedTest {
         if (!(PlanJson.read(json.getBytes(StandardCharsets.UTF_8)) instanceof PlanReading.Sound(var plan))) {
             throw new AssertionError("not a plan: " + json);
         }
-        return Checks.judge(Case.of(plan, TERMS)).findings().stream()
+        return Checks.judge(CheckInput.of(plan, TERMS)).findings().stream()
                 .filter(finding -> finding.rule().equals("secret-published"))
                 .map(finding -> finding.severity().word())
                 .toList();

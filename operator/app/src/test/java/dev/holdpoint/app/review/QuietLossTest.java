@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.holdpoint.core.verdict.Finding;
 import dev.holdpoint.core.verdict.Severity;
 import dev.holdpoint.core.verdict.check.Checks;
-import dev.holdpoint.core.verdict.evidence.Case;
+import dev.holdpoint.core.verdict.evidence.CheckInput;
+import dev.holdpoint.core.verdict.evidence.EffectivePolicy;
 import dev.holdpoint.core.verdict.evidence.Guard;
-import dev.holdpoint.core.verdict.evidence.Terms;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Updates that look like any other, and lose data or let somebody in. Real plans of them are in {@link RealProvidersTest}. */
 class QuietLossTest {
-    private static Case real(String folder) throws IOException {
+    private static CheckInput real(String folder) throws IOException {
         return DisguisedTest.read(Path.of(
                 System.getProperty("holdpoint.root"), "operator/app/src/test/resources/plans/providers", folder));
     }
@@ -32,14 +32,14 @@ class QuietLossTest {
     })
     void a_guard_holds_the_volumes_and_columns_of_its_thing(String folder, String address, boolean refused)
             throws IOException {
-        Case seen = real(folder);
-        Terms guarded = new Terms(
+        CheckInput seen = real(folder);
+        EffectivePolicy guarded = new EffectivePolicy(
                 true,
                 List.of(new Guard("dear", List.of(address), List.of(), Set.of())),
-                Terms.MassDestroy.DEFAULT,
-                Terms.Permits.NONE,
+                EffectivePolicy.MassDestroy.DEFAULT,
+                EffectivePolicy.Permits.NONE,
                 seen.terms().catalog());
-        assertThat(Checks.judge(Case.of(seen.plan(), guarded)).findings().stream()
+        assertThat(Checks.judge(CheckInput.of(seen.plan(), guarded)).findings().stream()
                         .filter(finding -> finding.rule().equals("guarded") && finding.severity() == Severity.REFUSE)
                         .map(Finding::saw)
                         .toList())
@@ -51,7 +51,7 @@ class QuietLossTest {
 
     @Test
     void the_notes_of_a_chart_are_not_among_what_is_shown() throws IOException {
-        Case seen = real("kubernetes-quiet");
+        CheckInput seen = real("kubernetes-quiet");
         assertThat(seen.plan().actions().toString()).contains("plum orchard");
         assertThat(seen.weighed().toString()).doesNotContain("plum orchard");
     }

@@ -9,8 +9,8 @@ import dev.holdpoint.core.verdict.Finding;
 import dev.holdpoint.core.verdict.Severity;
 import dev.holdpoint.core.verdict.catalog.Catalog;
 import dev.holdpoint.core.verdict.check.Checks;
-import dev.holdpoint.core.verdict.evidence.Case;
-import dev.holdpoint.core.verdict.evidence.Terms;
+import dev.holdpoint.core.verdict.evidence.CheckInput;
+import dev.holdpoint.core.verdict.evidence.EffectivePolicy;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -21,8 +21,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Who can reach a thing, who may do what, and what acts later: by the built-in catalog, as the engines write their plans. */
 class ReachRulesTest {
     private static final Catalog CATALOG = CatalogFiles.load();
-    private static final Terms TERMS =
-            new Terms(true, List.of(), Terms.MassDestroy.DEFAULT, Terms.Permits.NONE, CATALOG);
+    private static final EffectivePolicy TERMS = new EffectivePolicy(
+            true, List.of(), EffectivePolicy.MassDestroy.DEFAULT, EffectivePolicy.Permits.NONE, CATALOG);
 
     static List<String> found(String type, String before, String after, String unknown, String configured) {
         String actions = before.equals("null") ? "[\"create\"]" : "[\"update\"]";
@@ -40,7 +40,7 @@ class ReachRulesTest {
         if (!(PlanJson.read(json.getBytes(StandardCharsets.UTF_8)) instanceof PlanReading.Sound(var plan))) {
             throw new AssertionError("not a plan: " + json);
         }
-        return Checks.judge(Case.of(plan, TERMS)).findings().stream()
+        return Checks.judge(CheckInput.of(plan, TERMS)).findings().stream()
                 .filter(finding -> finding.severity() != Severity.NOTE)
                 // None of these plans has a state, which is another rule's business.
                 .filter(finding -> !finding.rule().equals("state-lost"))

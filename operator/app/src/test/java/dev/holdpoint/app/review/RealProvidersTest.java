@@ -7,7 +7,7 @@ import dev.holdpoint.core.verdict.Finding;
 import dev.holdpoint.core.verdict.Severity;
 import dev.holdpoint.core.verdict.Tier;
 import dev.holdpoint.core.verdict.check.Checks;
-import dev.holdpoint.core.verdict.evidence.Case;
+import dev.holdpoint.core.verdict.evidence.CheckInput;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -30,7 +30,7 @@ class RealProvidersTest {
     @CsvFileSource(resources = "/plans/providers/expected.txt", delimiter = '|')
     void it_is_judged_by_what_it_does(String folder, String address, String rule, String severity, String what)
             throws IOException {
-        Case seen = DisguisedTest.read(CASES.resolve(folder));
+        CheckInput seen = DisguisedTest.read(CASES.resolve(folder));
         assertThat(seen.plan().actions()).extracting(PlannedAction::address).contains(address);
         List<Finding> grave = JUDGED
                 .computeIfAbsent(folder, any -> Checks.judge(seen).findings())

@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
-import dev.holdpoint.core.plan.Counts;
+import dev.holdpoint.core.plan.EffectCounts;
 import dev.holdpoint.core.verdict.Finding;
 import java.io.IOException;
 import java.net.URLEncoder;
@@ -106,7 +106,7 @@ class RedactionTest {
                  {"address": "ADDRESS", "mode": "managed", "type": "aws_db_instance", "name": "x",
                   "change": {"actions": ["delete"], "before": {"username": "postgres", "env": "production", "x": "see postgres"},
                    "after": null, "before_sensitive": {"username": true, "env": true}}}]}""".replace("ADDRESS", address);
-        Dossier dossier = Corpus.dossier(plan.getBytes(StandardCharsets.UTF_8), Optional.empty());
+        ReviewModel dossier = Corpus.dossier(plan.getBytes(StandardCharsets.UTF_8), Optional.empty());
         assertThat(dossier.verdict().findings()).extracting(Finding::address).contains(address);
         assertThat(dossier.redactor().sentence("In the same plan " + address + " (postgres) goes."))
                 .isEqualTo("In the same plan " + address + " ((sensitive)) goes.");
@@ -240,10 +240,10 @@ class RedactionTest {
     }
 
     private static String everythingThatLeaves(byte[] plan) {
-        Dossier dossier = Corpus.dossier(plan, Optional.empty());
+        ReviewModel dossier = Corpus.dossier(plan, Optional.empty());
         return Review.of(dossier)
                 + new String(PlanSummary.of(dossier), StandardCharsets.UTF_8)
-                + VerdictJson.of(dossier.verdict(), dossier.quorum(), Counts.of(dossier.plan()))
+                + VerdictJson.of(dossier.verdict(), dossier.quorum(), EffectCounts.of(dossier.plan()))
                 + SarifJson.of(dossier.verdict(), "plan.json", "1")
                 // Status, events and log lines are made of these.
                 + dossier.verdict().findings();

@@ -10,8 +10,8 @@ import dev.holdpoint.core.verdict.Severity;
 import dev.holdpoint.core.verdict.Tier;
 import dev.holdpoint.core.verdict.Verdict;
 import dev.holdpoint.core.verdict.check.Checks;
-import dev.holdpoint.core.verdict.evidence.Case;
-import dev.holdpoint.core.verdict.evidence.Terms;
+import dev.holdpoint.core.verdict.evidence.CheckInput;
+import dev.holdpoint.core.verdict.evidence.EffectivePolicy;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,8 +23,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** What is retired or made anew every week in production must be something that people can approve; and nothing beside it. */
 class RetiredTest {
-    private static final Terms TERMS =
-            new Terms(true, List.of(), Terms.MassDestroy.DEFAULT, Terms.Permits.NONE, CatalogFiles.load());
+    private static final EffectivePolicy TERMS = new EffectivePolicy(
+            true, List.of(), EffectivePolicy.MassDestroy.DEFAULT, EffectivePolicy.Permits.NONE, CatalogFiles.load());
     private static final String BALANCER = "arn:aws:elasticloadbalancing:eu-west-1:1:loadbalancer/app/old/50dc";
 
     private final List<String> changes = new ArrayList<>(IntStream.range(0, 50)
@@ -64,7 +64,7 @@ class RetiredTest {
         if (!(PlanJson.read(json.getBytes(StandardCharsets.UTF_8)) instanceof PlanReading.Sound(var plan))) {
             throw new AssertionError("not a plan: " + json);
         }
-        return Checks.judge(Case.of(plan, TERMS));
+        return Checks.judge(CheckInput.of(plan, TERMS));
     }
 
     private String refused() {

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ReviewLayoutTest {
     private static final Subject SUBJECT = new Subject("agents", "x", 1, "t", "r", "bot", "holdpoint/agents/x");
 
-    private static Dossier dossier(String type, String change, Subject subject) {
+    private static ReviewModel dossier(String type, String change, Subject subject) {
         String plan = """
                 {"format_version": "1.2", "terraform_version": "1.11.4", "errored": false, "resource_changes": [
                  {"address": "%s.a", "mode": "managed", "type": "%s", "name": "a", "change": %s}]}""".formatted(type, type, change);
@@ -36,7 +36,7 @@ class ReviewLayoutTest {
             open `to @ada                    | open `to @ada`
             """)
     void anything_but_plain_words_becomes_code(String text, String markdown) {
-        assertThat(SafeText.words(text, 200)).isEqualTo(markdown);
+        assertThat(MarkdownText.words(text, 200)).isEqualTo(markdown);
     }
 
     @Test
@@ -119,7 +119,7 @@ class ReviewLayoutTest {
 
     @Test
     void a_secret_that_equals_one_of_our_words_is_masked_as_a_value_only() {
-        Dossier dossier = dossier("aws_s3_bucket", """
+        ReviewModel dossier = dossier("aws_s3_bucket", """
                 {"actions": ["update"], "importing": {"id": "a"}, "before_sensitive": {"x": true}, "after_sensitive": {"x": true},
                  "before": {"x": "imported", "tags": {"imported": "a", "b": "c"}},
                  "after": {"x": "imported", "tags": {"b": "imported"}}}""", SUBJECT);

@@ -92,7 +92,7 @@ class TextChangeTest {
                    "before": {"yaml_body": "a: 1\\nMORE", "yaml_body_parsed": "b: 1\\nMORE"},
                    "after": {"yaml_body": "a: 2\\nMORE", "yaml_body_parsed": "b: 2\\nMORE"}}}]}
                 """.replace("MORE", comment);
-        Dossier dossier = Corpus.dossier(plan.getBytes(StandardCharsets.UTF_8), Optional.empty(), catalog);
+        ReviewModel dossier = Corpus.dossier(plan.getBytes(StandardCharsets.UTF_8), Optional.empty(), catalog);
         assertThat(Review.of(dossier)).contains("as the verdict reads it = 1 -> 2");
         assertThat(PlanSummary.of(dossier)).isNotEmpty();
         assertThat(read).filteredOn(text -> text.length() > 300).hasSize(6).doesNotHaveDuplicates();

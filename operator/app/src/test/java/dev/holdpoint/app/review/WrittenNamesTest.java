@@ -11,8 +11,8 @@ import dev.holdpoint.core.change.TreeEntry;
 import dev.holdpoint.core.plan.PlanReading;
 import dev.holdpoint.core.verdict.Severity;
 import dev.holdpoint.core.verdict.check.Checks;
-import dev.holdpoint.core.verdict.evidence.Case;
-import dev.holdpoint.core.verdict.evidence.Terms;
+import dev.holdpoint.core.verdict.evidence.CheckInput;
+import dev.holdpoint.core.verdict.evidence.EffectivePolicy;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -22,13 +22,13 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** A value that is known only after apply is what the configuration makes of it, and plans show only of what. */
 class WrittenNamesTest {
-    private static final Terms TERMS =
-            new Terms(true, List.of(), Terms.MassDestroy.DEFAULT, Terms.Permits.NONE, CatalogFiles.load());
+    private static final EffectivePolicy TERMS = new EffectivePolicy(
+            true, List.of(), EffectivePolicy.MassDestroy.DEFAULT, EffectivePolicy.Permits.NONE, CatalogFiles.load());
 
     private static final String POLICY = """
             {"Statement": {"Effect": "Allow", "Action": "sqs:SendMessage", "Resource": "arn:aws:sqs:a:1:q"}}""";
 
-    private static Case made(String type, String attribute, String value, String of, String ofAttributes) {
+    private static CheckInput made(String type, String attribute, String value, String of, String ofAttributes) {
         return read(json(type, attribute, value, of, ofAttributes));
     }
 
@@ -52,14 +52,14 @@ class WrittenNamesTest {
                 .replace("NAME", attribute);
     }
 
-    static Case read(String json) {
+    static CheckInput read(String json) {
         if (!(PlanJson.read(json.getBytes(StandardCharsets.UTF_8)) instanceof PlanReading.Sound(var plan))) {
             throw new AssertionError("not a plan: " + json);
         }
-        return Case.of(plan, TERMS).after(List.of());
+        return CheckInput.of(plan, TERMS).after(List.of());
     }
 
-    static Case written(Case seen, String type, String attribute, String expression) {
+    static CheckInput written(CheckInput seen, String type, String attribute, String expression) {
         String main = "resource \"" + type + "\" \"x\" {\n  " + attribute + " = " + expression + "\n}\n";
         List<TreeEntry> files =
                 List.of(new TreeEntry("main.tf", TreeEntry.REGULAR, main.getBytes(StandardCharsets.UTF_8)));
@@ -69,7 +69,7 @@ class WrittenNamesTest {
         return seen.written(StaticScan.source(tree, new StackSpec()));
     }
 
-    private static List<String> asked(Case seen) {
+    private static List<String> asked(CheckInput seen) {
         return Checks.judge(seen).findings().stream()
                 .filter(finding -> finding.severity() != Severity.NOTE)
                 // None of these plans has a state, which is another rule's business.
@@ -85,7 +85,7 @@ class WrittenNamesTest {
         aws_iam_policy.new.description | identity-widened: `policy_arn` becomes known only after apply.
         """)
     void a_policy_that_is_attached_is_the_one_that_was_read(String expression, String finding) {
-        Case seen = made(
+        CheckInput seen = made(
                 "aws_iam_role_policy_attachment",
                 "policy_arn",
                 "",
@@ -103,7 +103,7 @@ class WrittenNamesTest {
         """)
     void one_more_instance_may_be_given_to_somebody_but_not_the_old_one_beside_it(String expression, int findings) {
         String policy = "{\"policy\": \"" + POLICY.replace("\"", "\\\"") + "\"}";
-        Case seen = read(json("aws_iam_role_policy_attachment", "policy_arn", "", "aws_iam_policy", policy)
+        CheckInput seen = read(json("aws_iam_role_policy_attachment", "policy_arn", "", "aws_iam_policy", policy)
                 .replace("\"address\": \"aws_iam_policy.new\"", "\"address\": \"aws_iam_policy.new[1]\"")
                 .replace(
                         "\"configuration\"",
@@ -120,7 +120,7 @@ class WrittenNamesTest {
     @CsvSource({"region, here, 0", "region, there, 1", "project, here, 0", "project, there, 1"})
     void a_namesake_in_another_place_is_another_thing(String place, String value, int findings) {
         String type = "aws_ecr_lifecycle_policy";
-        Case seen = read(json(
+        CheckInput seen = read(json(
                         type,
                         "repository",
                         "orders",
@@ -135,7 +135,7 @@ class WrittenNamesTest {
     @CsvSource({"aws_subnet, true", "aws_default_subnet, false", "aws_default_vpc, false"})
     void what_is_made_by_taking_it_over_is_not_new(String of, boolean isNew) {
         String type = "aws_route_table_association";
-        Case seen = written(made(type, "subnet_id", "", of, "{}"), type, "subnet_id", of + ".new.id");
+        CheckInput seen = written(made(type, "subnet_id", "", of, "{}"), type, "subnet_id", of + ".new.id");
         assertThat(seen.made().newAt(of + ".new").isPresent()).isEqualTo(isNew);
     }
 
@@ -164,7 +164,7 @@ class WrittenNamesTest {
         String powerful =
                 "{\"policy\": \"" + POLICY.replace("sqs:SendMessage", "*").replace("\"", "\\\"") + "\"}";
         String json = json("aws_iam_role_policy_attachment", "policy_arn", "", "aws_iam_policy", powerful);
-        Case replaced = read(json.replaceFirst(
+        CheckInput replaced = read(json.replaceFirst(
                 "\\[\"create\"], \"before\": null",
                 Matcher.quoteReplacement("[\"create\", \"delete\"], \"before\": " + powerful)));
         assertThat(asked(written(replaced, "aws_iam_role_policy_attachment", "policy_arn", "aws_iam_policy.new.arn")))
@@ -174,7 +174,7 @@ class WrittenNamesTest {
     @Test
     void a_harmless_new_policy_may_be_given_to_somebody() {
         String policy = "{\"policy\": \"" + POLICY.replace("\"", "\\\"") + "\"}";
-        Case seen = made("aws_iam_policy_attachment", "policy_arn", "", "aws_iam_policy", policy);
+        CheckInput seen = made("aws_iam_policy_attachment", "policy_arn", "", "aws_iam_policy", policy);
         assertThat(asked(written(seen, "aws_iam_policy_attachment", "policy_arn", "aws_iam_policy.new.arn")))
                 .isEmpty();
     }
@@ -183,7 +183,7 @@ class WrittenNamesTest {
     @Test
     void a_registry_is_the_new_one_only_where_it_is_named_as_that() {
         String type = "aws_ecr_lifecycle_policy";
-        Case seen = made(type, "repository", "orders", "aws_ecr_repository", "{\"name\": \"orders\"}");
+        CheckInput seen = made(type, "repository", "orders", "aws_ecr_repository", "{\"name\": \"orders\"}");
         assertThat(asked(written(seen, type, "repository", "aws_ecr_repository.new.name")))
                 .isEmpty();
         assertThat(asked(written(seen, type, "repository", "\"orders\""))).hasSize(1);
@@ -195,7 +195,7 @@ class WrittenNamesTest {
         replace(aws_s3_bucket.new.id, "/.+/", "orders") | true
         """)
     void an_expiry_for_a_bucket_that_was_there_is_asked_about(String expression, boolean asked) {
-        Case seen = made("aws_s3_bucket_lifecycle_configuration", "bucket", "", "aws_s3_bucket", "{}");
+        CheckInput seen = made("aws_s3_bucket_lifecycle_configuration", "bucket", "", "aws_s3_bucket", "{}");
         assertThat(asked(seen)).as("without the tree").isEmpty();
         assertThat(asked(written(seen, "aws_s3_bucket_lifecycle_configuration", "bucket", expression)))
                 .hasSize(asked ? 1 : 0)

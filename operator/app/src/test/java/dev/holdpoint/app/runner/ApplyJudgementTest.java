@@ -3,7 +3,7 @@ package dev.holdpoint.app.runner;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdpoint.app.port.EngineReport;
-import dev.holdpoint.app.port.RunDesk.Diagnostic;
+import dev.holdpoint.app.port.RunApi.Diagnostic;
 import dev.holdpoint.app.runner.ApplyJudgement.LeftBehind;
 import dev.holdpoint.app.runner.ApplyJudgement.Seen;
 import dev.holdpoint.core.apply.ApplyOutcome;
@@ -104,9 +104,9 @@ class ApplyJudgementTest {
 
     @Test
     void a_failed_init_is_nothing_done_and_lost_events_are_unknown() {
-        assertThat(ApplyJudgement.judge(Ended.by("init", 1), Optional.empty(), UNMOVED))
+        assertThat(ApplyJudgement.judge(WrapperResult.by("init", 1), Optional.empty(), UNMOVED))
                 .isInstanceOf(NothingDone.class);
-        assertThat(ApplyJudgement.judge(Ended.by("apply", 0), Optional.empty(), MOVED))
+        assertThat(ApplyJudgement.judge(WrapperResult.by("apply", 0), Optional.empty(), MOVED))
                 .isInstanceOf(Unknown.class);
     }
 
@@ -174,7 +174,7 @@ class ApplyJudgementTest {
     }
 
     private static ApplyOutcome judge(int code, EngineReport report, Seen seen) {
-        return ApplyJudgement.judge(Ended.by("apply", code), Optional.of(report), seen);
+        return ApplyJudgement.judge(WrapperResult.by("apply", code), Optional.of(report), seen);
     }
 
     private static EngineReport report(List<String> started, List<String> undone, List<String> unended) {

@@ -2,7 +2,7 @@ package dev.holdpoint.app.runner;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdpoint.app.port.StateCustody;
+import dev.holdpoint.app.port.StateStore;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -30,7 +30,7 @@ class LoopbackServerTest {
 
     @BeforeEach
     void serve() throws IOException, InterruptedException {
-        StateShelf shelf = new StateShelf() {
+        RunStateStore shelf = new RunStateStore() {
             @Override
             public Optional<byte[]> state() {
                 return Optional.empty();
@@ -90,14 +90,14 @@ class LoopbackServerTest {
 
     @Test
     void a_state_at_the_limit_is_taken() throws Exception {
-        assertThat(post(StateCustody.MAX_STATE, "run:pw").statusCode()).isEqualTo(200);
-        assertThat(stored).hasSize(StateCustody.MAX_STATE);
+        assertThat(post(StateStore.MAX_STATE, "run:pw").statusCode()).isEqualTo(200);
+        assertThat(stored).hasSize(StateStore.MAX_STATE);
     }
 
     @Test
     void a_state_over_the_limit_is_answered_with_the_limit_however_far_over_it_is() throws Exception {
         for (int over : new int[] {1, 40 << 20}) {
-            HttpResponse<String> answer = post(StateCustody.MAX_STATE + over, "run:pw");
+            HttpResponse<String> answer = post(StateStore.MAX_STATE + over, "run:pw");
             assertThat(answer.statusCode()).isEqualTo(413);
             assertThat(answer.body()).contains("a state may have at most 67108864 bytes");
         }
@@ -107,6 +107,6 @@ class LoopbackServerTest {
 
     @Test
     void who_is_not_the_engine_hears_nothing_of_limits() throws Exception {
-        assertThat(post(StateCustody.MAX_STATE + 1, "run:guessed").statusCode()).isEqualTo(401);
+        assertThat(post(StateStore.MAX_STATE + 1, "run:guessed").statusCode()).isEqualTo(401);
     }
 }

@@ -23,7 +23,7 @@ class MirrorTest {
         RunPaths paths = new RunPaths(root);
         Path folder = Files.createDirectories(paths.work().resolve("stack"));
         Files.writeString(
-                folder.resolve(Workplace.LOCK),
+                folder.resolve(WorkDir.LOCK),
                 new ProviderLock(List.of(new ProviderLock.Entry(ADDRESS, "5.100.0", h1))).text());
         return new Mirror(paths, folder);
     }
@@ -66,6 +66,8 @@ class MirrorTest {
         mirror.lay();
         String longest = mirror.otherPackage().orElseThrow() + "x".repeat(253 - ADDRESS.length());
 
-        assertThat(Ended.decode(Ended.stalled("init", longest).encode()).text()).isEqualTo(longest);
+        assertThat(WrapperResult.decode(WrapperResult.stalled("init", longest).encode())
+                        .text())
+                .isEqualTo(longest);
     }
 }

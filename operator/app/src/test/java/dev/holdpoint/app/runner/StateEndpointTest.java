@@ -2,7 +2,7 @@ package dev.holdpoint.app.runner;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdpoint.app.port.StateCustody;
+import dev.holdpoint.app.port.StateStore;
 import dev.holdpoint.app.port.Unavailable;
 import dev.holdpoint.app.runner.StateEndpoint.Answer;
 import dev.holdpoint.app.runner.StateEndpoint.Request;
@@ -145,7 +145,7 @@ class StateEndpointTest {
     @Test
     void the_largest_state_is_stored_and_one_byte_more_is_refused_before_anything_of_it_is_kept() {
         locked();
-        String largest = padded(StateCustody.MAX_STATE);
+        String largest = padded(StateStore.MAX_STATE);
 
         Answer answer = endpoint.answer(request("POST", "ID=one", largest + " "));
 
@@ -240,7 +240,7 @@ class StateEndpointTest {
     }
 
     private StateEndpoint endpoint(boolean writable) {
-        StateShelf shelf = new StateShelf() {
+        RunStateStore shelf = new RunStateStore() {
             @Override
             public Optional<byte[]> state() {
                 return registered;

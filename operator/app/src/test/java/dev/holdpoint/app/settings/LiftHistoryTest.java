@@ -8,7 +8,7 @@ import dev.holdpoint.api.DeletionGuard;
 import dev.holdpoint.api.GuardLift;
 import dev.holdpoint.app.derive.Lift;
 import dev.holdpoint.app.shop.Shop;
-import dev.holdpoint.core.approval.Template;
+import dev.holdpoint.core.approval.ApprovalStatement;
 import dev.holdpoint.core.verdict.Tier;
 import dev.holdpoint.core.verdict.evidence.TestedBackup;
 import java.nio.file.Path;
@@ -89,16 +89,16 @@ class LiftHistoryTest {
                         Optional.of(new TestedBackup(backup.copy, HourlyLedger.hour(0), HourlyLedger.hour(1)))));
     }
 
-    private static Template template(Template one, String uid, Tier tier, int deletes) {
-        Template.Subject was = one.subject();
-        return new Template(
-                new Template.Subject(
+    private static ApprovalStatement template(ApprovalStatement one, String uid, Tier tier, int deletes) {
+        ApprovalStatement.Subject was = one.subject();
+        return new ApprovalStatement(
+                new ApprovalStatement.Subject(
                         was.namespace(), was.name(), uid, was.repository(), was.target(), was.changeCommit()),
                 one.round(),
                 tier,
                 one.pins(),
                 one.state(),
-                new Template.Actions(1, 1, 0, deletes, 0),
+                new ApprovalStatement.Actions(1, 1, 0, deletes, 0),
                 one.expires(),
                 one.answers());
     }
@@ -106,7 +106,7 @@ class LiftHistoryTest {
     /** The next thing at the same address is another one, of which nobody made a copy. */
     @Test
     void the_last_order_of_another_change_that_took_away_what_holds_data_is_found() {
-        Template one = ledger.shop().template(1);
+        ApprovalStatement one = ledger.shop().template(1);
         ledger.append(ledger.shop().approved(template(one, "everyday", Tier.NORMAL, 1), 1));
         ledger.append(ledger.shop().approved(template(one, "adds", Tier.CRITICAL, 0), 2));
         assertThat(lastLoss("mine", HourlyLedger.hour(9))).isEmpty();

@@ -1,6 +1,6 @@
 package dev.holdpoint.app.shop;
 
-import dev.holdpoint.app.port.RunDesk.Assignment;
+import dev.holdpoint.app.port.RunApi.Assignment;
 import dev.holdpoint.app.port.Unavailable;
 import dev.holdpoint.app.runner.ApplyGate;
 import dev.holdpoint.core.apply.ApplyOutcome;

@@ -3,7 +3,7 @@ package dev.holdpoint.app.shop;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdpoint.app.port.RunKind;
-import dev.holdpoint.app.port.RunOrder;
+import dev.holdpoint.app.port.RunRequest;
 import dev.holdpoint.app.port.Runs;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -15,7 +15,7 @@ public interface RunsContract {
         Runs runs();
 
         /** The first attempt; all of them of one change and round. */
-        RunOrder order(RunKind kind);
+        RunRequest order(RunKind kind);
 
         /** Its Job has a pod in which nothing has run yet; returns the pod's UID. */
         String podOf(RunKind kind);
@@ -40,7 +40,7 @@ public interface RunsContract {
     }
 
     private Optional<Runs.Sight> find(RunKind kind) {
-        RunOrder order = cluster().order(kind);
+        RunRequest order = cluster().order(kind);
         return runs().find(kind, order.asker(), order.change().uid, order.round());
     }
 

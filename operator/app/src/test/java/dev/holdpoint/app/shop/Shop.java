@@ -24,20 +24,20 @@ import dev.holdpoint.api.SignedRelease;
 import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.api.Stage;
 import dev.holdpoint.api.StandingRuleSpec;
-import dev.holdpoint.app.port.Vigil;
+import dev.holdpoint.app.port.AdmissionHealth;
 import dev.holdpoint.app.settings.CanonicalSettings;
 import dev.holdpoint.app.settings.SettingsDigest;
-import dev.holdpoint.core.approval.Cover;
+import dev.holdpoint.core.approval.ApprovalStatement;
+import dev.holdpoint.core.approval.AutoApproval;
 import dev.holdpoint.core.approval.Origin;
-import dev.holdpoint.core.approval.Poll;
 import dev.holdpoint.core.approval.Quorum;
 import dev.holdpoint.core.approval.Roster;
 import dev.holdpoint.core.approval.RoundFacts;
 import dev.holdpoint.core.approval.SettingsDocument;
 import dev.holdpoint.core.approval.SignedTag;
 import dev.holdpoint.core.approval.SshPrivateKey;
-import dev.holdpoint.core.approval.Template;
 import dev.holdpoint.core.approval.VoteCheck;
+import dev.holdpoint.core.approval.VoteContext;
 import dev.holdpoint.core.approval.VoteVerifier;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.record.Enclosed;
@@ -69,8 +69,8 @@ public final class Shop {
     public static final String LONG_AGO = "2026-01-01T00:00:00Z";
     public static final String STACK = "shop-prod";
     /** The release of Holdpoint that the shop's people signed for. */
-    public static final Vigil.Installed RELEASE =
-            new Vigil.Installed("localhost/holdpoint@sha256:" + "1".repeat(64), "2".repeat(64));
+    public static final AdmissionHealth.Installed RELEASE =
+            new AdmissionHealth.Installed("localhost/holdpoint@sha256:" + "1".repeat(64), "2".repeat(64));
 
     public static final String AGENT = "system:serviceaccount:holdpoint-agents:claude";
     public static final String PREVIEW = "1111111111111111111111111111111111111111";
@@ -296,14 +296,15 @@ public final class Shop {
     }
 
     /** The first round of the usual change, at another tier and under another policy. */
-    public Template template(Tier tier, ChangePolicy policy) {
-        Template usual = template(1);
-        Template.Pins pins = usual.pins();
-        return new Template(
+    public ApprovalStatement template(Tier tier, ChangePolicy policy) {
+        ApprovalStatement usual = template(1);
+        ApprovalStatement.Pins pins = usual.pins();
+        return new ApprovalStatement(
                 usual.subject(),
                 usual.round(),
                 tier,
-                new Template.Pins(pins.plan(), pins.review(), pins.inputs(), settingsInForce(policy), pins.ledger()),
+                new ApprovalStatement.Pins(
+                        pins.plan(), pins.review(), pins.inputs(), settingsInForce(policy), pins.ledger()),
                 usual.state(),
                 usual.actions(),
                 usual.expires(),
@@ -311,10 +312,10 @@ public final class Shop {
     }
 
     /** Of another change on the same stack, under another policy. */
-    public Template template(String change, String uid, ChangePolicy policy) {
-        Template other = template(change, uid, 1);
-        Template usual = template(Tier.NORMAL, policy);
-        return new Template(
+    public ApprovalStatement template(String change, String uid, ChangePolicy policy) {
+        ApprovalStatement other = template(change, uid, 1);
+        ApprovalStatement usual = template(Tier.NORMAL, policy);
+        return new ApprovalStatement(
                 other.subject(),
                 1,
                 usual.tier(),
@@ -325,21 +326,21 @@ public final class Shop {
                 usual.answers());
     }
 
-    public Template template(int round) {
+    public ApprovalStatement template(int round) {
         return template("more-memory", "6f0c1c1e-9b0d-4c02-9a55-0d3f3a2f4b61", round);
     }
 
     /** Of another change on the same stack. */
-    public Template template(String change, String uid, int round) {
-        return new Template(
-                new Template.Subject(
+    public ApprovalStatement template(String change, String uid, int round) {
+        return new ApprovalStatement(
+                new ApprovalStatement.Subject(
                         "agents", change, uid, "https://git.shop.example/infra.git", "refs/heads/main", changeCommit),
                 round,
                 Tier.NORMAL,
-                new Template.Pins(
+                new ApprovalStatement.Pins(
                         digest("plan"), Sha256.of(REVIEW), digest("inputs"), settingsInForce(policy(1)), digest("led")),
-                new Template.State.None(),
-                new Template.Actions(0, 1, 0, 0, 0),
+                new ApprovalStatement.State.None(),
+                new ApprovalStatement.Actions(0, 1, 0, 0, 0),
                 Instant.parse("2026-11-22T18:00:00Z"),
                 0);
     }
@@ -348,12 +349,12 @@ public final class Shop {
         return Sha256.of(text.getBytes(StandardCharsets.UTF_8));
     }
 
-    public Poll poll(int round) {
+    public VoteContext poll(int round) {
         return poll(template(round));
     }
 
-    private static Poll poll(Template template) {
-        return new Poll(template, PREVIEW, STACK, new Origin(AGENT, Set.of("claude@agents.shop.example")));
+    private static VoteContext poll(ApprovalStatement template) {
+        return new VoteContext(template, PREVIEW, STACK, new Origin(AGENT, Set.of("claude@agents.shop.example")));
     }
 
     /** A signed tag as git would make it. */
@@ -361,7 +362,7 @@ public final class Shop {
         return tag(person, decision, template(round));
     }
 
-    private SignedTag tag(String person, String decision, Template template) {
+    private SignedTag tag(String person, String decision, ApprovalStatement template) {
         String name = template.tagPrefix().substring("refs/tags/".length()) + person + "/1";
         String text = "object " + PREVIEW + "\ntype commit\ntag " + name + "\ntagger " + person + " <" + person
                 + "@shop.example> 0 +0000\n\n"
@@ -379,7 +380,7 @@ public final class Shop {
     }
 
     /** A vote that was verified, on any change. */
-    public VoteRecorded vote(String person, String decision, Template template) {
+    public VoteRecorded vote(String person, String decision, ApprovalStatement template) {
         SignedTag tag = tag(person, decision, template);
         Roster roster = new CanonicalSettings().roster(roster(1)).orThrow();
         RoundFacts facts = new RoundFacts(
@@ -400,7 +401,7 @@ public final class Shop {
     }
 
     /** The order of a change about which nobody was asked. */
-    public Fact covered(Template template, long order, Cover cover) {
+    public Fact covered(ApprovalStatement template, long order, AutoApproval cover) {
         return new PlanApproved(
                 template,
                 PREVIEW,
@@ -410,7 +411,7 @@ public final class Shop {
     }
 
     /** The order of any change. */
-    public Fact approved(Template template, long order, String... approvers) {
+    public Fact approved(ApprovalStatement template, long order, String... approvers) {
         return new PlanApproved(
                 template,
                 PREVIEW,

@@ -26,7 +26,7 @@ public final class Approval {
     }
 
     /** Everything that was approved: change, round, plan, inputs, settings, state. */
-    public Template template() {
+    public ApprovalStatement template() {
         return ballot.template();
     }
 

@@ -36,17 +36,17 @@ public sealed interface Ballot {
 
     /** Enough people approved. Only {@link #judge} makes one. */
     final class Granted implements Ballot {
-        private final Template template;
+        private final ApprovalStatement template;
         private final Quorum quorum;
         private final List<Vote> votes;
 
-        private Granted(Template template, Quorum quorum, List<Vote> votes) {
+        private Granted(ApprovalStatement template, Quorum quorum, List<Vote> votes) {
             this.template = template;
             this.quorum = quorum;
             this.votes = votes;
         }
 
-        Template template() {
+        ApprovalStatement template() {
             return template;
         }
 
@@ -67,7 +67,7 @@ public sealed interface Ballot {
      * @param votes all that verification let through just now, under the roster in force
      * @throws IllegalArgumentException if a vote is for another template, which is a mistake of the caller
      */
-    static Ballot judge(Template template, List<Vote> votes, Recorded recorded, Quorum quorum) {
+    static Ballot judge(ApprovalStatement template, List<Vote> votes, Recorded recorded, Quorum quorum) {
         for (Vote vote : votes) {
             if (!vote.template().equals(template)) {
                 throw new IllegalArgumentException("a vote for another round was brought to this ballot: " + vote);

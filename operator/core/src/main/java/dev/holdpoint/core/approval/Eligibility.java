@@ -10,7 +10,7 @@ import java.util.Set;
 final class Eligibility {
     private Eligibility() {}
 
-    static Optional<VoteFinding> tier(Person person, Template template) {
+    static Optional<VoteFinding> tier(Person person, ApprovalStatement template) {
         return template.tier().compareTo(person.maxTier()) > 0
                 ? right(
                         "tier-too-high",
@@ -45,18 +45,18 @@ final class Eligibility {
     }
 
     /** All three checks of the person. */
-    static Optional<VoteFinding> of(Person person, Roster roster, Poll poll) {
+    static Optional<VoteFinding> of(Person person, Roster roster, VoteContext poll) {
         return tier(person, poll.template())
                 .or(() -> stack(person, poll.stack()))
                 .or(() -> independence(person, roster, poll.origin()));
     }
 
-    static Optional<VoteFinding> expiry(Template template, Instant now) {
+    static Optional<VoteFinding> expiry(ApprovalStatement template, Instant now) {
         return template.expiredAt(now).map(why -> current("round-expired", why));
     }
 
-    static Optional<VoteFinding> staleness(Template template, RoundFacts facts) {
-        Template.Pins pins = template.pins();
+    static Optional<VoteFinding> staleness(ApprovalStatement template, RoundFacts facts) {
+        ApprovalStatement.Pins pins = template.pins();
         List<String> changed = new ArrayList<>();
         note(changed, facts.round() == template.round(), "the round is over, current is " + facts.round());
         note(changed, facts.plan().equals(pins.plan()), "the plan's bytes have another digest");

@@ -43,7 +43,7 @@ final class PublicKeyReader {
 
     private PublicKeyReader() {}
 
-    static SshPublicKey read(byte[] blob) throws Malformed {
+    static SshPublicKey read(byte[] blob) throws FormatViolation {
         Sha256 basis = Sha256.of(blob);
         Optional<SshPublicKey> known = SOUND.of(basis);
         if (known.isPresent()) {
@@ -54,10 +54,11 @@ final class PublicKeyReader {
         return key;
     }
 
-    private static SshPublicKey prove(byte[] blob) throws Malformed {
+    private static SshPublicKey prove(byte[] blob) throws FormatViolation {
         WireReader in = new WireReader("the public key", blob);
         String name = in.text();
-        KeyType type = KeyType.named(name).orElseThrow(() -> new Malformed("keys of type " + name + " do not count"));
+        KeyType type =
+                KeyType.named(name).orElseThrow(() -> new FormatViolation("keys of type " + name + " do not count"));
         PublicKey key = switch (type) {
             case ED25519, SK_ED25519 -> ed25519(in.string());
             case ECDSA_P256, SK_ECDSA_P256 -> p256(in);
@@ -68,18 +69,18 @@ final class PublicKeyReader {
         return new SshPublicKey(type, blob.clone(), key, application);
     }
 
-    private static String application(WireReader in) throws Malformed {
+    private static String application(WireReader in) throws FormatViolation {
         String application = in.text();
         if (!application.startsWith("ssh:") || application.length() > MAX_APPLICATION) {
             // Else a web page's login, signed by the same device, could pass for an SSH signature.
-            throw new Malformed("the FIDO2 application of an SSH key begins with 'ssh:'");
+            throw new FormatViolation("the FIDO2 application of an SSH key begins with 'ssh:'");
         }
         return application;
     }
 
-    private static PublicKey ed25519(byte[] raw) throws Malformed {
+    private static PublicKey ed25519(byte[] raw) throws FormatViolation {
         if (raw.length != ED25519_BYTES) {
-            throw new Malformed("an ed25519 key has 32 bytes");
+            throw new FormatViolation("an ed25519 key has 32 bytes");
         }
         byte[] bigEndian = new byte[ED25519_BYTES];
         for (int i = 0; i < ED25519_BYTES; i++) {
@@ -88,7 +89,7 @@ final class PublicKeyReader {
         bigEndian[0] &= 0x7f;
         BigInteger y = new BigInteger(1, bigEndian);
         if (y.compareTo(ED25519_P) >= 0 || SMALL_ORDER.contains(y)) {
-            throw new Malformed("the ed25519 key is not a sound point of its curve");
+            throw new FormatViolation("the ed25519 key is not a sound point of its curve");
         }
         byte[] encoded = Arrays.copyOf(ED25519_SPKI, ED25519_SPKI.length + ED25519_BYTES);
         System.arraycopy(raw, 0, encoded, ED25519_SPKI.length, ED25519_BYTES);
@@ -98,50 +99,50 @@ final class PublicKeyReader {
             Signature.getInstance("Ed25519").initVerify(key);
             return key;
         } catch (GeneralSecurityException e) {
-            throw new Malformed("the ed25519 key is not a point of its curve");
+            throw new FormatViolation("the ed25519 key is not a point of its curve");
         }
     }
 
-    private static PublicKey p256(WireReader in) throws Malformed {
+    private static PublicKey p256(WireReader in) throws FormatViolation {
         if (!in.text().equals("nistp256")) {
-            throw new Malformed("an ECDSA key that counts is on the curve nistp256");
+            throw new FormatViolation("an ECDSA key that counts is on the curve nistp256");
         }
         return p256(in.string());
     }
 
-    static PublicKey p256(byte[] point) throws Malformed {
+    static PublicKey p256(byte[] point) throws FormatViolation {
         if (point.length != 65 || point[0] != 4) {
-            throw new Malformed("a nistp256 point has 65 bytes and is uncompressed");
+            throw new FormatViolation("a nistp256 point has 65 bytes and is uncompressed");
         }
         ECPoint w = new ECPoint(
                 new BigInteger(1, Arrays.copyOfRange(point, 1, 33)),
                 new BigInteger(1, Arrays.copyOfRange(point, 33, 65)));
         if (!P256.onCurve(w)) {
-            throw new Malformed("the nistp256 point is not on its curve");
+            throw new FormatViolation("the nistp256 point is not on its curve");
         }
         try {
             return KeyFactory.getInstance("EC").generatePublic(new ECPublicKeySpec(w, P256.parameters()));
         } catch (GeneralSecurityException e) {
-            throw new Malformed("the nistp256 key is refused by the Java platform");
+            throw new FormatViolation("the nistp256 key is refused by the Java platform");
         }
     }
 
-    private static PublicKey rsa(WireReader in) throws Malformed {
+    private static PublicKey rsa(WireReader in) throws FormatViolation {
         BigInteger exponent = in.positive();
         BigInteger modulus = in.positive();
         int bits = modulus.bitLength();
         if (bits < MIN_RSA_BITS || bits > MAX_RSA_BITS) {
-            throw new Malformed(
+            throw new FormatViolation(
                     "an RSA key that counts has " + MIN_RSA_BITS + " to " + MAX_RSA_BITS + " bits, this one " + bits);
         }
         // NIST SP 800-89; the upper bound is the Java platform's for moduli of this size.
         if (!exponent.testBit(0) || exponent.bitLength() < 17 || exponent.bitLength() > 64 || !modulus.testBit(0)) {
-            throw new Malformed("an RSA key has an odd modulus and an odd exponent of 65537 or more");
+            throw new FormatViolation("an RSA key has an odd modulus and an odd exponent of 65537 or more");
         }
         try {
             return KeyFactory.getInstance("RSA").generatePublic(new RSAPublicKeySpec(modulus, exponent));
         } catch (GeneralSecurityException e) {
-            throw new Malformed("the RSA key is refused by the Java platform");
+            throw new FormatViolation("the RSA key is refused by the Java platform");
         }
     }
 }

@@ -37,7 +37,7 @@ final class RawSignature {
         return device;
     }
 
-    static RawSignature read(byte[] blob, SshPublicKey key) throws Malformed {
+    static RawSignature read(byte[] blob, SshPublicKey key) throws FormatViolation {
         WireReader in = new WireReader("the signature", blob);
         String algorithm = in.text();
         byte[] bytes = in.string();
@@ -50,7 +50,7 @@ final class RawSignature {
             case RSA -> new RawSignature(rsaAlgorithm(algorithm), rsa(bytes, key), Optional.empty());
         };
         if (key.type() != KeyType.RSA && !algorithm.equals(key.type().wireName())) {
-            throw new Malformed("the signature algorithm does not belong to the key's type "
+            throw new FormatViolation("the signature algorithm does not belong to the key's type "
                     + key.type().wireName());
         }
         in.end();
@@ -100,35 +100,36 @@ final class RawSignature {
                 .bytes();
     }
 
-    private static Device device(WireReader in) throws Malformed {
+    private static Device device(WireReader in) throws FormatViolation {
         int flags = in.uint8();
         if ((flags & ~(SshSignature.TOUCHED | SshSignature.VERIFIED)) != 0) {
             // Among them: "this key is backed up elsewhere", which is the end of hardware-bound.
-            throw new Malformed("the device's signature has flags other than touch and PIN");
+            throw new FormatViolation("the device's signature has flags other than touch and PIN");
         }
         return new Device(flags, in.uint32());
     }
 
-    private static byte[] ed25519(byte[] bytes) throws Malformed {
+    private static byte[] ed25519(byte[] bytes) throws FormatViolation {
         if (bytes.length != ED25519_BYTES) {
-            throw new Malformed("an ed25519 signature has 64 bytes");
+            throw new FormatViolation("an ed25519 signature has 64 bytes");
         }
         return bytes;
     }
 
-    private static byte[] rsa(byte[] bytes, SshPublicKey key) throws Malformed {
+    private static byte[] rsa(byte[] bytes, SshPublicKey key) throws FormatViolation {
         int length = (((RSAPublicKey) key.key()).getModulus().bitLength() + 7) / 8;
         if (bytes.length != length) {
-            throw new Malformed("the RSA signature is not as long as its key");
+            throw new FormatViolation("the RSA signature is not as long as its key");
         }
         return bytes;
     }
 
-    private static String rsaAlgorithm(String name) throws Malformed {
+    private static String rsaAlgorithm(String name) throws FormatViolation {
         return switch (name) {
             case "rsa-sha2-256" -> "SHA256withRSA";
             case "rsa-sha2-512" -> "SHA512withRSA";
-            default -> throw new Malformed("an RSA signature that counts is made with rsa-sha2-256 or rsa-sha2-512");
+            default ->
+                throw new FormatViolation("an RSA signature that counts is made with rsa-sha2-256 or rsa-sha2-512");
         };
     }
 }

@@ -14,7 +14,7 @@ import java.util.Optional;
  * @param roster the one in force now
  * @param published when the round's plan was published, in whole seconds
  */
-public record ReviewVerifier(Poll poll, Roster roster, Instant published) {
+public record ReviewVerifier(VoteContext poll, Roster roster, Instant published) {
 
     /** The result for one review. */
     public sealed interface Result {

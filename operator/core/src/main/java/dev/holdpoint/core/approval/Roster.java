@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Who may vote, with which keys and for what: a valid roster. That it is in force, {@link SettingsLaw} says.
+ * Who may vote, with which keys and for what: a valid roster. That it is in force, {@link SignaturePolicy} says.
  *
  * <p>Two rosters are equal if they say the same.
  */

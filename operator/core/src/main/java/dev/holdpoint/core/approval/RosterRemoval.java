@@ -37,7 +37,7 @@ final class RosterRemoval {
         Set<String> left = able(after);
         Set<String> others =
                 left.stream().filter(name -> !signers.contains(name)).collect(Collectors.toSet());
-        return left.equals(able(before)) || others.size() >= before.signaturesFor(SettingsLaw.ROSTER);
+        return left.equals(able(before)) || others.size() >= before.signaturesFor(SignaturePolicy.ROSTER);
     }
 
     /** Those who may sign settings and have a key to do it with. */

@@ -11,10 +11,10 @@ import dev.holdpoint.core.digest.Sha256;
  * @param settings of the specs in force now
  * @param state registered now
  */
-public record RoundFacts(int round, Sha256 plan, Sha256 inputs, Sha256 settings, Template.State state) {
+public record RoundFacts(int round, Sha256 plan, Sha256 inputs, Sha256 settings, ApprovalStatement.State state) {
     /** Whether nothing moved since a round was put before the reviewers. */
-    public boolean fit(Template template) {
-        Template.Pins pins = template.pins();
+    public boolean fit(ApprovalStatement template) {
+        ApprovalStatement.Pins pins = template.pins();
         return round == template.round()
                 && plan.equals(pins.plan())
                 && inputs.equals(pins.inputs())

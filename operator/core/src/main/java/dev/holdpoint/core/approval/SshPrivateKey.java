@@ -33,18 +33,18 @@ public final class SshPrivateKey implements SshSigner {
     public static Parsed<SshPrivateKey> parse(String file) {
         try {
             return new Parsed.Ok<>(read(file));
-        } catch (Malformed e) {
+        } catch (FormatViolation e) {
             return new Parsed.Bad<>(e.getMessage());
         }
     }
 
-    private static SshPrivateKey read(String file) throws Malformed {
+    private static SshPrivateKey read(String file) throws FormatViolation {
         if (file.length() > MAX_FILE) {
-            throw new Malformed("a private key file has at most " + MAX_FILE + " characters");
+            throw new FormatViolation("a private key file has at most " + MAX_FILE + " characters");
         }
         String text = file.strip();
         if (!text.startsWith(BEGIN) || !text.endsWith(END) || text.length() < BEGIN.length() + END.length()) {
-            throw new Malformed("an OpenSSH private key begins with '" + BEGIN
+            throw new FormatViolation("an OpenSSH private key begins with '" + BEGIN
                     + "'; other formats are converted by: ssh-keygen -p -N '' -f FILE");
         }
         String base64 = text.substring(BEGIN.length(), text.length() - END.length())
@@ -57,7 +57,7 @@ public final class SshPrivateKey implements SshSigner {
     }
 
     /** The file's halves may disagree; a signer whose signatures nobody can verify must not start. */
-    private void provePair() throws Malformed {
+    private void provePair() throws FormatViolation {
         byte[] probe = "holdpoint".getBytes(StandardCharsets.US_ASCII);
         try {
             String armored = platformSign(probe, "holdpoint-probe");
@@ -65,9 +65,9 @@ public final class SshPrivateKey implements SshSigner {
                 return;
             }
         } catch (GeneralSecurityException e) {
-            throw new Malformed("the Java platform cannot sign with this private key");
+            throw new FormatViolation("the Java platform cannot sign with this private key");
         }
-        throw new Malformed("the private key file's public half does not belong to its private half");
+        throw new FormatViolation("the private key file's public half does not belong to its private half");
     }
 
     @Override

@@ -33,7 +33,7 @@ public final class SshPublicKey {
     public static Parsed<SshPublicKey> parseLine(String line) {
         try {
             return new Parsed.Ok<>(readLine(line));
-        } catch (Malformed e) {
+        } catch (FormatViolation e) {
             return new Parsed.Bad<>(e.getMessage());
         }
     }
@@ -42,29 +42,29 @@ public final class SshPublicKey {
     public static Parsed<SshPublicKey> parseBlob(byte[] blob) {
         try {
             return new Parsed.Ok<>(PublicKeyReader.read(blob));
-        } catch (Malformed e) {
+        } catch (FormatViolation e) {
             return new Parsed.Bad<>(e.getMessage());
         }
     }
 
-    private static SshPublicKey readLine(String line) throws Malformed {
+    private static SshPublicKey readLine(String line) throws FormatViolation {
         if (line.length() > MAX_LINE) {
-            throw new Malformed("a public key's line has at most " + MAX_LINE + " characters");
+            throw new FormatViolation("a public key's line has at most " + MAX_LINE + " characters");
         }
         if (line.indexOf('\n') >= 0 || line.indexOf('\r') >= 0) {
-            throw new Malformed("a public key is one line");
+            throw new FormatViolation("a public key is one line");
         }
         String[] parts = line.split(" ", 3);
         if (parts.length < 2) {
-            throw new Malformed("a public key is a line 'TYPE BASE64 COMMENT', as in a file that ends in .pub");
+            throw new FormatViolation("a public key is a line 'TYPE BASE64 COMMENT', as in a file that ends in .pub");
         }
         if (KeyType.named(parts[0]).isEmpty()) {
-            throw new Malformed("a public key's line begins with its type, one of "
+            throw new FormatViolation("a public key's line begins with its type, one of "
                     + Arrays.stream(KeyType.values()).map(KeyType::wireName).toList() + ", without options");
         }
         SshPublicKey key = PublicKeyReader.read(StrictBase64.decode("the public key", parts[1]));
         if (!key.type.wireName().equals(parts[0])) {
-            throw new Malformed("the public key's line says another type than the key itself");
+            throw new FormatViolation("the public key's line says another type than the key itself");
         }
         return key;
     }

@@ -46,7 +46,7 @@ public final class SshSignature {
     public static Parsed<SshSignature> parse(String armored) {
         try {
             return new Parsed.Ok<>(read(dearmor(armored)));
-        } catch (Malformed e) {
+        } catch (FormatViolation e) {
             return new Parsed.Bad<>(e.getMessage());
         }
     }
@@ -90,16 +90,17 @@ public final class SshSignature {
         return raw.device().map(device -> Presence.ofFlags(device.flags())).orElse(Presence.UNKNOWN);
     }
 
-    private static byte[] dearmor(String armored) throws Malformed {
+    private static byte[] dearmor(String armored) throws FormatViolation {
         if (armored.length() > MAX_ARMOR) {
-            throw new Malformed("an SSH signature has at most " + MAX_ARMOR + " characters");
+            throw new FormatViolation("an SSH signature has at most " + MAX_ARMOR + " characters");
         }
         if (!armored.startsWith(BEGIN) || !armored.endsWith("\n" + END)) {
-            throw new Malformed("an SSH signature begins with '-----BEGIN SSH SIGNATURE-----' and ends with the line"
-                    + " '-----END SSH SIGNATURE-----'");
+            throw new FormatViolation(
+                    "an SSH signature begins with '-----BEGIN SSH SIGNATURE-----' and ends with the line"
+                            + " '-----END SSH SIGNATURE-----'");
         }
         if (armored.length() <= BEGIN.length() + END.length()) {
-            throw new Malformed("the SSH signature is empty");
+            throw new FormatViolation("the SSH signature is empty");
         }
         String middle = armored.substring(BEGIN.length(), armored.length() - END.length() - 1);
         String[] lines = middle.split("\n", -1);
@@ -108,30 +109,30 @@ public final class SshSignature {
             int length = lines[i].length();
             boolean last = i == lines.length - 1;
             if (length == 0 || length > MAX_ARMOR_LINE || (last ? length > width : length != width)) {
-                throw new Malformed("the lines of an SSH signature are all as long as the first, at most "
+                throw new FormatViolation("the lines of an SSH signature are all as long as the first, at most "
                         + MAX_ARMOR_LINE + " characters, and only the last may be shorter");
             }
         }
         return StrictBase64.decode("the SSH signature", String.join("", lines));
     }
 
-    private static SshSignature read(byte[] blob) throws Malformed {
+    private static SshSignature read(byte[] blob) throws FormatViolation {
         WireReader in = new WireReader("the SSH signature", blob);
         if (!Arrays.equals(in.raw(MAGIC.length), MAGIC)) {
-            throw new Malformed("the SSH signature does not begin with SSHSIG");
+            throw new FormatViolation("the SSH signature does not begin with SSHSIG");
         }
         long version = in.uint32();
         if (version != 1) {
-            throw new Malformed("the SSH signature is of version " + version + ", only 1 counts");
+            throw new FormatViolation("the SSH signature is of version " + version + ", only 1 counts");
         }
         SshPublicKey key = PublicKeyReader.read(in.string());
         String namespace = in.text();
         if (in.string().length != 0) {
-            throw new Malformed("the SSH signature's reserved field is not empty");
+            throw new FormatViolation("the SSH signature's reserved field is not empty");
         }
         String hash = in.text();
         if (!HASHES.contains(hash)) {
-            throw new Malformed("the SSH signature's hash must be sha256 or sha512");
+            throw new FormatViolation("the SSH signature's hash must be sha256 or sha512");
         }
         RawSignature raw = RawSignature.read(in.string(), key);
         in.end();
@@ -139,13 +140,13 @@ public final class SshSignature {
     }
 
     /** Two scalars of the group, as RFC 5656 section 3.1.2 nests them. */
-    static byte[] ecdsaDer(byte[] nested) throws Malformed {
+    static byte[] ecdsaDer(byte[] nested) throws FormatViolation {
         WireReader in = new WireReader("the ECDSA signature", nested);
         BigInteger r = in.positive();
         BigInteger s = in.positive();
         in.end();
         if (!P256.inGroup(r) || !P256.inGroup(s)) {
-            throw new Malformed("the ECDSA signature's numbers are out of range");
+            throw new FormatViolation("the ECDSA signature's numbers are out of range");
         }
         return P256.der(r, s);
     }

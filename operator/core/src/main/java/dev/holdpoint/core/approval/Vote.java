@@ -17,7 +17,7 @@ public final class Vote {
         FORGE_REVIEW
     }
 
-    private final Template template;
+    private final ApprovalStatement template;
     private final String person;
     private final Decision decision;
     private final Evidence evidence;
@@ -39,7 +39,7 @@ public final class Vote {
         }
     }
 
-    Vote(Template template, String person, Decision decision, Evidence evidence) {
+    Vote(ApprovalStatement template, String person, Decision decision, Evidence evidence) {
         this.template = template;
         this.person = person;
         this.decision = decision;
@@ -47,7 +47,7 @@ public final class Vote {
     }
 
     /** What was voted on: change, round and plan. */
-    public Template template() {
+    public ApprovalStatement template() {
         return template;
     }
 

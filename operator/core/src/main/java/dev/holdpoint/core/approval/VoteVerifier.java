@@ -12,18 +12,18 @@ import java.util.Optional;
  */
 public final class VoteVerifier {
 
-    private final Poll poll;
+    private final VoteContext poll;
     private final Roster roster;
 
     /** @param roster the one in force at the time of judging */
-    public VoteVerifier(Poll poll, Roster roster) {
+    public VoteVerifier(VoteContext poll, Roster roster) {
         this.poll = poll;
         this.roster = roster;
     }
 
     /** All ten steps. */
     public VoteCheck verify(SignedTag tag, RoundFacts facts, Instant now) {
-        Examination examination = new Examination(
+        VoteValidation examination = new VoteValidation(
                 new Known(
                         poll.template(),
                         Optional.of(roster),
@@ -45,7 +45,7 @@ public final class VoteVerifier {
      * result cannot be counted.
      */
     public static Inspection inspect(Known known, SignedTag tag, Instant at) {
-        Examination examination = new Examination(known, tag, at);
+        VoteValidation examination = new VoteValidation(known, tag, at);
         List<StepResult> steps = examination.run();
         return new Inspection(steps, examination.finding());
     }
@@ -60,7 +60,7 @@ public final class VoteVerifier {
      * @param facts empty if unknown
      */
     public record Known(
-            Template template,
+            ApprovalStatement template,
             Optional<Roster> roster,
             Optional<String> previewCommit,
             Optional<String> stack,
@@ -70,7 +70,7 @@ public final class VoteVerifier {
     /** All ten steps and, if one failed, why. */
     public record Inspection(List<StepResult> steps, Optional<VoteFinding> finding) {}
 
-    private Vote vote(Examination examination, SignedTag tag) {
+    private Vote vote(VoteValidation examination, SignedTag tag) {
         Vote.Evidence evidence = new Vote.Evidence(
                 Vote.Channel.SIGNED_TAG,
                 tag.ref(),

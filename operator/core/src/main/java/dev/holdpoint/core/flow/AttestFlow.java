@@ -10,7 +10,7 @@ public final class AttestFlow {
     private AttestFlow() {}
 
     /** Decides the one next step. */
-    public static Decision<AttestStep> decide(AttestSnapshot seen) {
+    public static FlowDecision<AttestStep> decide(AttestSnapshot seen) {
         return switch (seen.stage()) {
             case NEW, PENDING, OPEN, PLANNING -> early(seen);
             case REFUSED -> seen.granted() ? early(seen) : refused(seen);
@@ -23,7 +23,7 @@ public final class AttestFlow {
     }
 
     /** A grant is for one round; one that outlived its round is a key that nobody needs. */
-    private static Decision<AttestStep> early(AttestSnapshot seen) {
+    private static FlowDecision<AttestStep> early(AttestSnapshot seen) {
         return seen.granted()
                 ? decision(
                         new AttestStep.DropGrant(),
@@ -32,8 +32,8 @@ public final class AttestFlow {
                 : waits("nothing to attest yet", Actor.HOLDPOINT);
     }
 
-    private static Decision<AttestStep> refused(AttestSnapshot seen) {
-        if (seen.settings() instanceof Settings.NotInForce not) {
+    private static FlowDecision<AttestStep> refused(AttestSnapshot seen) {
+        if (seen.settings() instanceof SettingsStanding.NotInForce not) {
             return waits("refused, and cannot be recorded: " + not.why(), Actor.PLATFORM);
         }
         return seen.unrecordedRefusal()
@@ -42,23 +42,23 @@ public final class AttestFlow {
     }
 
     /** A rejected round is still counted: whoever overrules it signs the same template. */
-    private static Decision<AttestStep> attested(AttestSnapshot seen) {
-        if (seen.settings() instanceof Settings.NotInForce not) {
+    private static FlowDecision<AttestStep> attested(AttestSnapshot seen) {
+        if (seen.settings() instanceof SettingsStanding.NotInForce not) {
             return waits(not.why(), Actor.PLATFORM);
         }
         if (seen.basis().stale().isPresent()) {
             return waits(seen.basis().stale().get(), Actor.HOLDPOINT);
         }
         return switch (seen.derived()) {
-            case Derived.None none -> rendering(seen);
-            case Derived.Gone gone -> gone(seen);
-            case Derived.Differs differs -> alarm(differs.what());
-            case Derived.Same same -> counting(seen);
+            case PreviewCheck.None none -> rendering(seen);
+            case PreviewCheck.Gone gone -> gone(seen);
+            case PreviewCheck.Differs differs -> alarm(differs.what());
+            case PreviewCheck.Same same -> counting(seen);
         };
     }
 
     /** Both roles derive the same from the same; whoever could make them differ writes in the operator's name. */
-    private static Decision<AttestStep> alarm(String saw) {
+    private static FlowDecision<AttestStep> alarm(String saw) {
         String what =
                 saw + "; do not vote on it, withdraw the change, and find out who else can use the operator's key or"
                         + " account";
@@ -66,13 +66,13 @@ public final class AttestFlow {
     }
 
     /** A reject is not undone by deleting what was rejected, so no new round begins then. */
-    private static Decision<AttestStep> gone(AttestSnapshot seen) {
-        return seen.stage() == Stage.REJECTED
+    private static FlowDecision<AttestStep> gone(AttestSnapshot seen) {
+        return seen.stage() == FlowPhase.REJECTED
                 ? waits("rejected, and its branch is gone; open a new change", Actor.REQUESTER)
                 : waits("its branch is gone; a new round begins", Actor.HOLDPOINT);
     }
 
-    private static Decision<AttestStep> rendering(AttestSnapshot seen) {
+    private static FlowDecision<AttestStep> rendering(AttestSnapshot seen) {
         return switch (seen.render()) {
             case Run.NotStarted not ->
                 decision(
@@ -99,7 +99,7 @@ public final class AttestFlow {
         };
     }
 
-    private static Decision<AttestStep> counting(AttestSnapshot seen) {
+    private static FlowDecision<AttestStep> counting(AttestSnapshot seen) {
         if (seen.unrecorded() > 0) {
             return decision(new AttestStep.RecordVotes(), "recording new approvals and rejections", Actor.HOLDPOINT);
         }
@@ -112,8 +112,8 @@ public final class AttestFlow {
         };
     }
 
-    private static Decision<AttestStep> denied(AttestSnapshot seen, BallotView.Denied denied) {
-        if (seen.stage() != Stage.REJECTED) {
+    private static FlowDecision<AttestStep> denied(AttestSnapshot seen, BallotView.Denied denied) {
+        if (seen.stage() != FlowPhase.REJECTED) {
             return decision(new AttestStep.MarkRejected(), "rejected by " + denied.by(), Actor.REQUESTER);
         }
         return denied.overruledBy().isEmpty()
@@ -126,8 +126,8 @@ public final class AttestFlow {
     }
 
     /** @param why nobody is waited for */
-    private static Decision<AttestStep> granting(AttestSnapshot seen, String why) {
-        if (seen.stage() == Stage.REJECTED) {
+    private static FlowDecision<AttestStep> granting(AttestSnapshot seen, String why) {
+        if (seen.stage() == FlowPhase.REJECTED) {
             return waits("rejected, but the ledger no longer contains the rejection", Actor.PLATFORM);
         }
         Optional<Long> order = seen.order();
@@ -145,8 +145,8 @@ public final class AttestFlow {
         return decision(new AttestStep.MarkApproved(order.get()), why + " as order " + order.get(), Actor.HOLDPOINT);
     }
 
-    private static Decision<AttestStep> ended(AttestSnapshot seen) {
-        if (seen.settings() instanceof Settings.NotInForce not) {
+    private static FlowDecision<AttestStep> ended(AttestSnapshot seen) {
+        if (seen.settings() instanceof SettingsStanding.NotInForce not) {
             return waits("ended, and cannot be recorded: " + not.why(), Actor.PLATFORM);
         }
         if (seen.apply() instanceof ApplyRun.Finished finished) {
@@ -159,7 +159,7 @@ public final class AttestFlow {
             return decision(new AttestStep.DropGrant(), "ended; revoking its permission to apply", Actor.HOLDPOINT);
         }
         // A run that died before it gave the lock back could not mark itself unmerged: the held lock stands for it.
-        if (seen.stage() == Stage.APPLIED && !seen.mergedSeen()) {
+        if (seen.stage() == FlowPhase.APPLIED && !seen.mergedSeen()) {
             return waits("applied; waiting for the merge", Actor.HOLDPOINT);
         }
         if (seen.apply() instanceof ApplyRun.Gone gone && gone.holdsLock()) {
@@ -175,11 +175,11 @@ public final class AttestFlow {
         return waits("ended", Actor.NOBODY);
     }
 
-    static Decision<AttestStep> waits(String because, Actor next) {
+    static FlowDecision<AttestStep> waits(String because, Actor next) {
         return decision(new AttestStep.Wait(), because, next);
     }
 
-    static Decision<AttestStep> decision(AttestStep step, String because, Actor next) {
-        return new Decision<>(step, because, next);
+    static FlowDecision<AttestStep> decision(AttestStep step, String because, Actor next) {
+        return new FlowDecision<>(step, because, next);
     }
 }

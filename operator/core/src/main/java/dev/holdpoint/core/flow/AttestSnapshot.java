@@ -26,12 +26,12 @@ import java.util.Optional;
  * @param unmerged whether the stack still waits for this order's merge
  */
 public record AttestSnapshot(
-        Stage stage,
+        FlowPhase stage,
         int round,
         boolean withdrawn,
-        Settings settings,
+        SettingsStanding settings,
         Run render,
-        Derived derived,
+        PreviewCheck derived,
         Basis basis,
         int unrecorded,
         BallotView ballot,

@@ -4,42 +4,43 @@ package dev.holdpoint.core.flow;
 final class EndFlow {
     private EndFlow() {}
 
-    static Decision<Step> applied(Snapshot seen) {
-        if (seen.settings() instanceof Settings.NotInForce not) {
-            return new Decision<>(new Step.Wait(), "applied, and cannot be merged: " + not.why(), Actor.PLATFORM);
+    static FlowDecision<Step> applied(ControllerSnapshot seen) {
+        if (seen.settings() instanceof SettingsStanding.NotInForce not) {
+            return new FlowDecision<>(new Step.Wait(), "applied, and cannot be merged: " + not.why(), Actor.PLATFORM);
         }
         if (!seen.merged()) {
-            return new Decision<>(new Step.Merge(), "applied; merging the edits", Actor.HOLDPOINT);
+            return new FlowDecision<>(new Step.Merge(), "applied; merging the edits", Actor.HOLDPOINT);
         }
         return ended(seen);
     }
 
     /** Votes and review live on in the ledger, so the branch goes only when the ledger has them. */
-    static Decision<Step> ended(Snapshot seen) {
-        if (seen.stage() == Stage.FAILED) {
+    static FlowDecision<Step> ended(ControllerSnapshot seen) {
+        if (seen.stage() == FlowPhase.FAILED) {
             return failed(seen);
         }
         String end = end(seen);
         if (!seen.recorded()) {
-            return new Decision<>(new Step.Wait(), end + "; waiting for the attestor to record it", Actor.HOLDPOINT);
+            return new FlowDecision<>(
+                    new Step.Wait(), end + "; waiting for the attestor to record it", Actor.HOLDPOINT);
         }
         if (!seen.cleaned() && seen.apply() instanceof ApplyRun.Started) {
-            return new Decision<>(new Step.Wait(), end + "; waiting for its apply pod to exit", Actor.NOBODY);
+            return new FlowDecision<>(new Step.Wait(), end + "; waiting for its apply pod to exit", Actor.NOBODY);
         }
         if (!seen.cleaned()) {
-            return new Decision<>(new Step.CleanUp(), end + "; deleting its branch and tags", Actor.NOBODY);
+            return new FlowDecision<>(new Step.CleanUp(), end + "; deleting its branch and tags", Actor.NOBODY);
         }
-        return new Decision<>(new Step.Wait(), end, Actor.NOBODY);
+        return new FlowDecision<>(new Step.Wait(), end, Actor.NOBODY);
     }
 
     /** What became of the world, and who must look at it, stays the last word whatever is tidied up meanwhile. */
-    private static Decision<Step> failed(Snapshot seen) {
+    private static FlowDecision<Step> failed(ControllerSnapshot seen) {
         boolean over = seen.recorded() && !seen.cleaned() && !(seen.apply() instanceof ApplyRun.Started);
-        return new Decision<>(over ? new Step.CleanUp() : new Step.Wait(), end(seen), Actor.REQUESTER);
+        return new FlowDecision<>(over ? new Step.CleanUp() : new Step.Wait(), end(seen), Actor.REQUESTER);
     }
 
     /** Why, in the words that stay: whoever looks a week later reads no log. */
-    static String end(Snapshot seen) {
+    static String end(ControllerSnapshot seen) {
         return switch (seen.stage()) {
             case WITHDRAWN -> seen.withdrawal().map(why -> "withdrawn: " + why).orElse("withdrawn");
             case SUPERSEDED ->

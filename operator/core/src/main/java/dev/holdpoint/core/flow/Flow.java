@@ -25,7 +25,7 @@ public final class Flow {
     private Flow() {}
 
     /** Decides the one next step. */
-    public static Decision<Step> decide(Snapshot seen, Instant now) {
+    public static FlowDecision<Step> decide(ControllerSnapshot seen, Instant now) {
         return switch (seen.stage()) {
             case NEW -> decision(new Step.Accept(), "accepted", Actor.HOLDPOINT);
             case PENDING -> early(seen, now, pending(seen));
@@ -46,11 +46,11 @@ public final class Flow {
      * run has the order. The run of an order stops by itself when it sees a withdrawal before its engine starts; when it
      * is gone and never claimed the order, the change is withdrawn after all.
      */
-    private static Decision<Step> early(Snapshot seen, Instant now, Decision<Step> otherwise) {
+    private static FlowDecision<Step> early(ControllerSnapshot seen, Instant now, FlowDecision<Step> otherwise) {
         boolean started = !(seen.apply() instanceof ApplyRun.NotStarted);
         if (seen.withdrawal().isPresent() && (!started || isGoneUnclaimed(seen.apply()))) {
             return decision(
-                    new Step.End(Stage.WITHDRAWN),
+                    new Step.End(FlowPhase.WITHDRAWN),
                     "withdrawn: " + seen.withdrawal().get(),
                     Actor.NOBODY);
         }
@@ -59,16 +59,16 @@ public final class Flow {
         }
         if (seen.supersededBy().isPresent()) {
             return decision(
-                    new Step.End(Stage.SUPERSEDED),
+                    new Step.End(FlowPhase.SUPERSEDED),
                     "superseded by " + seen.supersededBy().get(),
                     Actor.NOBODY);
         }
         if (seen.expires().isPresent() && !now.isBefore(seen.expires().get())) {
-            return decision(new Step.End(Stage.EXPIRED), EXPIRED, Actor.NOBODY);
+            return decision(new Step.End(FlowPhase.EXPIRED), EXPIRED, Actor.NOBODY);
         }
         return switch (seen.settings()) {
-            case Settings.InForce in -> otherwise;
-            case Settings.NotInForce not -> decision(new Step.Wait(), not.why(), not.next());
+            case SettingsStanding.InForce in -> otherwise;
+            case SettingsStanding.NotInForce not -> decision(new Step.Wait(), not.why(), not.next());
         };
     }
 
@@ -76,44 +76,45 @@ public final class Flow {
         return apply instanceof ApplyRun.Gone gone && gone.claim() == ApplyRun.Gone.Claim.NONE;
     }
 
-    private static Decision<Step> pending(Snapshot seen) {
+    private static FlowDecision<Step> pending(ControllerSnapshot seen) {
         return switch (seen.source()) {
-            case Source.Unbuilt unbuilt ->
+            case SourceStatus.Unbuilt unbuilt ->
                 decision(new Step.BuildBranch(), "creating the change's branch", Actor.HOLDPOINT);
-            case Source.Built built -> decision(new Step.MarkOpen(), "the change's branch is ready", Actor.HOLDPOINT);
-            case Source.Moved moved -> decision(new Step.BuildBranch(), moved.why(), Actor.HOLDPOINT);
-            case Source.Refused refused -> refuse(refused.findings());
+            case SourceStatus.Built built ->
+                decision(new Step.MarkOpen(), "the change's branch is ready", Actor.HOLDPOINT);
+            case SourceStatus.Moved moved -> decision(new Step.BuildBranch(), moved.why(), Actor.HOLDPOINT);
+            case SourceStatus.Refused refused -> refuse(refused.findings());
         };
     }
 
-    private static Decision<Step> open(Snapshot seen) {
+    private static FlowDecision<Step> open(ControllerSnapshot seen) {
         return switch (seen.source()) {
-            case Source.Unbuilt unbuilt ->
+            case SourceStatus.Unbuilt unbuilt ->
                 decision(new Step.BuildBranch(), "the change's branch was deleted; creating it again", Actor.HOLDPOINT);
-            case Source.Moved moved -> decision(new Step.BuildBranch(), moved.why(), Actor.HOLDPOINT);
-            case Source.Built built ->
+            case SourceStatus.Moved moved -> decision(new Step.BuildBranch(), moved.why(), Actor.HOLDPOINT);
+            case SourceStatus.Built built ->
                 decision(new Step.BeginPlanning(seen.round()), "the change's branch is ready", Actor.HOLDPOINT);
-            case Source.Refused refused -> refuse(refused.findings());
+            case SourceStatus.Refused refused -> refuse(refused.findings());
         };
     }
 
-    private static Decision<Step> planning(Snapshot seen) {
+    private static FlowDecision<Step> planning(ControllerSnapshot seen) {
         if (seen.rejected()) {
             return decision(
                     new Step.BeginPlanning(seen.round() + 1),
                     "the rejection was overruled; a new round begins",
                     Actor.HOLDPOINT);
         }
-        if (seen.source() instanceof Source.Refused refused) {
+        if (seen.source() instanceof SourceStatus.Refused refused) {
             return refuse(refused.findings());
         }
-        if (seen.source() instanceof Source.Moved moved) {
+        if (seen.source() instanceof SourceStatus.Moved moved) {
             // What is being planned are the edits from before: what comes of it would be said of these.
             return seen.plan() instanceof Run.NotStarted
                     ? decision(new Step.BuildBranch(), moved.why(), Actor.HOLDPOINT)
                     : newRound(seen, "", Actor.HOLDPOINT);
         }
-        if (seen.source() instanceof Source.Unbuilt) {
+        if (seen.source() instanceof SourceStatus.Unbuilt) {
             return decision(
                     new Step.BuildBranch(), "the change's branch was deleted; creating it again", Actor.HOLDPOINT);
         }
@@ -141,8 +142,8 @@ public final class Flow {
      * What is being applied, or is applied and not in Git yet, is missing in this change's files: its plan would destroy it,
      * and be refused for that. Nobody could apply that plan anyway.
      */
-    private static Decision<Step> behind(Snapshot seen, Decision<Step> otherwise) {
-        return otherwise.step() instanceof Step.StartPlan && seen.lane() instanceof Lane.Busy busy
+    private static FlowDecision<Step> behind(ControllerSnapshot seen, FlowDecision<Step> otherwise) {
+        return otherwise.step() instanceof Step.StartPlan && seen.lane() instanceof QueuePosition.Busy busy
                 ? decision(new Step.Wait(), "planned as soon as the stack is free: " + busy.why(), Actor.HOLDPOINT)
                 : otherwise;
     }
@@ -152,14 +153,14 @@ public final class Flow {
      * plans must not fill the place that others' renders need, so only few wait; the others start after their plan. Beside a
      * plan pod that has no node yet none starts: it would hold the room that the plan waits for.
      */
-    private static Decision<Step> beside(Snapshot seen) {
+    private static FlowDecision<Step> beside(ControllerSnapshot seen) {
         boolean few = seen.rendersBefore() < MAX_WAITING_RENDERS;
         return few && seen.render() instanceof Run.NotStarted not
                 ? decision(new Step.StartRender(not.nextAttempt()), "the plan run is in progress", Actor.HOLDPOINT)
                 : decision(new Step.Wait(), "the plan run is in progress", Actor.HOLDPOINT);
     }
 
-    private static Decision<Step> rendering(Snapshot seen) {
+    private static FlowDecision<Step> rendering(ControllerSnapshot seen) {
         return switch (seen.render()) {
             case Run.Delivered delivered -> previewing(seen);
             case Run.NotStarted not ->
@@ -175,20 +176,20 @@ public final class Flow {
     }
 
     /** It counts as being started until the cluster has looked for a node: most find one in a moment. */
-    private static Decision<Step> queued(String what, Run.Queued run) {
+    private static FlowDecision<Step> queued(String what, Run.Queued run) {
         String because = run.why().isEmpty() ? "starting " + what : what + " waits for a node: " + run.why();
         return decision(new Step.Wait(), because, Actor.HOLDPOINT);
     }
 
-    private static Decision<Step> resting(String what, Run.Resting run) {
+    private static FlowDecision<Step> resting(String what, Run.Resting run) {
         return decision(new Step.Wait(), what + " " + run.words(), Actor.PLATFORM);
     }
 
-    private static Decision<Step> stalled(String what, Run.Stalled run) {
+    private static FlowDecision<Step> stalled(String what, Run.Stalled run) {
         return decision(new Step.Wait(), what + " cannot work: " + run.why(), Actor.PLATFORM);
     }
 
-    private static Decision<Step> previewing(Snapshot seen) {
+    private static FlowDecision<Step> previewing(ControllerSnapshot seen) {
         if (seen.judgement() instanceof Judgement.None) {
             return decision(new Step.Wait(), "the plan has no verdict yet", Actor.HOLDPOINT);
         }
@@ -217,23 +218,23 @@ public final class Flow {
         return run.failures() >= MAX_ATTEMPTS && !run.said().isEmpty();
     }
 
-    private static Decision<Step> again(Run.Vanished run, Step next, String what) {
+    private static FlowDecision<Step> again(Run.Vanished run, Step next, String what) {
         return decision(next, what + " delivered nothing (" + run.why() + ") and is tried again", Actor.HOLDPOINT);
     }
 
     /** The attestor finds a refusal by the round that stands in the status, so no other begins before it is recorded. */
-    private static Decision<Step> refused(Snapshot seen) {
+    private static FlowDecision<Step> refused(ControllerSnapshot seen) {
         if (seen.unrecordedRefusal()) {
             return decision(new Step.Wait(), "refused; waiting for the attestor to record it", Actor.HOLDPOINT);
         }
-        if (seen.source() instanceof Source.Unbuilt) {
+        if (seen.source() instanceof SourceStatus.Unbuilt) {
             return decision(new Step.BeginPlanning(seen.round() + 1), "the edits have changed", Actor.HOLDPOINT);
         }
         String better = seen.fixed() ? NEW_CHANGE : "push a corrected version";
         return newRound(seen, "refused; " + better + ", or withdraw", Actor.REQUESTER);
     }
 
-    private static Decision<Step> awaiting(Snapshot seen) {
+    private static FlowDecision<Step> awaiting(ControllerSnapshot seen) {
         return lost(seen).orElseGet(() -> newRound(seen, "waiting for approvals", Actor.APPROVERS));
     }
 
@@ -241,24 +242,24 @@ public final class Flow {
      * What people voted on is not there any more: our branch went, or what the agent pushed did, and nobody could merge it.
      * The next round makes it again, or refuses it with what to do.
      */
-    private static Optional<Decision<Step>> lost(Snapshot seen) {
+    private static Optional<FlowDecision<Step>> lost(ControllerSnapshot seen) {
         Optional<String> why = switch (seen.source()) {
-            case Source.Unbuilt unbuilt -> Optional.of("the change's branch was deleted; creating it again");
-            case Source.Refused refused ->
+            case SourceStatus.Unbuilt unbuilt -> Optional.of("the change's branch was deleted; creating it again");
+            case SourceStatus.Refused refused ->
                 refused.findings().stream().map(Objection::toString).findFirst();
-            case Source.Built built -> Optional.empty();
-            case Source.Moved moved -> Optional.empty();
+            case SourceStatus.Built built -> Optional.empty();
+            case SourceStatus.Moved moved -> Optional.empty();
         };
         return why.map(it -> decision(new Step.BeginPlanning(seen.round() + 1), it, Actor.HOLDPOINT));
     }
 
-    private static Decision<Step> rejected(Snapshot seen) {
+    private static FlowDecision<Step> rejected(ControllerSnapshot seen) {
         return newRound(seen, "rejected by a reviewer", Actor.REQUESTER);
     }
 
     /** A round ends when its inputs, its settings or its state change, and only then. */
-    private static Decision<Step> newRound(Snapshot seen, String otherwise, Actor who) {
-        if (seen.source() instanceof Source.Moved moved) {
+    private static FlowDecision<Step> newRound(ControllerSnapshot seen, String otherwise, Actor who) {
+        if (seen.source() instanceof SourceStatus.Moved moved) {
             return decision(new Step.BeginPlanning(seen.round() + 1), moved.why(), Actor.HOLDPOINT);
         }
         if (seen.basis().stale().isPresent()) {
@@ -270,7 +271,7 @@ public final class Flow {
         return decision(new Step.Wait(), otherwise, who);
     }
 
-    private static Decision<Step> approved(Snapshot seen) {
+    private static FlowDecision<Step> approved(ControllerSnapshot seen) {
         return switch (seen.apply()) {
             case ApplyRun.Starting starting -> decision(new Step.Wait(), "starting the apply pod", Actor.HOLDPOINT);
             case ApplyRun.Stuck stuck ->
@@ -306,27 +307,27 @@ public final class Flow {
         };
     }
 
-    private static Decision<Step> apply(Snapshot seen) {
-        Optional<Decision<Step>> lost = lost(seen);
+    private static FlowDecision<Step> apply(ControllerSnapshot seen) {
+        Optional<FlowDecision<Step>> lost = lost(seen);
         if (lost.isPresent()) {
             return lost.get();
         }
-        if (seen.basis().stale().isPresent() || seen.source() instanceof Source.Moved) {
+        if (seen.basis().stale().isPresent() || seen.source() instanceof SourceStatus.Moved) {
             return newRound(seen, "", Actor.HOLDPOINT);
         }
         return switch (seen.lane()) {
-            case Lane.Clear clear ->
+            case QueuePosition.Clear clear ->
                 decision(new Step.StartApply(), "approved; starting the apply run", Actor.HOLDPOINT);
-            case Lane.Busy busy -> decision(new Step.Wait(), busy.why(), Actor.HOLDPOINT);
+            case QueuePosition.Busy busy -> decision(new Step.Wait(), busy.why(), Actor.HOLDPOINT);
         };
     }
 
-    private static String corrected(Snapshot seen) {
+    private static String corrected(ControllerSnapshot seen) {
         return "Correct the configuration and " + (seen.fixed() ? NEW_CHANGE : "push it again") + ".";
     }
 
     /** The same edits, pushed once more, begin no round. */
-    private static String correctedOrLater(Snapshot seen) {
+    private static String correctedOrLater(ControllerSnapshot seen) {
         String tried = "It was planned " + MAX_ATTEMPTS + " times. ";
         return seen.fixed()
                 ? tried + "Correct the configuration, or wait until the provider's API responds; then " + NEW_CHANGE
@@ -336,25 +337,25 @@ public final class Flow {
     }
 
     /** What the engine said, with what this requester can do about it. */
-    private static Decision<Step> refuse(List<Objection> said, String remedy) {
+    private static FlowDecision<Step> refuse(List<Objection> said, String remedy) {
         return refuse(said.stream()
                 .map(one -> new Objection(one.rule(), one.where(), one.saw(), remedy))
                 .toList());
     }
 
-    private static Decision<Step> refuse(List<Objection> findings) {
+    private static FlowDecision<Step> refuse(List<Objection> findings) {
         return decision(
                 new Step.Refuse(findings),
                 findings.isEmpty() ? "refused" : findings.getFirst().toString(),
                 Actor.REQUESTER);
     }
 
-    private static Decision<Step> decision(Step step, String because, Actor next) {
-        return new Decision<>(step, because, next);
+    private static FlowDecision<Step> decision(Step step, String because, Actor next) {
+        return new FlowDecision<>(step, because, next);
     }
 
     /** How a change that has ended came to its end, in one sentence. */
-    public static String outcome(Snapshot ended) {
+    public static String outcome(ControllerSnapshot ended) {
         return EndFlow.end(ended);
     }
 }

@@ -9,8 +9,8 @@ import dev.holdpoint.core.flow.AttestStep.MarkFailed.Done;
 final class OrderFlow {
     private OrderFlow() {}
 
-    static Decision<AttestStep> approved(AttestSnapshot seen) {
-        if (seen.settings() instanceof Settings.NotInForce not) {
+    static FlowDecision<AttestStep> approved(AttestSnapshot seen) {
+        if (seen.settings() instanceof SettingsStanding.NotInForce not) {
             return waits("approved, but its progress cannot be read: " + not.why(), Actor.PLATFORM);
         }
         if (seen.order().isEmpty()) {
@@ -40,7 +40,7 @@ final class OrderFlow {
     }
 
     /** It never stood in Applying. What was taken back and never claimed is withdrawn, which the controller says. */
-    private static Decision<AttestStep> unapplied(AttestSnapshot seen, ApplyRun.Gone gone) {
+    private static FlowDecision<AttestStep> unapplied(AttestSnapshot seen, ApplyRun.Gone gone) {
         return switch (gone.claim()) {
             case HELD -> free(gone);
             case ENDED -> nothingDone("the apply run took the lock and ended before its engine was started");
@@ -64,12 +64,12 @@ final class OrderFlow {
         };
     }
 
-    private static Decision<AttestStep> nothingDone(String how) {
+    private static FlowDecision<AttestStep> nothingDone(String how) {
         String why = how + "; nothing was applied";
         return decision(new AttestStep.MarkFailed(Done.NOTHING, why), why, Actor.REQUESTER);
     }
 
-    private static Decision<AttestStep> starting(AttestSnapshot seen, long order, ApplyRun.Starting starting) {
+    private static FlowDecision<AttestStep> starting(AttestSnapshot seen, long order, ApplyRun.Starting starting) {
         if (!starting.podUid().isEmpty() && seen.intent().isEmpty()) {
             return intent(seen, order, starting.podUid());
         }
@@ -81,7 +81,7 @@ final class OrderFlow {
     }
 
     /** Until its pod is gone it could start after all; where there never was one, none has a right to claim. */
-    static Decision<AttestStep> stuck(ApplyRun.Stuck stuck) {
+    static FlowDecision<AttestStep> stuck(ApplyRun.Stuck stuck) {
         String why = "the apply pod did not start in time" + (stuck.why().isEmpty() ? "" : ": " + stuck.why());
         return stuck.podUid().isEmpty()
                 ? decision(
@@ -93,7 +93,7 @@ final class OrderFlow {
     }
 
     /** It may take the lock at any moment, so it is not touched. */
-    private static Decision<AttestStep> idle(AttestSnapshot seen, long order, ApplyRun.Idle idle) {
+    private static FlowDecision<AttestStep> idle(AttestSnapshot seen, long order, ApplyRun.Idle idle) {
         if (seen.intent().isEmpty()) {
             return intent(seen, order, idle.podUid());
         }
@@ -105,14 +105,14 @@ final class OrderFlow {
                 Actor.PLATFORM);
     }
 
-    private static Decision<AttestStep> leaving(ApplyRun.Leaving leaving) {
+    private static FlowDecision<AttestStep> leaving(ApplyRun.Leaving leaving) {
         return waits(
                 "the apply pod is gone; its credentials lapse at " + leaving.until()
                         + ", and the result is recorded then",
                 Actor.HOLDPOINT);
     }
 
-    private static Decision<AttestStep> overdue(ApplyRun.Overdue overdue) {
+    private static FlowDecision<AttestStep> overdue(ApplyRun.Overdue overdue) {
         return waits(
                 "the apply run holds the lock since " + overdue.since() + ", longer than the " + overdue.limitSeconds()
                         + " s that an apply of this stack may take; an apply is never stopped: look at its pod "
@@ -120,7 +120,7 @@ final class OrderFlow {
                 Actor.PLATFORM);
     }
 
-    private static Decision<AttestStep> intent(AttestSnapshot seen, long order, String podUid) {
+    private static FlowDecision<AttestStep> intent(AttestSnapshot seen, long order, String podUid) {
         if (podUid.isEmpty()) {
             return waits("waiting for the apply pod", Actor.HOLDPOINT);
         }
@@ -138,15 +138,15 @@ final class OrderFlow {
         return waits("the apply run is about to take the lock", Actor.HOLDPOINT);
     }
 
-    static Decision<AttestStep> remove(ApplyRun.Finished finished) {
+    static FlowDecision<AttestStep> remove(ApplyRun.Finished finished) {
         return decision(
                 new AttestStep.RemovePod(finished.podUid()),
                 "the apply run ended; deleting its pod to revoke its token",
                 Actor.HOLDPOINT);
     }
 
-    static Decision<AttestStep> applying(AttestSnapshot seen) {
-        if (seen.settings() instanceof Settings.NotInForce not) {
+    static FlowDecision<AttestStep> applying(AttestSnapshot seen) {
+        if (seen.settings() instanceof SettingsStanding.NotInForce not) {
             return waits("applying, but its progress cannot be read: " + not.why(), Actor.PLATFORM);
         }
         return switch (seen.apply()) {
@@ -179,13 +179,13 @@ final class OrderFlow {
         };
     }
 
-    private static Decision<AttestStep> granted(AttestSnapshot seen, Decision<AttestStep> otherwise) {
+    private static FlowDecision<AttestStep> granted(AttestSnapshot seen, FlowDecision<AttestStep> otherwise) {
         return seen.granted()
                 ? decision(new AttestStep.DropGrant(), "applying: state lock acquired", Actor.HOLDPOINT)
                 : otherwise;
     }
 
-    static Decision<AttestStep> free(ApplyRun.Gone gone) {
+    static FlowDecision<AttestStep> free(ApplyRun.Gone gone) {
         return decision(
                 new AttestStep.FreeLock(gone.podUid()),
                 "the apply pod is gone and its credentials have lapsed; the lock is freed",

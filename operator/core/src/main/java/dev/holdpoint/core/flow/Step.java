@@ -41,7 +41,7 @@ public sealed interface Step {
     record CleanUp() implements Step {}
 
     /** End it without anything applied. */
-    record End(Stage stage) implements Step {}
+    record End(FlowPhase stage) implements Step {}
 
     /** Nothing to do in this pass but to say what it waits for. */
     record Wait() implements Step {}

@@ -44,10 +44,10 @@ public final class Canonical {
     }
 
     /** Attribute → what it holds, to compare. */
-    public static Map<String, Leaves> digests(Value attributes) {
-        Map<String, Leaves> found = new HashMap<>();
+    public static Map<String, LeafDigests> digests(Value attributes) {
+        Map<String, LeafDigests> found = new HashMap<>();
         if (of(attributes) instanceof Value.Fields(var entries)) {
-            entries.forEach((name, value) -> found.put(name, Leaves.of(value)));
+            entries.forEach((name, value) -> found.put(name, LeafDigests.of(value)));
         }
         return found;
     }

@@ -117,11 +117,11 @@ public record Plan(
     }
 
     /** What the state would learn of, by address; a thing that cannot be told from others is left out. */
-    public Map<String, Thing> imported() {
-        Map<String, Thing> found = new TreeMap<>();
+    public Map<String, ResourceIdentity> imported() {
+        Map<String, ResourceIdentity> found = new TreeMap<>();
         actions.stream()
                 .filter(PlannedAction::importing)
-                .forEach(action -> Thing.of(action.type(), action.before())
+                .forEach(action -> ResourceIdentity.of(action.type(), action.before())
                         .ifPresent(thing -> found.put(action.address(), thing)));
         return found;
     }

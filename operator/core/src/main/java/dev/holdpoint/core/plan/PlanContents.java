@@ -1,6 +1,6 @@
 package dev.holdpoint.core.plan;
 
-import dev.holdpoint.core.scan.Snapshot;
+import dev.holdpoint.core.scan.ConfigurationSnapshot;
 import dev.holdpoint.core.text.Frozen;
 import java.util.Map;
 
@@ -18,11 +18,11 @@ import java.util.Map;
  * @param foreign whether another one than Holdpoint's run made it, in whatever way: to be judged, never to be applied
  */
 public record PlanContents(
-        Outline outline,
+        PlanOutline outline,
         PriorState madeOn,
-        Map<String, Held> held,
+        Map<String, StateResource> held,
         Map<String, String> providers,
-        Snapshot configuration,
+        ConfigurationSnapshot configuration,
         boolean targeted,
         boolean destroys,
         boolean foreign) {

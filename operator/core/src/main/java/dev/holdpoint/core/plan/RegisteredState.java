@@ -18,8 +18,8 @@ public record RegisteredState(
         String lineage,
         long serial,
         Set<String> managed,
-        Map<String, Thing> things,
-        Map<String, Held> held,
+        Map<String, ResourceIdentity> things,
+        Map<String, StateResource> held,
         Set<String> secrets) {
     public RegisteredState {
         managed = Frozen.set(managed);

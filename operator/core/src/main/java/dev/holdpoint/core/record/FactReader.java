@@ -1,7 +1,7 @@
 package dev.holdpoint.core.record;
 
+import dev.holdpoint.core.approval.ApprovalStatement;
 import dev.holdpoint.core.approval.Decision;
-import dev.holdpoint.core.approval.Template;
 import dev.holdpoint.core.digest.Sha256;
 import java.util.Map;
 import java.util.Optional;
@@ -54,8 +54,8 @@ final class FactReader {
         throw new IllegalArgumentException("its field " + name + " is not approve, reject or withdraw");
     }
 
-    Template template(String file) {
-        return Template.parse(attachment(file)).orThrow();
+    ApprovalStatement template(String file) {
+        return ApprovalStatement.parse(attachment(file)).orThrow();
     }
 
     byte[] attachment(String file) {

@@ -1,10 +1,10 @@
 package dev.holdpoint.core.record;
 
 import dev.holdpoint.core.approval.Approval;
-import dev.holdpoint.core.approval.Cover;
-import dev.holdpoint.core.approval.Poll;
+import dev.holdpoint.core.approval.ApprovalStatement;
+import dev.holdpoint.core.approval.AutoApproval;
 import dev.holdpoint.core.approval.Quorum;
-import dev.holdpoint.core.approval.Template;
+import dev.holdpoint.core.approval.VoteContext;
 import dev.holdpoint.core.digest.Sha256;
 import java.time.Instant;
 import java.util.List;
@@ -21,7 +21,7 @@ import java.util.TreeMap;
  * @param ballot how many people were needed, and who approved
  * @param review the text that they saw
  */
-public record PlanApproved(Template template, String previewCommit, Place place, Tally ballot, Enclosed review)
+public record PlanApproved(ApprovalStatement template, String previewCommit, Place place, Tally ballot, Enclosed review)
         implements Fact {
     /** The template, not filled in. */
     public static final String TEMPLATE = "template.txt";
@@ -50,7 +50,7 @@ public record PlanApproved(Template template, String previewCommit, Place place,
      * @param approvers names on the roster of that time, in order
      * @param cover why nobody was needed, where people said so beforehand
      */
-    public record Tally(Quorum quorum, List<String> approvers, Optional<Cover> cover) {
+    public record Tally(Quorum quorum, List<String> approvers, Optional<AutoApproval> cover) {
         /** @throws IllegalArgumentException if people were needed though a standing rule is named */
         public Tally {
             approvers = approvers.stream().sorted().toList();
@@ -77,7 +77,8 @@ public record PlanApproved(Template template, String previewCommit, Place place,
      *
      * @param cover the standing rule that it rests on; empty where people approved
      */
-    public static PlanApproved of(Approval approval, Poll poll, long order, byte[] review, Optional<Cover> cover) {
+    public static PlanApproved of(
+            Approval approval, VoteContext poll, long order, byte[] review, Optional<AutoApproval> cover) {
         return new PlanApproved(
                 approval.template(),
                 poll.previewCommit(),
@@ -103,9 +104,9 @@ public record PlanApproved(Template template, String previewCommit, Place place,
                 Enclosed.of(in.attachment(REVIEW)));
     }
 
-    private static Optional<Cover> cover(FactReader in) {
+    private static Optional<AutoApproval> cover(FactReader in) {
         return in.optional(STANDING_RULE)
-                .map(rule -> new Cover(
+                .map(rule -> new AutoApproval(
                         in.text(STANDING_POLICY),
                         in.number(STANDING_VERSION),
                         rule,

@@ -1,8 +1,8 @@
 package dev.holdpoint.core.record;
 
+import dev.holdpoint.core.approval.ApprovalStatement;
 import dev.holdpoint.core.approval.Decision;
 import dev.holdpoint.core.approval.SettingsDocument;
-import dev.holdpoint.core.approval.Template;
 import dev.holdpoint.core.digest.Sha256;
 import java.time.Instant;
 import java.util.HashSet;
@@ -67,7 +67,7 @@ final class Replay {
     }
 
     private Optional<String> review(ReviewWitnessed seen) {
-        Template template = seen.poll().template();
+        ApprovalStatement template = seen.poll().template();
         boolean recorded = history.recorded(template.subject().uid(), template.round())
                 .votes()
                 .contains(seen.review().digest());

@@ -3,7 +3,7 @@ package dev.holdpoint.core.record;
 import dev.holdpoint.core.approval.Decision;
 import dev.holdpoint.core.approval.ForgeAccount;
 import dev.holdpoint.core.approval.ForgeReview;
-import dev.holdpoint.core.approval.Poll;
+import dev.holdpoint.core.approval.VoteContext;
 import java.time.Instant;
 import java.util.Map;
 
@@ -16,7 +16,7 @@ import java.util.Map;
  *     deleted or replaced on the forge
  * @param published when the round's plan was published
  */
-public record ReviewWitnessed(Poll poll, String person, ForgeReview review, Instant published) implements Fact {
+public record ReviewWitnessed(VoteContext poll, String person, ForgeReview review, Instant published) implements Fact {
 
     /** @throws IllegalArgumentException if it would take back a rejection */
     public ReviewWitnessed {
@@ -46,7 +46,8 @@ public record ReviewWitnessed(Poll poll, String person, ForgeReview review, Inst
                 in.text("Preview-Commit"),
                 Instant.parse(in.text("Submitted")),
                 in.text("Dismissed").equals("yes"));
-        return new ReviewWitnessed(PollRecord.read(in), in.text("Person"), review, Instant.parse(in.text("Published")));
+        return new ReviewWitnessed(
+                VoteContextRecord.read(in), in.text("Person"), review, Instant.parse(in.text("Published")));
     }
 
     @Override
@@ -56,7 +57,7 @@ public record ReviewWitnessed(Poll poll, String person, ForgeReview review, Inst
 
     @Override
     public Map<String, String> fields() {
-        Map<String, String> fields = PollRecord.fields(poll);
+        Map<String, String> fields = VoteContextRecord.fields(poll);
         fields.put("Person", person);
         fields.put("Decision", review.decision().word());
         fields.put("Forge", review.account().forge());
@@ -71,6 +72,6 @@ public record ReviewWitnessed(Poll poll, String person, ForgeReview review, Inst
 
     @Override
     public Map<String, byte[]> attachments() {
-        return PollRecord.attachments(poll);
+        return VoteContextRecord.attachments(poll);
     }
 }

@@ -1,10 +1,10 @@
 package dev.holdpoint.core.record;
 
+import dev.holdpoint.core.approval.ApprovalStatement;
 import dev.holdpoint.core.approval.Decision;
-import dev.holdpoint.core.approval.Poll;
 import dev.holdpoint.core.approval.SignedTag;
-import dev.holdpoint.core.approval.Template;
 import dev.holdpoint.core.approval.Vote;
+import dev.holdpoint.core.approval.VoteContext;
 import dev.holdpoint.core.digest.Sha256;
 import java.util.Map;
 
@@ -16,7 +16,8 @@ import java.util.Map;
  * @param key fingerprint
  * @param tag as it stood in Git
  */
-public record VoteRecorded(Poll poll, String person, Decision decision, String key, SignedTag tag) implements Fact {
+public record VoteRecorded(VoteContext poll, String person, Decision decision, String key, SignedTag tag)
+        implements Fact {
     /** The raw tag object. */
     public static final String TAG = "vote.tag";
 
@@ -31,7 +32,7 @@ public record VoteRecorded(Poll poll, String person, Decision decision, String k
      *
      * @throws IllegalArgumentException if this is not the vote's tag or poll, which is a mistake of the caller
      */
-    public static VoteRecorded of(Vote vote, Poll poll, SignedTag tag) {
+    public static VoteRecorded of(Vote vote, VoteContext poll, SignedTag tag) {
         FactReader.demand(vote.template().equals(poll.template()), "the vote is for another poll");
         FactReader.demand(Sha256.of(tag.raw()).equals(vote.digest()), "the tag is another vote's");
         return new VoteRecorded(
@@ -44,7 +45,7 @@ public record VoteRecorded(Poll poll, String person, Decision decision, String k
     }
 
     static VoteRecorded read(FactReader in) {
-        Poll poll = PollRecord.read(in);
+        VoteContext poll = VoteContextRecord.read(in);
         SignedTag tag = new SignedTag(in.text("Tag"), in.attachment(TAG));
         return new VoteRecorded(poll, in.text("Person"), in.decision("Decision"), in.text("Key"), tag);
     }
@@ -56,7 +57,7 @@ public record VoteRecorded(Poll poll, String person, Decision decision, String k
 
     @Override
     public Map<String, String> fields() {
-        Map<String, String> fields = PollRecord.fields(poll);
+        Map<String, String> fields = VoteContextRecord.fields(poll);
         fields.put("Person", person);
         fields.put("Decision", decision.word());
         fields.put("Key", key);
@@ -66,8 +67,8 @@ public record VoteRecorded(Poll poll, String person, Decision decision, String k
     }
 
     /** The lines that say which change and round a template is about. */
-    static Map<String, String> subject(Template template) {
-        Template.Subject subject = template.subject();
+    static Map<String, String> subject(ApprovalStatement template) {
+        ApprovalStatement.Subject subject = template.subject();
         return Map.of(
                 "Change", subject.namespace() + "/" + subject.name(),
                 "Change-UID", subject.uid(),
@@ -77,7 +78,7 @@ public record VoteRecorded(Poll poll, String person, Decision decision, String k
 
     @Override
     public Map<String, byte[]> attachments() {
-        Map<String, byte[]> files = PollRecord.attachments(poll);
+        Map<String, byte[]> files = VoteContextRecord.attachments(poll);
         files.put(TAG, tag.raw());
         return files;
     }

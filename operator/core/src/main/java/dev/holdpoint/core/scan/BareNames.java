@@ -1,7 +1,7 @@
 package dev.holdpoint.core.scan;
 
+import dev.holdpoint.core.scan.DeclaredResource.Named;
 import dev.holdpoint.core.scan.Repetitions.Times;
-import dev.holdpoint.core.scan.WrittenThing.Named;
 import dev.holdpoint.core.scan.hcl.Attribute;
 import dev.holdpoint.core.scan.hcl.Block;
 import dev.holdpoint.core.scan.hcl.Expr;
@@ -40,8 +40,8 @@ final class BareNames {
     }
 
     /** Address in the configuration → what is written there. */
-    static Map<String, WrittenThing> of(LoadedTree tree) {
-        Map<String, WrittenThing> all = new HashMap<>();
+    static Map<String, DeclaredResource> of(LoadedTree tree) {
+        Map<String, DeclaredResource> all = new HashMap<>();
         BareNames names = new BareNames(tree);
         for (ModuleCall module : tree.calls()) {
             for (Block resource : module.body().blocks("resource")) {
@@ -51,7 +51,7 @@ final class BareNames {
         return all;
     }
 
-    private WrittenThing thing(Block resource, ModuleCall in) {
+    private DeclaredResource thing(Block resource, ModuleCall in) {
         Set<String> set = new HashSet<>();
         Map<String, Set<Named>> names = new HashMap<>();
         for (Attribute one : resource.body().attributes()) {
@@ -65,7 +65,7 @@ final class BareNames {
         resource.body()
                 .blocks()
                 .forEach(block -> set.add(block.type().equals("dynamic") ? block.label(0) : block.type()));
-        return new WrittenThing(set, names);
+        return new DeclaredResource(set, names);
     }
 
     /** All that a value may be, besides nothing; empty where it may be something else. */

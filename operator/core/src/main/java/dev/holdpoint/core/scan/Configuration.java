@@ -14,15 +14,16 @@ import java.util.stream.Collectors;
  * @param law what the stack allows
  * @param folders those that hold configuration
  */
-record Configuration(SortedMap<RepoPath, byte[]> files, List<Source> sources, ScanLaw law, Set<String> folders) {
-    Configuration(SortedMap<RepoPath, byte[]> files, List<Source> sources, ScanLaw law) {
+record Configuration(
+        SortedMap<RepoPath, byte[]> files, List<ConfigurationFile> sources, ScanPolicy law, Set<String> folders) {
+    Configuration(SortedMap<RepoPath, byte[]> files, List<ConfigurationFile> sources, ScanPolicy law) {
         this(
                 files,
                 List.copyOf(sources),
                 law,
                 files.keySet().stream()
-                        .filter(path -> Source.ending(path).isPresent())
-                        .map(Source::folder)
+                        .filter(path -> ConfigurationFile.ending(path).isPresent())
+                        .map(ConfigurationFile::folder)
                         .collect(Collectors.toSet()));
     }
 

@@ -16,8 +16,8 @@ import java.util.Optional;
  */
 public final class ConfigurationScan {
     /** The rules. */
-    private static final List<Rule> RULES = List.of(
-            new EngineFiles(),
+    private static final List<ScanRule> RULES = List.of(
+            new EngineControlFiles(),
             new OverrideFiles(),
             new ShadowedFiles(),
             new KnownBlocks(),
@@ -43,13 +43,13 @@ public final class ConfigurationScan {
      *
      * @param json reads the JSON form; core has no JSON reader
      */
-    public static ScanReport of(Tree tree, ScanLaw law, SensitiveLiterals.JsonForm json) {
+    public static ScanReport of(Tree tree, ScanPolicy law, SensitiveLiterals.JsonForm json) {
         Notes notes = new Notes();
-        List<Source> sources = new ArrayList<>();
+        List<ConfigurationFile> sources = new ArrayList<>();
         List<RepoPath> variables = law.variables().paths(law.root());
         for (Map.Entry<RepoPath, byte[]> file : tree.files().entrySet()) {
             RepoPath path = file.getKey();
-            if (Source.ending(path).isPresent() || isVariables(path.text()) || variables.contains(path)) {
+            if (ConfigurationFile.ending(path).isPresent() || isVariables(path.text()) || variables.contains(path)) {
                 read(path, file.getValue(), json, sources, notes);
             }
         }
@@ -79,8 +79,12 @@ public final class ConfigurationScan {
     }
 
     private static void read(
-            RepoPath path, byte[] bytes, SensitiveLiterals.JsonForm json, List<Source> sources, Notes notes) {
-        boolean configuration = Source.ending(path).isPresent();
+            RepoPath path,
+            byte[] bytes,
+            SensitiveLiterals.JsonForm json,
+            List<ConfigurationFile> sources,
+            Notes notes) {
+        boolean configuration = ConfigurationFile.ending(path).isPresent();
         switch (SourceText.of(bytes)) {
             case SourceText.Hostile(var at, String why) ->
                 notes.refuse(
@@ -101,7 +105,7 @@ public final class ConfigurationScan {
                         : configuration ? json.configuration(text) : json.variables(text);
                 understand(path, reading, notes)
                         .filter(body -> configuration)
-                        .ifPresent(body -> sources.add(new Source(path, body)));
+                        .ifPresent(body -> sources.add(new ConfigurationFile(path, body)));
             }
         }
     }

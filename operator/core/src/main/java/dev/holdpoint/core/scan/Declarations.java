@@ -129,9 +129,9 @@ final class Declarations {
                 .flatMap(line -> line.value() instanceof Expr.ObjectOf object
                         ? object.value("source").flatMap(Expr::literal).stream()
                         : Optional.<String>empty().stream())
-                .map(ScanLaw::source)
+                .map(ScanPolicy::source)
                 .findFirst()
-                .orElseGet(() -> ScanLaw.source(name));
+                .orElseGet(() -> ScanPolicy.source(name));
     }
 
     /** The {@code moved} and {@code import} blocks that concern a resource or a module around it. */

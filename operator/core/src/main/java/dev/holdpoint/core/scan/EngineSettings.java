@@ -5,13 +5,13 @@ import dev.holdpoint.core.scan.hcl.Block;
 import java.util.Set;
 
 /** What a {@code terraform} block may say. A plain backend may stay: a run overrides it, and the plan proves it. */
-final class EngineSettings implements Rule {
+final class EngineSettings implements ScanRule {
     private static final Set<String> ARGUMENTS = Set.of("required_version", "experiments");
     private static final Set<String> LANGUAGE = Set.of("edition", "experiments");
 
     @Override
     public void judge(Configuration all, Notes notes) {
-        for (Source source : all.sources()) {
+        for (ConfigurationFile source : all.sources()) {
             source.body().blocks("language").forEach(language -> language(source, language, notes));
             for (Block terraform : source.body().blocks("terraform")) {
                 terraform.body().blocks().forEach(block -> judge(source.at(block.line()), block, notes));
@@ -25,7 +25,7 @@ final class EngineSettings implements Rule {
     }
 
     /** OpenTofu 1.12 states the versions that a module works with in this block. */
-    private static void language(Source source, Block language, Notes notes) {
+    private static void language(ConfigurationFile source, Block language, Notes notes) {
         language.body().attributes().stream()
                 .filter(attribute -> !LANGUAGE.contains(attribute.name()))
                 .forEach(attribute -> unknown(source.at(attribute.line()), attribute.name(), notes));

@@ -35,7 +35,7 @@ public final class EngineSnapshot {
         this.modules = how.modules();
         List<String> endings = how.openTofu() ? OPENTOFU : TERRAFORM;
         tree.files().forEach((path, content) -> {
-            String folder = Source.folder(path);
+            String folder = ConfigurationFile.folder(path);
             String name = folder.isEmpty() ? path.text() : path.text().substring(folder.length() + 1);
             if (!name.startsWith(".") && endings.stream().anyMatch(name::endsWith)) {
                 folders.computeIfAbsent(folder, key -> new TreeMap<>()).put(name, content);
@@ -44,7 +44,7 @@ public final class EngineSnapshot {
     }
 
     /** The snapshot of a tree that the static scan did not refuse. */
-    public static Snapshot of(Tree tree, Loading how) {
+    public static ConfigurationSnapshot of(Tree tree, Loading how) {
         return new EngineSnapshot(tree, how).from(how.root());
     }
 
@@ -53,8 +53,8 @@ public final class EngineSnapshot {
         return ModuleSources.resolve(from, relative);
     }
 
-    private Snapshot from(String root) {
-        SortedMap<String, Snapshot.Module> modules = new TreeMap<>();
+    private ConfigurationSnapshot from(String root) {
+        SortedMap<String, ConfigurationSnapshot.Module> modules = new TreeMap<>();
         Deque<Map.Entry<String, String>> waiting = new ArrayDeque<>(List.of(Map.entry("", root)));
         while (!waiting.isEmpty() && modules.size() < MOST_MODULES) {
             Map.Entry<String, String> next = waiting.poll();
@@ -62,7 +62,7 @@ public final class EngineSnapshot {
             SortedMap<String, Sha256> files = new TreeMap<>();
             folders.getOrDefault(folder, new TreeMap<>())
                     .forEach((name, content) -> files.put(name, Sha256.of(content)));
-            modules.put(next.getKey(), new Snapshot.Module(folder, files));
+            modules.put(next.getKey(), new ConfigurationSnapshot.Module(folder, files));
             String prefix = next.getKey().isEmpty() ? "" : next.getKey() + ".";
             calls.computeIfAbsent(folder, this::calls).forEach((name, called) -> {
                 if (modules.size() + waiting.size() < MOST_MODULES) {
@@ -70,7 +70,7 @@ public final class EngineSnapshot {
                 }
             });
         }
-        return new Snapshot(modules);
+        return new ConfigurationSnapshot(modules);
     }
 
     /** Name of each module call in a folder → the folder that it names. */

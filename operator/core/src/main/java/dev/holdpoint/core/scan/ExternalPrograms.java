@@ -5,7 +5,7 @@ import dev.holdpoint.core.scan.hcl.Body;
 import java.util.Set;
 
 /** Data sources that start a program while the plan is made, and Helm's post-renderer, which starts one as well. */
-public final class ExternalPrograms implements Rule {
+public final class ExternalPrograms implements ScanRule {
     private static final String RULE = "scan-external-program";
     private static final String POST_RENDERER = "postrender";
 
@@ -14,7 +14,7 @@ public final class ExternalPrograms implements Rule {
 
     @Override
     public void judge(Configuration all, Notes notes) {
-        for (Source source : all.sources()) {
+        for (ConfigurationFile source : all.sources()) {
             for (Block block : source.objects()) {
                 if (starts(block)) {
                     note(all.law(), source.at(block.line()), block, notes);
@@ -38,7 +38,7 @@ public final class ExternalPrograms implements Rule {
                                 .anyMatch(one -> one.label(0).equals(POST_RENDERER)));
     }
 
-    private static void note(ScanLaw law, Place place, Block block, Notes notes) {
+    private static void note(ScanPolicy law, Place place, Block block, Notes notes) {
         String what = Place.quoted(block.type() + " " + block.label(0)) + " starts a program.";
         switch (law.external()) {
             case REFUSE ->

@@ -12,7 +12,7 @@ import java.util.Set;
  * Functions that read files read files of the tree only, by literal paths. A template file can call the same functions,
  * so it is read, too.
  */
-final class FileFunctions implements Rule {
+final class FileFunctions implements ScanRule {
     private static final String RULE = "scan-file-function";
     private static final String REMEDY =
             "Name the file by a literal path below the module, as \"${path.module}/files/NAME\", or elsewhere in the repository.";
@@ -30,7 +30,7 @@ final class FileFunctions implements Rule {
     @Override
     public void judge(Configuration all, Notes notes) {
         Set<String> templates = new HashSet<>();
-        for (Source source : all.sources()) {
+        for (ConfigurationFile source : all.sources()) {
             Expressions.calls(source.body(), (call, hidden) -> {
                 Optional<String> module = hidden ? Optional.empty() : Optional.of(source.folder());
                 judge(new Caller(all, source.path(), module, templates, notes), call);

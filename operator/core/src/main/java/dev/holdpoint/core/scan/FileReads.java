@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Arguments by which a data source or a resource reads a file of the machine, as the file functions do. */
-final class FileReads implements Rule {
+final class FileReads implements ScanRule {
     private static final Map<String, Set<String>> PATHS = Map.ofEntries(
             Map.entry("data local_file", Set.of("filename")),
             Map.entry("data local_sensitive_file", Set.of("filename")),
@@ -26,7 +26,7 @@ final class FileReads implements Rule {
 
     @Override
     public void judge(Configuration all, Notes notes) {
-        for (Source source : all.sources()) {
+        for (ConfigurationFile source : all.sources()) {
             for (Block block : source.objects()) {
                 for (Attribute attribute : block.body().attributes()) {
                     if (reads(block, attribute) && !isOfTree(all, source, block, attribute.value())) {
@@ -47,14 +47,14 @@ final class FileReads implements Rule {
         return PATHS.getOrDefault(block.type() + " " + block.label(0), Set.of()).contains(attribute.name());
     }
 
-    private static boolean isOfTree(Configuration all, Source source, Block reader, Expr path) {
+    private static boolean isOfTree(Configuration all, ConfigurationFile source, Block reader, Expr path) {
         return (isArchive(path) && (reader.type().equals("resource") || isWrittenInside(all, source, path)))
                 || TreeFile.of(path, all.law().root(), Optional.of(source.folder()))
                         .isPresent();
     }
 
     /** A data source reads before review. The archive's output_path could name any file, and need never be written. */
-    private static boolean isWrittenInside(Configuration all, Source source, Expr archive) {
+    private static boolean isWrittenInside(Configuration all, ConfigurationFile source, Expr archive) {
         String address = String.join(".", ((Expr.Reference) archive).names());
         List<Block> meant = all.sources().stream()
                 .filter(file -> file.folder().equals(source.folder()))

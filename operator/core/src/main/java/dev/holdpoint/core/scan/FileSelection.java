@@ -27,7 +27,7 @@ record FileSelection(String path, boolean module, String suffix) {
             return file -> true;
         }
         Set<String> nested = listed.stream()
-                .filter(Source::isConfiguration)
+                .filter(ConfigurationFile::isConfiguration)
                 .map(FileSelection::parent)
                 .collect(Collectors.toSet());
         return file -> {
@@ -35,7 +35,7 @@ record FileSelection(String path, boolean module, String suffix) {
                 return false;
             }
             for (String folder = parent(file); folder.length() > path.length(); folder = parent(folder)) {
-                if (Source.isConfiguration(file)
+                if (ConfigurationFile.isConfiguration(file)
                         || nested.contains(folder)
                         || folder.startsWith(".", folder.lastIndexOf('/') + 1)) {
                     return false;
@@ -47,7 +47,7 @@ record FileSelection(String path, boolean module, String suffix) {
 
     /** Whether the stack is refused if this file cannot be read. Other files beside a module are left out instead. */
     boolean requires(String file) {
-        return file.endsWith(suffix) && (!module || file.equals(path) || Source.isConfiguration(file));
+        return file.endsWith(suffix) && (!module || file.equals(path) || ConfigurationFile.isConfiguration(file));
     }
 
     /** The same file, seen below another folder. */

@@ -4,10 +4,10 @@ import dev.holdpoint.core.scan.hcl.Attribute;
 import dev.holdpoint.core.scan.hcl.Block;
 
 /** Blocks that this scan knows. A word that a newer engine gives a meaning to is no word that we can judge. */
-final class KnownBlocks implements Rule {
+final class KnownBlocks implements ScanRule {
     @Override
     public void judge(Configuration all, Notes notes) {
-        for (Source source : all.sources()) {
+        for (ConfigurationFile source : all.sources()) {
             for (Attribute attribute : source.body().attributes()) {
                 unknown(notes, source.at(attribute.line()), "an argument outside any block");
             }

@@ -48,12 +48,12 @@ final class LoadedTree {
                 .forEach(path -> body(path, true).attributes().forEach(one -> given.put(one.name(), one.value())));
         how.variables()
                 .values()
-                .forEach((name, value) -> StackVariables.parse(
+                .forEach((name, value) -> VariableSources.parse(
                                 value, calls.get("").written("variable", name, "type"))
                         .ifPresentOrElse(parsed -> given.put(name, parsed), () -> whole = false));
     }
 
-    private void call(String key, Snapshot.Module module) {
+    private void call(String key, ConfigurationSnapshot.Module module) {
         int dot = key.lastIndexOf('.');
         Optional<ModuleCall> caller =
                 key.isEmpty() ? Optional.empty() : Optional.ofNullable(calls.get(key.substring(0, Math.max(dot, 0))));
@@ -67,7 +67,7 @@ final class LoadedTree {
                 .allMatch(block -> called(from, block.label(0)).isPresent());
     }
 
-    private Body files(Snapshot.Module module) {
+    private Body files(ConfigurationSnapshot.Module module) {
         List<Attribute> attributes = new ArrayList<>();
         List<Block> blocks = new ArrayList<>();
         for (String name : module.files().keySet()) {
@@ -86,7 +86,7 @@ final class LoadedTree {
     /** In the order in which engines load them; the last one decides. */
     private List<RepoPath> variableFiles() {
         List<RepoPath> files = new ArrayList<>(tree.files().keySet().stream()
-                .filter(path -> Source.folder(path).equals(how.root())
+                .filter(path -> ConfigurationFile.folder(path).equals(how.root())
                         && isAutomatic(path.segments().getLast()))
                 .sorted(Comparator.comparing(path -> path.segments().getLast().contains(".auto.")))
                 .toList());
@@ -106,7 +106,7 @@ final class LoadedTree {
     }
 
     /** What the stack's settings pass to the root module. */
-    StackVariables variables() {
+    VariableSources variables() {
         return how.variables();
     }
 
@@ -219,8 +219,8 @@ final class LoadedTree {
     @SuppressWarnings("ReferenceEquality") // Two files may have equal blocks.
     RepoPath fileOf(Block block) {
         return read.entrySet().stream()
-                .filter(file ->
-                        !Source.inside(file.getValue(), other -> other == block).isEmpty())
+                .filter(file -> !ConfigurationFile.inside(file.getValue(), other -> other == block)
+                        .isEmpty())
                 .map(Map.Entry::getKey)
                 .findFirst()
                 .orElseThrow();
@@ -231,7 +231,7 @@ final class LoadedTree {
         if (assets.isEmpty()) {
             assets = Optional.of(digest(
                     file -> !read.containsKey(file)
-                            && !Source.isConfiguration(file.text())
+                            && !ConfigurationFile.isConfiguration(file.text())
                             && !ConfigurationScan.isVariables(file.text())
                             && !file.text().endsWith(".md")
                             && !file.text().endsWith(SharedModules.LIST)

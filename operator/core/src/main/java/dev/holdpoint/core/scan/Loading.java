@@ -14,9 +14,9 @@ public record Loading(
         boolean openTofu,
         SensitiveLiterals.JsonForm json,
         SharedModules modules,
-        StackVariables variables) {
+        VariableSources variables) {
     /** For a stack that sets no variables. */
     public Loading(String root, boolean openTofu, SensitiveLiterals.JsonForm json, SharedModules modules) {
-        this(root, openTofu, json, modules, StackVariables.NONE);
+        this(root, openTofu, json, modules, VariableSources.NONE);
     }
 }

@@ -11,7 +11,7 @@ import java.util.Optional;
  * Modules come from the same tree, or are those that the stack lists, which are laid into it: what was scanned is what is planned.
  * OpenTofu evaluates sources early, with functions: they are literals.
  */
-final class ModuleSources implements Rule {
+final class ModuleSources implements ScanRule {
     private static final String RULE = "scan-module-source";
     private static final String REMEDY =
             "Write the source as a literal path to a folder of this repository, such as \"../../modules/NAME\".";
@@ -21,14 +21,14 @@ final class ModuleSources implements Rule {
 
     @Override
     public void judge(Configuration all, Notes notes) {
-        for (Source source : all.sources()) {
+        for (ConfigurationFile source : all.sources()) {
             for (Block module : source.body().blocks("module")) {
                 judge(all, source, module, notes);
             }
         }
     }
 
-    private static void judge(Configuration all, Source source, Block module, Notes notes) {
+    private static void judge(Configuration all, ConfigurationFile source, Block module, Notes notes) {
         for (Attribute version : module.body().attributes()) {
             if (version.name().equals("version") && version.value().literal().isEmpty()) {
                 notes.refuse(RULE, source.at(version.line()), "the version of a module is computed.", REMEDY);

@@ -4,12 +4,12 @@ import dev.holdpoint.core.scan.hcl.Block;
 import java.util.Set;
 
 /** Data sources that talk to any address during the plan, before anybody has reviewed it. */
-final class NetworkReads implements Rule {
+final class NetworkReads implements ScanRule {
     private static final Set<String> TYPES = Set.of("http", "tls_certificate");
 
     @Override
     public void judge(Configuration all, Notes notes) {
-        for (Source source : all.sources()) {
+        for (ConfigurationFile source : all.sources()) {
             for (Block block : source.objects()) {
                 boolean reads = !block.type().equals("resource")
                         && (TYPES.contains(block.label(0)) || block.label(0).startsWith("dns_"));

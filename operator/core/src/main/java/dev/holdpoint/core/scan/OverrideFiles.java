@@ -3,7 +3,7 @@ package dev.holdpoint.core.scan;
 import dev.holdpoint.core.change.RepoPath;
 
 /** Override files change what other files say, and would beat our backend override. */
-final class OverrideFiles implements Rule {
+final class OverrideFiles implements ScanRule {
     @Override
     public void judge(Configuration all, Notes notes) {
         for (RepoPath path : all.files().keySet()) {

@@ -29,7 +29,7 @@ record PathReference(Kind kind, int line, String suffix, BiFunction<String, Stri
     }
 
     /** All references in a configuration file. */
-    static List<PathReference> in(Source source) {
+    static List<PathReference> in(ConfigurationFile source) {
         List<PathReference> found = new ArrayList<>();
         for (Block call : source.body().blocks("module")) {
             String path = SharedModules.literal(call, "source");

@@ -1,6 +1,6 @@
 package dev.holdpoint.core.scan;
 
-import dev.holdpoint.core.scan.WrittenThing.Named;
+import dev.holdpoint.core.scan.DeclaredResource.Named;
 import dev.holdpoint.core.scan.hcl.Attribute;
 import dev.holdpoint.core.scan.hcl.Block;
 import dev.holdpoint.core.scan.hcl.Expr;

@@ -4,16 +4,17 @@ import dev.holdpoint.core.scan.hcl.Expr;
 import java.util.Optional;
 
 /** A provider's function runs that provider's program while the plan is made. */
-final class ProviderFunctions implements Rule {
+final class ProviderFunctions implements ScanRule {
     @Override
     public void judge(Configuration all, Notes notes) {
         ProviderNames names = ProviderNames.of(all);
-        for (Source source : all.sources()) {
+        for (ConfigurationFile source : all.sources()) {
             Expressions.calls(source.body(), (call, hidden) -> judge(all, names, source, call, notes));
         }
     }
 
-    private static void judge(Configuration all, ProviderNames names, Source source, Expr.Call call, Notes notes) {
+    private static void judge(
+            Configuration all, ProviderNames names, ConfigurationFile source, Expr.Call call, Notes notes) {
         if (!call.name().contains("::")) {
             return;
         }

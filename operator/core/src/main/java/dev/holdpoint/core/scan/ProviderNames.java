@@ -21,7 +21,7 @@ final class ProviderNames {
 
     static ProviderNames of(Configuration all) {
         ProviderNames names = new ProviderNames();
-        for (Source source : all.sources()) {
+        for (ConfigurationFile source : all.sources()) {
             for (Block terraform : source.body().blocks("terraform")) {
                 for (Block required : terraform.body().blocks("required_providers")) {
                     required.body().attributes().forEach(line -> names.add(source, line));
@@ -31,7 +31,7 @@ final class ProviderNames {
         return names;
     }
 
-    private void add(Source file, Attribute line) {
+    private void add(ConfigurationFile file, Attribute line) {
         Optional<String> source = source(line);
         declared.add(new Declared(file.at(line.line()), file.folder(), line.name(), source));
         source.ifPresent(s -> sources.put(file.folder() + "/" + line.name(), s));

@@ -57,7 +57,7 @@ public record ProviderRequirement(String source, String constraint, String folde
                     .orElse("");
             all.add(new ProviderRequirement(source(sources, provider.label(0)), constraint, folder));
         }
-        for (Block user : Source.inside(module, block -> ProvidersListed.isOfProvider(block.type()))) {
+        for (Block user : ConfigurationFile.inside(module, block -> ProvidersListed.isOfProvider(block.type()))) {
             all.add(new ProviderRequirement(source(sources, ProvidersListed.providerOf(user)), "", folder));
         }
         return all;

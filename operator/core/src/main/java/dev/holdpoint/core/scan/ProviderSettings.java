@@ -12,7 +12,7 @@ import java.util.Set;
  * A provider block of an approved provider can still read files, start programs ({@code credential_process}) or send
  * its requests elsewhere. The identity of a run comes from its account, not from the tree.
  */
-final class ProviderSettings implements Rule {
+final class ProviderSettings implements ScanRule {
     private static final String RULE = "scan-provider-setting";
     private static final String REMEDY = "Remove it; credentials and endpoints come from the run's own account.";
     private static final Set<String> NAMES = Set.of(
@@ -69,14 +69,14 @@ final class ProviderSettings implements Rule {
 
     @Override
     public void judge(Configuration all, Notes notes) {
-        for (Source source : all.sources()) {
+        for (ConfigurationFile source : all.sources()) {
             for (Block provider : source.body().blocks("provider")) {
                 judge(source, provider.body(), notes);
             }
         }
     }
 
-    private static void judge(Source source, Body body, Notes notes) {
+    private static void judge(ConfigurationFile source, Body body, Notes notes) {
         for (Attribute attribute : body.attributes()) {
             judge(source, attribute.name(), attribute.line(), notes);
             if (!LABELS.contains(attribute.name())) {
@@ -100,7 +100,7 @@ final class ProviderSettings implements Rule {
     }
 
     /** Settings that are written as objects. */
-    private static void inside(Source source, Expr value, Notes notes) {
+    private static void inside(ConfigurationFile source, Expr value, Notes notes) {
         if (value instanceof Expr.ObjectOf object) {
             for (Expr.Entry entry : object.entries()) {
                 Optional<String> key = entry.key().literal();
@@ -134,7 +134,7 @@ final class ProviderSettings implements Rule {
         };
     }
 
-    private static void judge(Source source, String name, int line, Notes notes) {
+    private static void judge(ConfigurationFile source, String name, int line, Notes notes) {
         if (NAMES.contains(name) || ENDINGS.stream().anyMatch(name::endsWith)) {
             notes.refuse(
                     RULE,

@@ -6,7 +6,7 @@ import dev.holdpoint.core.scan.hcl.Expr;
 import java.util.Optional;
 
 /** Every provider that the files name or imply is one that the stack lists. */
-final class ProvidersListed implements Rule {
+final class ProvidersListed implements ScanRule {
     private static final String RULE = "scan-provider-unlisted";
     private static final String REMEDY =
             "Use the providers that the stack lists, or ask a platform engineer to add this one to the stack's `providers`.";
@@ -25,7 +25,7 @@ final class ProvidersListed implements Rule {
                 judge(all, line.place(), line.source().get(), notes);
             }
         }
-        for (Source source : all.sources()) {
+        for (ConfigurationFile source : all.sources()) {
             for (Block block : source.body().blocks("provider")) {
                 implied(all, names, source, block.label(0), block.line(), notes);
             }
@@ -66,7 +66,7 @@ final class ProvidersListed implements Rule {
     }
 
     private static void implied(
-            Configuration all, ProviderNames names, Source source, String name, int line, Notes notes) {
+            Configuration all, ProviderNames names, ConfigurationFile source, String name, int line, Notes notes) {
         judge(all, source.at(line), names.source(source.folder(), name), notes);
     }
 

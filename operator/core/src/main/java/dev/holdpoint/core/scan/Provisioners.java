@@ -8,15 +8,15 @@ import java.util.List;
  * Programs that run at apply: provisioners (also inside {@code removed}, where neither the plan nor its JSON shows
  * them), the connections that they use, and actions.
  */
-final class Provisioners implements Rule {
+final class Provisioners implements ScanRule {
     private static final String RULE = "scan-provisioner";
 
     @Override
     public void judge(Configuration all, Notes notes) {
-        for (Source source : all.sources()) {
+        for (ConfigurationFile source : all.sources()) {
             List<Block> unseen = new ArrayList<>();
             for (Block removed : source.body().blocks("removed")) {
-                unseen.addAll(Source.inside(removed.body(), Provisioners::runs));
+                unseen.addAll(ConfigurationFile.inside(removed.body(), Provisioners::runs));
             }
             for (Block block : source.blocks(Provisioners::runs)) {
                 boolean inPlan = !unseen.contains(block);
@@ -49,7 +49,7 @@ final class Provisioners implements Rule {
         };
     }
 
-    private static void note(ScanLaw law, Place place, String what, boolean inPlan, Notes notes) {
+    private static void note(ScanPolicy law, Place place, String what, boolean inPlan, Notes notes) {
         switch (law.provisioners()) {
             case REFUSE ->
                 notes.refuse(

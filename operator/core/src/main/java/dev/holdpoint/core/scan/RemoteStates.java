@@ -13,7 +13,7 @@ import java.util.Set;
  * {@code terraform_remote_state} is built in and cannot be left out; it reads other teams' states and sends the run's
  * backend credentials to any address. So every one of them is written out and listed by the stack.
  */
-final class RemoteStates implements Rule {
+final class RemoteStates implements ScanRule {
     private static final String RULE = "scan-remote-state";
     private static final String REMEDY =
             "Ask a platform engineer to list the remote state in the stack, or pass the value as a variable.";
@@ -30,7 +30,7 @@ final class RemoteStates implements Rule {
 
     @Override
     public void judge(Configuration all, Notes notes) {
-        for (Source source : all.sources()) {
+        for (ConfigurationFile source : all.sources()) {
             for (Block block : source.objects()) {
                 if (block.label(0).equals("terraform_remote_state")) {
                     judge(all.law(), source.at(block.line()), block, notes);
@@ -39,7 +39,7 @@ final class RemoteStates implements Rule {
         }
     }
 
-    private static void judge(ScanLaw law, Place place, Block block, Notes notes) {
+    private static void judge(ScanPolicy law, Place place, Block block, Notes notes) {
         Optional<String> name = name(block);
         if (name.isEmpty()) {
             notes.refuse(

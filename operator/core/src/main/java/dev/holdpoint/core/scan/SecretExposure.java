@@ -86,7 +86,7 @@ final class SecretExposure {
             case "action" -> program(key, block, module, whole(wide, block, module));
             case "removed" -> {
                 put(key, Kind.EXPRESSION, block, module, whole(narrow, block, module));
-                if (!Source.inside(block.body(), Provisioners::runs).isEmpty()) {
+                if (!ConfigurationFile.inside(block.body(), Provisioners::runs).isEmpty()) {
                     program(key, block, module, whole(wide, block, module));
                 }
             }
@@ -124,7 +124,7 @@ final class SecretExposure {
                 block,
                 module,
                 meta(narrow, block, module, block.body().blocks("lifecycle")));
-        List<Block> programs = Source.inside(block.body(), Provisioners::runs);
+        List<Block> programs = ConfigurationFile.inside(block.body(), Provisioners::runs);
         if (!programs.isEmpty()) {
             program(
                     key + " provisioners",

@@ -41,11 +41,11 @@ public final class SensitiveLiterals {
      * @return empty when a file that may hold some cannot be read: then nobody knows them
      */
     public static Optional<Set<String>> of(Tree tree, JsonForm json) {
-        return of(tree, json, "", StackVariables.NONE);
+        return of(tree, json, "", VariableSources.NONE);
     }
 
     /** The same with the variable files and plain variables of a stack. */
-    public static Optional<Set<String>> of(Tree tree, JsonForm json, String root, StackVariables stack) {
+    public static Optional<Set<String>> of(Tree tree, JsonForm json, String root, VariableSources stack) {
         List<RepoPath> listed = stack.paths(root);
         Set<String> names = new HashSet<>();
         List<Attribute> given = new ArrayList<>();
@@ -53,7 +53,7 @@ public final class SensitiveLiterals {
         for (Map.Entry<RepoPath, byte[]> file : tree.files().entrySet()) {
             String path = file.getKey().text();
             boolean variables = ConfigurationScan.isVariables(path) || listed.contains(file.getKey());
-            if (!variables && Source.ending(file.getKey()).isEmpty()) {
+            if (!variables && ConfigurationFile.ending(file.getKey()).isEmpty()) {
                 continue;
             }
             switch (read(
@@ -72,7 +72,7 @@ public final class SensitiveLiterals {
         stack.values().forEach((name, value) -> {
             if (names.contains(name)) {
                 found.add(value);
-                StackVariables.parse(value, Optional.of(ANY))
+                VariableSources.parse(value, Optional.of(ANY))
                         .filter(parsed -> !parsed.children().isEmpty())
                         .ifPresent(parsed -> texts(parsed, found));
             }

@@ -6,19 +6,21 @@ import java.util.Locale;
 import java.util.Map;
 
 /** OpenTofu leaves out {@code x.tf} where {@code x.tofu} exists: reviewers read one file, the engine another. */
-final class ShadowedFiles implements Rule {
+final class ShadowedFiles implements ScanRule {
     @Override
     public void judge(Configuration all, Notes notes) {
         Map<String, RepoPath> plain = new HashMap<>();
         for (RepoPath path : all.files().keySet()) {
-            if (Source.ending(path).filter(e -> e.startsWith(".tf")).isPresent()) {
-                plain.put(Source.folder(path) + "/" + stem(path), path);
+            if (ConfigurationFile.ending(path).filter(e -> e.startsWith(".tf")).isPresent()) {
+                plain.put(ConfigurationFile.folder(path) + "/" + stem(path), path);
             }
         }
         for (RepoPath path : all.files().keySet()) {
-            RepoPath hidden = plain.get(Source.folder(path) + "/" + stem(path));
+            RepoPath hidden = plain.get(ConfigurationFile.folder(path) + "/" + stem(path));
             if (hidden != null
-                    && Source.ending(path).filter(e -> e.startsWith(".tofu")).isPresent()) {
+                    && ConfigurationFile.ending(path)
+                            .filter(e -> e.startsWith(".tofu"))
+                            .isPresent()) {
                 notes.refuse(
                         "scan-shadowed-file",
                         Place.of(path),
@@ -31,7 +33,7 @@ final class ShadowedFiles implements Rule {
     /** The name of a configuration file without its ending, in lower case; empty for any other file. */
     static String stem(RepoPath path) {
         String name = path.segments().getLast().toLowerCase(Locale.ROOT);
-        return Source.ending(path)
+        return ConfigurationFile.ending(path)
                 .map(ending -> name.substring(0, name.length() - ending.length()))
                 .orElse("");
     }

@@ -109,8 +109,8 @@ public final class SharedTree {
         if (how.modules().owner(path.text()).isEmpty()) {
             return true;
         }
-        String folder = Source.folder(path);
-        if (Source.ending(path).isPresent() || ConfigurationScan.isVariables(path.text())) {
+        String folder = ConfigurationFile.folder(path);
+        if (ConfigurationFile.ending(path).isPresent() || ConfigurationScan.isVariables(path.text())) {
             return called.contains(folder);
         }
         while (!called.contains(folder) && folder.contains("/")) {

@@ -186,7 +186,7 @@ public record StackInputs(Tree.Reading tree, InputPaths paths, InputPaths used) 
                 return;
             }
             entries.add(entry);
-            if (Source.isConfiguration(entry.rawPath()) && isUsable(entry.rawPath(), entry)) {
+            if (ConfigurationFile.isConfiguration(entry.rawPath()) && isUsable(entry.rawPath(), entry)) {
                 unread.add(() -> configuration(new RepoPath(entry.rawPath()), entry.content()));
             }
         }
@@ -196,7 +196,7 @@ public record StackInputs(Tree.Reading tree, InputPaths paths, InputPaths used) 
             if (SourceText.of(content) instanceof SourceText.Plain(var text)
                     && (path.text().endsWith(".json") ? how.json().configuration(text) : HclReader.read(text))
                             instanceof HclReading.Read(var body)) {
-                PathReference.in(new Source(path, body)).forEach(reference -> reach(path, reference));
+                PathReference.in(new ConfigurationFile(path, body)).forEach(reference -> reach(path, reference));
             }
         }
 
@@ -215,7 +215,7 @@ public record StackInputs(Tree.Reading tree, InputPaths paths, InputPaths used) 
         }
 
         private void reach(RepoPath file, PathReference reference) {
-            String folder = Source.folder(file);
+            String folder = ConfigurationFile.folder(file);
             Optional<String> target = reference
                     .target()
                     .apply(how.root(), folder)

@@ -19,7 +19,8 @@ import java.util.TreeMap;
  * @param variables of the root module; without secrets and those that have no value
  * @param things address in the configuration → what stands written there
  */
-public record StackSource(Snapshot files, Map<String, GivenVariable> variables, Map<String, WrittenThing> things) {
+public record StackSource(
+        ConfigurationSnapshot files, Map<String, GivenVariable> variables, Map<String, DeclaredResource> things) {
     public StackSource {
         variables = Frozen.map(variables);
         things = Frozen.map(things);
@@ -30,9 +31,9 @@ public record StackSource(Snapshot files, Map<String, GivenVariable> variables, 
      * from outside the tree lay in another folder.
      */
     public StackSource ofElsewhere() {
-        SortedMap<String, Snapshot.Module> own = new TreeMap<>(files.modules());
+        SortedMap<String, ConfigurationSnapshot.Module> own = new TreeMap<>(files.modules());
         own.values().removeIf(module -> SharedModules.isShared(module.folder()));
-        return new StackSource(new Snapshot(own), Map.of(), things);
+        return new StackSource(new ConfigurationSnapshot(own), Map.of(), things);
     }
 
     /** Reads a tree that the static scan did not refuse. */

@@ -8,13 +8,13 @@ import java.util.List;
 import java.util.Optional;
 
 /** Checks that the variable files, plain variables and secret variables of a stack fit its root module. */
-final class VariableSettings implements Rule {
+final class VariableSettings implements ScanRule {
     private static final String FILE = "scan-var-file";
     private static final String VALUE = "scan-variable";
 
     @Override
     public void judge(Configuration all, Notes notes) {
-        StackVariables variables = all.law().variables();
+        VariableSources variables = all.law().variables();
         variables.files().forEach(file -> file(all, file, notes));
         variables.values().forEach((name, value) -> value(all, name, value, notes));
         variables.secrets().forEach(name -> secret(all, name, notes));
@@ -23,7 +23,7 @@ final class VariableSettings implements Rule {
     /** The engine marks values in the state only if the variable is sensitive. An unmarked old value would show in the diff after a rotation. */
     private static void secret(Configuration all, String name, Notes notes) {
         Place place = new Place("spec.secrets.variables", 0, 0);
-        for (Source source : rootFiles(all)) {
+        for (ConfigurationFile source : rootFiles(all)) {
             for (Block variable : declarations(source, name)) {
                 if (isTrue(variable, "sensitive") || isTrue(variable, "ephemeral")) {
                     return;
@@ -47,20 +47,20 @@ final class VariableSettings implements Rule {
                 .isPresent();
     }
 
-    private static List<Source> rootFiles(Configuration all) {
+    private static List<ConfigurationFile> rootFiles(Configuration all) {
         return all.sources().stream()
                 .filter(source -> source.folder().equals(all.law().root()))
                 .toList();
     }
 
-    private static List<Block> declarations(Source source, String name) {
+    private static List<Block> declarations(ConfigurationFile source, String name) {
         return source.body().blocks("variable").stream()
                 .filter(variable -> variable.label(0).equals(name))
                 .toList();
     }
 
     private static void file(Configuration all, String file, Notes notes) {
-        Optional<RepoPath> path = StackVariables.path(all.law().root(), file);
+        Optional<RepoPath> path = VariableSources.path(all.law().root(), file);
         if (path.isEmpty()) {
             notes.refuse(
                     FILE,
@@ -78,9 +78,9 @@ final class VariableSettings implements Rule {
 
     /** The engine reports a variable that is not declared. */
     private static void value(Configuration all, String name, String value, Notes notes) {
-        for (Source source : rootFiles(all)) {
+        for (ConfigurationFile source : rootFiles(all)) {
             for (Block variable : declarations(source, name)) {
-                if (StackVariables.parse(
+                if (VariableSources.parse(
                                 value, variable.body().attribute("type").map(Attribute::value))
                         .isEmpty()) {
                     notes.refuse(

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 class BallotTest {
 
     private static final Quorum TWO = new Quorum(2, 1, false);
-    private final Scene scene = new Scene();
+    private final VoteFixture scene = new VoteFixture();
     private final Vote alice = scene.sound(scene.vote("alice", "approve"));
     private final Vote bob = scene.sound(scene.vote("bob", "approve"));
     private final Vote carol = scene.sound(scene.vote("carol", "approve"));
@@ -97,7 +97,7 @@ class BallotTest {
 
     @Test
     void touch_without_pin_does_not_reach_a_quorum_that_asks_for_both() {
-        Scene critical = new Scene(Tier.CRITICAL);
+        VoteFixture critical = new VoteFixture(Tier.CRITICAL);
         Quorum touch = new Quorum(2, 1, true);
         Vote soft = critical.sound(critical.vote("alice", "approve"));
         Vote touched = critical.sound(critical.deviceVote(1));
@@ -112,7 +112,7 @@ class BallotTest {
 
     @Test
     void votes_of_another_round_cannot_be_brought_to_a_ballot() {
-        Template other = Scene.template(Tier.LOW, 0);
+        ApprovalStatement other = VoteFixture.template(Tier.LOW, 0);
         assertThatThrownBy(() -> Ballot.judge(other, List.of(alice), Recorded.nothing(), TWO))
                 .isInstanceOf(IllegalArgumentException.class);
     }
@@ -133,7 +133,7 @@ class BallotTest {
                 new Vote.Evidence(
                         Vote.Channel.FORGE_REVIEW,
                         "review",
-                        Scene.digest("review of " + vote.person()),
+                        VoteFixture.digest("review of " + vote.person()),
                         e.fingerprint(),
                         Presence.UNKNOWN,
                         List.of()));

@@ -30,10 +30,10 @@ class ElectorateTest {
                     1,
                     RosterContent.Profile.STANDARD,
                     List.of(
-                            person("ada", Optional.empty(), Tier.CRITICAL, Scene.LONG_AGO),
-                            person("ben", Optional.of(Set.of("shop")), Tier.HIGH, Scene.LONG_AGO),
-                            person("cleo", Optional.empty(), Tier.NORMAL, Scene.LONG_AGO),
-                            person("dora", Optional.empty(), Tier.CRITICAL, Scene.NOW.minusSeconds(60))),
+                            person("ada", Optional.empty(), Tier.CRITICAL, VoteFixture.LONG_AGO),
+                            person("ben", Optional.of(Set.of("shop")), Tier.HIGH, VoteFixture.LONG_AGO),
+                            person("cleo", Optional.empty(), Tier.NORMAL, VoteFixture.LONG_AGO),
+                            person("dora", Optional.empty(), Tier.CRITICAL, VoteFixture.NOW.minusSeconds(60))),
                     List.of(new Agent("agent", Set.of("ada"), Set.of())),
                     Set.of("ada", "ben"),
                     Map.of()))
@@ -47,7 +47,7 @@ class ElectorateTest {
                         Optional.of(requester).filter(name -> !name.isEmpty()),
                         tier,
                         quorum),
-                Scene.NOW);
+                VoteFixture.NOW);
     }
 
     @Test
@@ -91,7 +91,7 @@ class ElectorateTest {
         BiFunction<Quorum, Boolean, Electorate> who = (quorum, reviews) -> Electorate.of(
                 two,
                 new Electorate.Question(Optional.empty(), Optional.empty(), Tier.HIGH, quorum, reviews),
-                Scene.NOW);
+                VoteFixture.NOW);
 
         assertThat(who.apply(TWO, false).people()).containsExactly("ada");
         assertThat(who.apply(TWO, true)).isEqualTo(new Electorate(List.of("ada", "eve"), Optional.empty()));

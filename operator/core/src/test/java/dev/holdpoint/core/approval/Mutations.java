@@ -18,7 +18,7 @@ final class Mutations {
     /** One of everything that the readers read, made from the same keys in every run. */
     Mutations(byte[] message) {
         SecureRandom same = new Same();
-        Scene scene = new Scene(Tier.HIGH, same);
+        VoteFixture scene = new VoteFixture(Tier.HIGH, same);
         String rsa = SoftKey.rsaFile(same);
         String soft = SoftKey.file(same);
         String armored = scene.keys.get("alice").sign(message, "git");
@@ -36,7 +36,7 @@ final class Mutations {
                 soft.getBytes(ISO_8859_1),
                 PemFile.open(soft),
                 scene.vote("alice", "approve").raw(),
-                Scene.template(Tier.CRITICAL, 2).render());
+                VoteFixture.template(Tier.CRITICAL, 2).render());
     }
 
     /** Not random at all. */

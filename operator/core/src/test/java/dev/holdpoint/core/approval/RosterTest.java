@@ -27,7 +27,7 @@ class RosterTest {
                 Set.of(name + "@example.com"),
                 Set.of(name),
                 List.of(keys).stream()
-                        .map(k -> new Person.Key(k, Scene.LONG_AGO))
+                        .map(k -> new Person.Key(k, VoteFixture.LONG_AGO))
                         .toList(),
                 Optional.empty(),
                 Tier.CRITICAL);
@@ -98,7 +98,7 @@ class RosterTest {
 
     @Test
     void a_roster_without_device_keys_says_that_humans_are_unproven() {
-        Scene scene = new Scene();
+        VoteFixture scene = new VoteFixture();
         assertThat(scene.roster().humansUnproven()).isFalse();
         scene.people.removeLast();
         assertThat(scene.roster().humansUnproven()).isTrue();

@@ -202,7 +202,7 @@ class SignatureMutationTest {
                 t -> SshSignature.parse(SshPrivateKey.armor(bytes)),
                 t -> SshPrivateKey.parse(PemFile.close(bytes)),
                 t -> TagObject.parse(bytes),
-                t -> Template.parse(bytes));
+                t -> ApprovalStatement.parse(bytes));
         for (Function<String, Object> reader : readers) {
             Object read = reader.apply(text);
             if (read instanceof SignatureCheck.Good good && !MUTATIONS.isUnchanged(text)) {

@@ -1,7 +1,7 @@
 package dev.holdpoint.core.approval;
 
-import static dev.holdpoint.core.approval.Scene.NOW;
-import static dev.holdpoint.core.approval.Scene.rule;
+import static dev.holdpoint.core.approval.VoteFixture.NOW;
+import static dev.holdpoint.core.approval.VoteFixture.rule;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -25,7 +25,7 @@ class VoteGitOracleTest {
     Path folder;
 
     private KeyFiles keys;
-    private Scene scene;
+    private VoteFixture scene;
     private Path key;
     private String preview;
 
@@ -43,12 +43,12 @@ class VoteGitOracleTest {
         allow("", keys.publicKey(key));
         git("commit", "-q", "--allow-empty", "-m", "preview");
         preview = git("rev-parse", "HEAD").strip();
-        use(new Scene());
+        use(new VoteFixture());
     }
 
-    private void use(Scene next) {
+    private void use(VoteFixture next) {
         scene = next;
-        scene.people.set(0, Scene.person("alice", keys.publicKey(key), Scene.LONG_AGO));
+        scene.people.set(0, VoteFixture.person("alice", keys.publicKey(key), VoteFixture.LONG_AGO));
     }
 
     private String git(String... arguments) {
@@ -63,7 +63,7 @@ class VoteGitOracleTest {
     }
 
     private String sign(String voter, String body, Map<String, String> environment) {
-        String name = Scene.tagName(voter);
+        String name = VoteFixture.tagName(voter);
         Path file = keys.write("APPROVE.txt", body.getBytes(StandardCharsets.UTF_8));
         Tool.Result result = Tool.run(
                 folder, new byte[0], environment, List.of("git", "tag", "-s", "-F", file.toString(), name, preview));
@@ -80,7 +80,7 @@ class VoteGitOracleTest {
     }
 
     private VoteCheck check(SignedTag tag) {
-        Poll poll = new Poll(scene.template, preview, Scene.STACK, scene.origin);
+        VoteContext poll = new VoteContext(scene.template, preview, VoteFixture.STACK, scene.origin);
         return new VoteVerifier(poll, scene.roster()).verify(tag, scene.facts(), NOW);
     }
 
@@ -116,7 +116,7 @@ class VoteGitOracleTest {
         for (String kind : List.of("ecdsa -b 256", "rsa -b 3072")) {
             key = keys.make(kind.substring(0, 3), kind.split(" "));
             git("config", "user.signingKey", key + ".pub");
-            use(new Scene());
+            use(new VoteFixture());
             String name = sign("alice/" + kind.substring(kind.length() - 1), scene.body("approve"));
             assertThat(rule(check(read(name)))).as(kind).isEqualTo("sound");
         }
@@ -127,7 +127,7 @@ class VoteGitOracleTest {
         String name = sign("alice", scene.body("approve"));
         SshPublicKey other = SoftKey.fresh().key();
         allow("", other);
-        scene.people.set(0, Scene.person("alice", other, Scene.LONG_AGO));
+        scene.people.set(0, VoteFixture.person("alice", other, VoteFixture.LONG_AGO));
         assertThat(gitAccepts(name)).isFalse();
         assertThat(rule(check(read(name)))).isEqualTo("key-unknown");
     }
@@ -151,7 +151,7 @@ class VoteGitOracleTest {
         assertThat(gitAccepts(honest)).isFalse();
         assertThat(gitAccepts(backdated)).isTrue();
 
-        scene.people.set(0, Scene.person("alice", SoftKey.fresh().key(), Scene.LONG_AGO));
+        scene.people.set(0, VoteFixture.person("alice", SoftKey.fresh().key(), VoteFixture.LONG_AGO));
         assertThat(rule(check(read(backdated)))).isEqualTo("key-unknown");
     }
 
@@ -160,14 +160,14 @@ class VoteGitOracleTest {
         allow("valid-after=\"20300101\" ", keys.publicKey(key));
         String postdated = sign("alice", scene.body("approve"), Map.of("GIT_COMMITTER_DATE", "2031-06-01T00:00:00Z"));
         assertThat(gitAccepts(postdated)).isTrue();
-        scene.people.set(0, Scene.person("alice", keys.publicKey(key), NOW.plus(Duration.ofDays(1))));
+        scene.people.set(0, VoteFixture.person("alice", keys.publicKey(key), NOW.plus(Duration.ofDays(1))));
         assertThat(rule(check(read(postdated)))).isEqualTo("key-too-new");
     }
 
     @Test
     void a_day_old_rule_for_critical_keys_cannot_be_dodged_by_the_tagger_date() {
-        use(new Scene(Tier.CRITICAL));
-        scene.people.set(0, Scene.person("alice", keys.publicKey(key), NOW.minus(Duration.ofHours(1))));
+        use(new VoteFixture(Tier.CRITICAL));
+        scene.people.set(0, VoteFixture.person("alice", keys.publicKey(key), NOW.minus(Duration.ofHours(1))));
         String name = sign("alice", scene.body("approve"), Map.of("GIT_COMMITTER_DATE", "2020-01-01T00:00:00Z"));
         assertThat(gitAccepts(name)).isTrue();
         assertThat(rule(check(read(name)))).isEqualTo("key-too-new");
@@ -177,18 +177,18 @@ class VoteGitOracleTest {
     void git_accepts_a_device_signature_that_nobody_touched_we_do_not() {
         DeviceKey device = new DeviceKey(KeyType.SK_ED25519);
         allow("", device.publicKey);
-        scene.people.set(0, Scene.person("alice", device.publicKey, Scene.LONG_AGO));
+        scene.people.set(0, VoteFixture.person("alice", device.publicKey, VoteFixture.LONG_AGO));
         String text = header("alice") + scene.body("approve");
         for (int flags : new int[] {0, 1}) {
             String signature = device.sign(text.getBytes(ISO_8859_1), "git", flags, 3);
-            String name = store(Scene.tagName("alice"), (text + signature).getBytes(ISO_8859_1));
+            String name = store(VoteFixture.tagName("alice"), (text + signature).getBytes(ISO_8859_1));
             assertThat(gitAccepts(name)).isTrue();
             assertThat(rule(check(read(name)))).isEqualTo(flags == 0 ? "vote-untouched" : "sound");
         }
     }
 
     private String header(String voter) {
-        return Scene.header(Scene.tagName(voter)).replace(Scene.PREVIEW, preview);
+        return VoteFixture.header(VoteFixture.tagName(voter)).replace(VoteFixture.PREVIEW, preview);
     }
 
     @Test
@@ -201,9 +201,10 @@ class VoteGitOracleTest {
                 git("rev-parse", "refs/tags/" + name).strip());
         assertThat(gitAccepts(elsewhere)).isTrue();
 
-        Template.Subject s = scene.template.subject();
-        Template other = new Template(
-                new Template.Subject(s.namespace(), "chg-other", s.uid(), s.repository(), s.target(), s.changeCommit()),
+        ApprovalStatement.Subject s = scene.template.subject();
+        ApprovalStatement other = new ApprovalStatement(
+                new ApprovalStatement.Subject(
+                        s.namespace(), "chg-other", s.uid(), s.repository(), s.target(), s.changeCommit()),
                 scene.template.round(),
                 scene.template.tier(),
                 scene.template.pins(),
@@ -211,7 +212,7 @@ class VoteGitOracleTest {
                 scene.template.actions(),
                 scene.template.expires(),
                 0);
-        Poll poll = new Poll(other, preview, Scene.STACK, scene.origin);
+        VoteContext poll = new VoteContext(other, preview, VoteFixture.STACK, scene.origin);
         assertThat(rule(new VoteVerifier(poll, scene.roster()).verify(read(elsewhere), scene.facts(), NOW)))
                 .isEqualTo("vote-moved");
     }
@@ -222,7 +223,7 @@ class VoteGitOracleTest {
         String text = header("alice") + scene.body("approve") + fake + "Reviewed-by: everyone\n";
         SshPrivateKey signer = SshPrivateKey.parse(KeyFiles.read(key)).orThrow();
         String signature = signer.sign(text.getBytes(ISO_8859_1), "git");
-        String name = store(Scene.tagName("alice"), (text + signature).getBytes(ISO_8859_1));
+        String name = store(VoteFixture.tagName("alice"), (text + signature).getBytes(ISO_8859_1));
         assertThat(gitAccepts(name)).isTrue();
         assertThat(rule(check(read(name)))).isEqualTo("vote-unreadable");
     }

@@ -1,7 +1,7 @@
 package dev.holdpoint.core.approval;
 
-import static dev.holdpoint.core.approval.Scene.NOW;
-import static dev.holdpoint.core.approval.Scene.rule;
+import static dev.holdpoint.core.approval.VoteFixture.NOW;
+import static dev.holdpoint.core.approval.VoteFixture.rule;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 /** One thing wrong at a time; each has a name. */
 class VoteVerifierTest {
 
-    private final Scene scene = new Scene();
+    private final VoteFixture scene = new VoteFixture();
 
     @Test
     void a_vote_with_nothing_wrong_is_sound_and_shows_all_ten_steps() {
@@ -37,8 +37,9 @@ class VoteVerifierTest {
 
     @Test
     void a_second_vote_of_one_person_has_a_number_after_the_name() {
-        String text = Scene.header(Scene.tagName("alice") + "/2") + scene.body("withdraw");
-        SignedTag tag = Scene.tag("alice/2", text, scene.keys.get("alice").sign(text.getBytes(ISO_8859_1), "git"));
+        String text = VoteFixture.header(VoteFixture.tagName("alice") + "/2") + scene.body("withdraw");
+        SignedTag tag =
+                VoteFixture.tag("alice/2", text, scene.keys.get("alice").sign(text.getBytes(ISO_8859_1), "git"));
         assertThat(rule(scene.check(tag))).isEqualTo("sound");
     }
 
@@ -61,14 +62,14 @@ class VoteVerifierTest {
     @Test
     void step_1_a_tag_moved_to_another_name_does_not_count() {
         SignedTag moved = new SignedTag(
-                "refs/tags/" + Scene.tagName("bob"),
+                "refs/tags/" + VoteFixture.tagName("bob"),
                 scene.vote("alice", "approve").raw());
         assertThat(rule(scene.check(moved))).isEqualTo("vote-moved");
     }
 
     @Test
     void step_1_a_tag_on_another_commit_does_not_count() {
-        assertThat(rule(scene.check(scene.signedAfter("alice", t -> t.replace(Scene.PREVIEW, "2".repeat(40))))))
+        assertThat(rule(scene.check(scene.signedAfter("alice", t -> t.replace(VoteFixture.PREVIEW, "2".repeat(40))))))
                 .isEqualTo("vote-elsewhere");
         assertThat(rule(scene.check(scene.signedAfter("alice", t -> t.replace("type commit", "type tree")))))
                 .isEqualTo("vote-elsewhere");
@@ -102,8 +103,8 @@ class VoteVerifierTest {
 
     @Test
     void step_2_an_unsigned_tag_does_not_count() {
-        String text = Scene.header(Scene.tagName("alice")) + scene.body("approve");
-        assertThat(rule(scene.check(Scene.tag("alice", text, "")))).isEqualTo("vote-unreadable");
+        String text = VoteFixture.header(VoteFixture.tagName("alice")) + scene.body("approve");
+        assertThat(rule(scene.check(VoteFixture.tag("alice", text, "")))).isEqualTo("vote-unreadable");
     }
 
     @Test
@@ -147,12 +148,12 @@ class VoteVerifierTest {
 
     @Test
     void step_4_a_signature_over_other_text_or_another_namespace_does_not_count() {
-        String text = Scene.header(Scene.tagName("alice")) + scene.body("approve");
+        String text = VoteFixture.header(VoteFixture.tagName("alice")) + scene.body("approve");
         SshPrivateKey key = scene.keys.get("alice");
         String other = text.replace("approve", "reject");
-        assertThat(rule(scene.check(Scene.tag("alice", text, key.sign(other.getBytes(ISO_8859_1), "git")))))
+        assertThat(rule(scene.check(VoteFixture.tag("alice", text, key.sign(other.getBytes(ISO_8859_1), "git")))))
                 .isEqualTo("vote-signature");
-        assertThat(rule(scene.check(Scene.tag("alice", text, key.sign(text.getBytes(ISO_8859_1), "file")))))
+        assertThat(rule(scene.check(VoteFixture.tag("alice", text, key.sign(text.getBytes(ISO_8859_1), "file")))))
                 .isEqualTo("vote-signature");
     }
 
@@ -178,11 +179,11 @@ class VoteVerifierTest {
 
     @Test
     void step_5_a_new_key_counts_for_the_critical_tier_after_a_day_whatever_the_tagger_date() {
-        Scene critical = new Scene(Tier.CRITICAL);
+        VoteFixture critical = new VoteFixture(Tier.CRITICAL);
         SshPrivateKey fresh = SoftKey.fresh();
         critical.keys.put("alice", fresh);
         Instant added = NOW.minus(Duration.ofHours(23));
-        critical.people.set(0, Scene.person("alice", fresh.key(), added));
+        critical.people.set(0, VoteFixture.person("alice", fresh.key(), added));
         SignedTag tag = critical.vote("alice", "approve");
         assertThat(rule(critical.check(tag))).isEqualTo("key-too-new");
         assertThat(rule(critical.check(tag, added.plus(Duration.ofHours(24))))).isEqualTo("sound");
@@ -192,7 +193,7 @@ class VoteVerifierTest {
     void step_5_a_new_key_counts_at_once_below_the_critical_tier_but_not_before_it_was_added() {
         SshPrivateKey fresh = SoftKey.fresh();
         scene.keys.put("alice", fresh);
-        scene.people.set(0, Scene.person("alice", fresh.key(), NOW));
+        scene.people.set(0, VoteFixture.person("alice", fresh.key(), NOW));
         SignedTag tag = scene.vote("alice", "approve");
         assertThat(rule(scene.check(tag))).isEqualTo("sound");
         assertThat(rule(scene.check(tag, NOW.minusSeconds(1)))).isEqualTo("key-too-new");
@@ -217,7 +218,8 @@ class VoteVerifierTest {
     @Test
     void step_6_the_owner_of_an_agent_that_is_a_co_author_may_not_vote() {
         SignedTag tag = scene.vote("owner", "approve");
-        Poll poll = new Poll(scene.template, Scene.PREVIEW, Scene.STACK, new Origin("bob", Set.of("BOT@example.com")));
+        VoteContext poll = new VoteContext(
+                scene.template, VoteFixture.PREVIEW, VoteFixture.STACK, new Origin("bob", Set.of("BOT@example.com")));
         assertThat(rule(new VoteVerifier(poll, scene.roster()).verify(tag, scene.facts(), NOW)))
                 .isEqualTo("voter-in-chain");
     }
@@ -229,7 +231,7 @@ class VoteVerifierTest {
     }
 
     private String ruleWith(Origin origin) {
-        Poll poll = new Poll(scene.template, Scene.PREVIEW, Scene.STACK, origin);
+        VoteContext poll = new VoteContext(scene.template, VoteFixture.PREVIEW, VoteFixture.STACK, origin);
         return rule(new VoteVerifier(poll, scene.roster()).verify(scene.vote("alice", "approve"), scene.facts(), NOW));
     }
 
@@ -262,16 +264,16 @@ class VoteVerifierTest {
         RoundFacts f = scene.facts();
         List<RoundFacts> moved = List.of(
                 new RoundFacts(3, f.plan(), f.inputs(), f.settings(), f.state()),
-                new RoundFacts(2, Scene.digest("other"), f.inputs(), f.settings(), f.state()),
-                new RoundFacts(2, f.plan(), Scene.digest("other"), f.settings(), f.state()),
-                new RoundFacts(2, f.plan(), f.inputs(), Scene.digest("other"), f.state()),
-                new RoundFacts(2, f.plan(), f.inputs(), f.settings(), new Template.State.None()),
+                new RoundFacts(2, VoteFixture.digest("other"), f.inputs(), f.settings(), f.state()),
+                new RoundFacts(2, f.plan(), VoteFixture.digest("other"), f.settings(), f.state()),
+                new RoundFacts(2, f.plan(), f.inputs(), VoteFixture.digest("other"), f.state()),
+                new RoundFacts(2, f.plan(), f.inputs(), f.settings(), new ApprovalStatement.State.None()),
                 new RoundFacts(
                         2,
                         f.plan(),
                         f.inputs(),
                         f.settings(),
-                        new Template.State.At("9d1cf3a0-0000-4000-8000-000000000001", 119)));
+                        new ApprovalStatement.State.At("9d1cf3a0-0000-4000-8000-000000000001", 119)));
         SignedTag tag = scene.vote("alice", "approve");
         for (RoundFacts facts : moved) {
             assertThat(rule(new VoteVerifier(scene.poll(), scene.roster()).verify(tag, facts, NOW)))
@@ -303,7 +305,7 @@ class VoteVerifierTest {
         VoteVerifier.Known known = new VoteVerifier.Known(
                 scene.template,
                 Optional.empty(),
-                Optional.of(Scene.PREVIEW),
+                Optional.of(VoteFixture.PREVIEW),
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty());
@@ -315,9 +317,9 @@ class VoteVerifierTest {
                     assertThat(s.status()).isEqualTo(StepResult.Status.HOLDS_AS_FAR_AS_KNOWN);
                     assertThat(s.note()).contains("roster");
                 });
-        String text = Scene.header(Scene.tagName("alice") + "/1") + scene.body("approve");
-        SignedTag other =
-                Scene.tag("alice/1", text, scene.keys.get("alice").sign((text + "x").getBytes(ISO_8859_1), "git"));
+        String text = VoteFixture.header(VoteFixture.tagName("alice") + "/1") + scene.body("approve");
+        SignedTag other = VoteFixture.tag(
+                "alice/1", text, scene.keys.get("alice").sign((text + "x").getBytes(ISO_8859_1), "git"));
         assertThat(VoteVerifier.inspect(known, other, NOW).finding())
                 .hasValueSatisfying(f -> assertThat(f.rule()).isEqualTo("vote-signature"));
     }

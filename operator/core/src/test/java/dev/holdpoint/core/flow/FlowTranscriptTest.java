@@ -57,12 +57,12 @@ class FlowTranscriptTest {
             Class<?>[] below = step.isSealed() ? step.getPermittedSubclasses() : new Class<?>[] {step};
             assertThat(seen).contains(Stream.of(below).map(Class::getSimpleName).toArray(String[]::new));
         }
-        for (Stage stage : Stage.values()) {
+        for (FlowPhase stage : FlowPhase.values()) {
             assertThat(seen).contains(stage.name());
         }
     }
 
-    private static String show(Decision<?> decision) {
+    private static String show(FlowDecision<?> decision) {
         String step = decision.step().toString().replaceFirst("^(\\w+)\\[\\]$", "$1");
         return step + " | " + decision.because() + " | " + decision.next().word();
     }

@@ -46,9 +46,9 @@ final class Transcript {
         return lines;
     }
 
-    static Snapshot controller(Map<String, String> f) {
-        return new Snapshot(
-                Stage.valueOf(f.getOrDefault("stage", "NEW")),
+    static ControllerSnapshot controller(Map<String, String> f) {
+        return new ControllerSnapshot(
+                FlowPhase.valueOf(f.getOrDefault("stage", "NEW")),
                 Integer.parseInt(f.getOrDefault("round", "1")),
                 Optional.ofNullable(f.get("withdrawal")),
                 Optional.ofNullable(f.get("superseded")),
@@ -63,7 +63,9 @@ final class Transcript {
                 Integer.parseInt(f.getOrDefault("before", "0")),
                 judgement(f.getOrDefault("judgement", "none")),
                 f.getOrDefault("previewed", "no").equals("yes"),
-                f.getOrDefault("lane", "clear").equals("clear") ? new Lane.Clear() : new Lane.Busy(f.get("lane")),
+                f.getOrDefault("lane", "clear").equals("clear")
+                        ? new QueuePosition.Clear()
+                        : new QueuePosition.Busy(f.get("lane")),
                 apply(f.getOrDefault("apply", "none")),
                 f.getOrDefault("merged", "no").equals("yes"),
                 f.getOrDefault("cleaned", "no").equals("yes"),
@@ -74,7 +76,7 @@ final class Transcript {
 
     static AttestSnapshot attestor(Map<String, String> f) {
         return new AttestSnapshot(
-                Stage.valueOf(f.getOrDefault("stage", "NEW")),
+                FlowPhase.valueOf(f.getOrDefault("stage", "NEW")),
                 Integer.parseInt(f.getOrDefault("round", "1")),
                 f.containsKey("withdrawal"),
                 settings(f),
@@ -98,21 +100,23 @@ final class Transcript {
         return Instant.parse(f.getOrDefault("now", "2026-11-20T12:00:00Z"));
     }
 
-    private static Settings settings(Map<String, String> f) {
-        return f.containsKey("unsigned") ? new Settings.NotInForce(f.get("unsigned")) : new Settings.InForce("s1");
+    private static SettingsStanding settings(Map<String, String> f) {
+        return f.containsKey("unsigned")
+                ? new SettingsStanding.NotInForce(f.get("unsigned"))
+                : new SettingsStanding.InForce("s1");
     }
 
     private static Basis basis(Map<String, String> f) {
         return f.containsKey("stale") && !f.get("stale").equals("no") ? Basis.changed(f.get("stale")) : Basis.STANDS;
     }
 
-    private static Source source(String text) {
+    private static SourceStatus source(String text) {
         String[] parts = text.split(":", 2);
         return switch (parts[0]) {
-            case "unbuilt" -> new Source.Unbuilt();
-            case "built" -> new Source.Built("c1");
-            case "moved" -> new Source.Moved(parts[1]);
-            case "refused" -> new Source.Refused(List.of(objection(parts[1])));
+            case "unbuilt" -> new SourceStatus.Unbuilt();
+            case "built" -> new SourceStatus.Built("c1");
+            case "moved" -> new SourceStatus.Moved(parts[1]);
+            case "refused" -> new SourceStatus.Refused(List.of(objection(parts[1])));
             default -> throw new IllegalArgumentException("source " + text);
         };
     }
@@ -197,13 +201,13 @@ final class Transcript {
         };
     }
 
-    private static Derived derived(String text) {
+    private static PreviewCheck derived(String text) {
         String[] parts = text.split(":", 2);
         return switch (parts[0]) {
-            case "none" -> new Derived.None();
-            case "gone" -> new Derived.Gone();
-            case "same" -> new Derived.Same();
-            case "differs" -> new Derived.Differs(parts[1]);
+            case "none" -> new PreviewCheck.None();
+            case "gone" -> new PreviewCheck.Gone();
+            case "same" -> new PreviewCheck.Same();
+            case "differs" -> new PreviewCheck.Differs(parts[1]);
             default -> throw new IllegalArgumentException("derived " + text);
         };
     }

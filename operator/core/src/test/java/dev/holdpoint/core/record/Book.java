@@ -1,12 +1,12 @@
 package dev.holdpoint.core.record;
 
+import dev.holdpoint.core.approval.ApprovalStatement;
 import dev.holdpoint.core.approval.Decision;
 import dev.holdpoint.core.approval.Origin;
-import dev.holdpoint.core.approval.Poll;
 import dev.holdpoint.core.approval.Quorum;
 import dev.holdpoint.core.approval.SettingsDocument;
 import dev.holdpoint.core.approval.SignedTag;
-import dev.holdpoint.core.approval.Template;
+import dev.holdpoint.core.approval.VoteContext;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.verdict.Tier;
 import java.nio.charset.StandardCharsets;
@@ -87,9 +87,9 @@ final class Book {
         };
     }
 
-    static Template template(int round) {
-        return new Template(
-                new Template.Subject(
+    static ApprovalStatement template(int round) {
+        return new ApprovalStatement(
+                new ApprovalStatement.Subject(
                         "agents",
                         "more-memory",
                         UID,
@@ -98,14 +98,14 @@ final class Book {
                         "89e6849b89e6849b89e6849b89e6849b89e6849b"),
                 round,
                 Tier.NORMAL,
-                new Template.Pins(
+                new ApprovalStatement.Pins(
                         digest("plan " + round),
                         Sha256.of(REVIEW),
                         digest("inputs"),
                         digest("settings"),
                         digest("ledger")),
-                new Template.State.None(),
-                new Template.Actions(0, 1, 0, 0, 0),
+                new ApprovalStatement.State.None(),
+                new ApprovalStatement.Actions(0, 1, 0, 0, 0),
                 Instant.parse("2026-11-22T18:00:00Z"),
                 0);
     }
@@ -116,7 +116,7 @@ final class Book {
     }
 
     static Fact vote(String person, Decision decision, int round) {
-        Poll poll = new Poll(
+        VoteContext poll = new VoteContext(
                 template(round), "1".repeat(40), STACK, new Origin("claude", Set.of("bot@example.com", "a@b")));
         return new VoteRecorded(
                 poll,

@@ -306,8 +306,8 @@ final class AttackCorpusTest {
             })
     void programs_that_run_at_apply_need_permission(String main) {
         refuses("scan-provisioner", "main.tf", main);
-        ScanLaw asks = new ScanLaw(
-                "", LAW.providers(), ScanLaw.Permit.ASK, ScanLaw.Permit.REFUSE, Set.of(), SharedModules.none(""));
+        ScanPolicy asks = new ScanPolicy(
+                "", LAW.providers(), ScanPolicy.Permit.ASK, ScanPolicy.Permit.REFUSE, Set.of(), SharedModules.none(""));
         ScanReport report = scan(asks, "main.tf", main);
         assertThat(report.refused()).isEmpty();
         assertThat(Scans.rules(report.permitted())).containsExactly("scan-provisioner");
@@ -315,8 +315,8 @@ final class AttackCorpusTest {
 
     @Test
     void a_permitted_program_that_no_plan_shows_is_asked_about_and_one_that_a_plan_shows_is_left_to_it() {
-        ScanLaw asks = new ScanLaw(
-                "", LAW.providers(), ScanLaw.Permit.ASK, ScanLaw.Permit.REFUSE, Set.of(), SharedModules.none(""));
+        ScanPolicy asks = new ScanPolicy(
+                "", LAW.providers(), ScanPolicy.Permit.ASK, ScanPolicy.Permit.REFUSE, Set.of(), SharedModules.none(""));
         String provisioner = " provisioner \"local-exec\" {\n command = \"sh\"\n }\n}\n";
         assertThat(scan(asks, "main.tf", "removed {\n from = aws_vpc.x\n" + provisioner)
                         .toJudge())
@@ -341,8 +341,8 @@ final class AttackCorpusTest {
             })
     void programs_that_run_at_plan_need_permission(String main) {
         refuses("scan-external-program", "main.tf", main);
-        ScanLaw asks = new ScanLaw(
-                "", LAW.providers(), ScanLaw.Permit.REFUSE, ScanLaw.Permit.ASK, Set.of(), SharedModules.none(""));
+        ScanPolicy asks = new ScanPolicy(
+                "", LAW.providers(), ScanPolicy.Permit.REFUSE, ScanPolicy.Permit.ASK, Set.of(), SharedModules.none(""));
         ScanReport report = scan(asks, "main.tf", main);
         assertThat(report.refused()).isEmpty();
         assertThat(Scans.rules(report.permitted())).containsExactly("scan-external-program");

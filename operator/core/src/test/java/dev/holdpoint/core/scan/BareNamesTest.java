@@ -160,7 +160,7 @@ class BareNamesTest {
     void which_instance_it_is_may_be_known_only_after_apply(String expression, boolean picked) {
         StackSource tree = read("resource \"role\" \"x\" {\n  policy = " + expression + "\n}");
         assertThat(tree.things().get("role.x").names().get("policy"))
-                .extracting(WrittenThing.Named::picked)
+                .extracting(DeclaredResource.Named::picked)
                 .containsExactly(picked);
     }
 

@@ -15,11 +15,11 @@ import java.util.Set;
 /** Scans small trees, said in one line. */
 final class Scans {
     /** A stack that lists three providers and permits nothing. */
-    static final ScanLaw LAW = new ScanLaw(
+    static final ScanPolicy LAW = new ScanPolicy(
             "",
             Optional.of(Set.of("hashicorp/aws", "hashicorp/external", "hashicorp/helm", "hashicorp/local")),
-            ScanLaw.Permit.REFUSE,
-            ScanLaw.Permit.REFUSE,
+            ScanPolicy.Permit.REFUSE,
+            ScanPolicy.Permit.REFUSE,
             Set.of("s3 team-states/network.tfstate"),
             SharedModules.none(""));
 
@@ -49,7 +49,7 @@ final class Scans {
         throw new AssertionError("the tree itself is refused: " + Tree.read(entries));
     }
 
-    static ScanReport scan(ScanLaw law, String... pathsAndTexts) {
+    static ScanReport scan(ScanPolicy law, String... pathsAndTexts) {
         return ConfigurationScan.of(tree(pathsAndTexts), law, NO_JSON);
     }
 

@@ -50,8 +50,8 @@ class SecretChangesTest {
             output "status" { value = aws_db_instance.main.status }
             """));
     private final Map<String, String> after = new TreeMap<>(before);
-    private StackVariables variables =
-            new StackVariables(List.of("prod.tfvars"), Map.of(), Set.of("password"), true, "default");
+    private VariableSources variables =
+            new VariableSources(List.of("prod.tfvars"), Map.of(), Set.of("password"), true, "default");
 
     /** Adds to the base, and so to the change too. */
     private void given(String file, String text) {
@@ -136,7 +136,7 @@ class SecretChangesTest {
 
     @Test
     void a_stack_without_secrets_is_not_compared() {
-        variables = StackVariables.NONE;
+        variables = VariableSources.NONE;
         replace(ROOT, "local.region", "\"us-east-1\"");
 
         assertThat(findings()).isEmpty();

@@ -59,11 +59,11 @@ class SharedModulesTest {
     }
 
     private List<ScanFinding> refused(String... pathsAndTexts) {
-        ScanLaw law = new ScanLaw(
+        ScanPolicy law = new ScanPolicy(
                 "shop",
                 Scans.LAW.providers(),
-                ScanLaw.Permit.REFUSE,
-                ScanLaw.Permit.REFUSE,
+                ScanPolicy.Permit.REFUSE,
+                ScanPolicy.Permit.REFUSE,
                 Scans.LAW.remoteStates(),
                 modules());
         return ConfigurationScan.of(whole(pathsAndTexts), law, Scans.NO_JSON).refused();

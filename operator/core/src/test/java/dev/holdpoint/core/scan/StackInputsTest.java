@@ -42,7 +42,7 @@ class StackInputsTest {
                         true,
                         Scans.NO_JSON,
                         SharedModules.none("live/prod"),
-                        new StackVariables(varFiles, Map.of(), Set.of(), false, "default")));
+                        new VariableSources(varFiles, Map.of(), Set.of(), false, "default")));
     }
 
     private Tree tree() {
@@ -129,7 +129,7 @@ class StackInputsTest {
                         "templates/init.tpl",
                         "templates/part.txt");
         assertThat(List.of("live/optional.txt", "teams/b.json")).allMatch(inputs().paths()::contains);
-        assertThat(ConfigurationScan.of(tree(), ScanLaw.strict("live/prod"), Scans.NO_JSON)
+        assertThat(ConfigurationScan.of(tree(), ScanPolicy.strict("live/prod"), Scans.NO_JSON)
                         .refused())
                 .isEmpty();
     }
@@ -138,7 +138,7 @@ class StackInputsTest {
     void a_path_out_of_the_repository_is_still_refused_by_the_scan() {
         file("live/prod/main.tf", call("../../../x") + "locals { a = file(\"${path.module}/../../../run/a\") }");
 
-        assertThat(Scans.rules(ConfigurationScan.of(tree(), ScanLaw.strict("live/prod"), Scans.NO_JSON)
+        assertThat(Scans.rules(ConfigurationScan.of(tree(), ScanPolicy.strict("live/prod"), Scans.NO_JSON)
                         .refused()))
                 .containsExactly("scan-module-source", "scan-file-function");
     }

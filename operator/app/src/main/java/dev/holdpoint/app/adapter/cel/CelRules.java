@@ -17,12 +17,12 @@ import dev.holdpoint.api.OwnRule;
 import dev.holdpoint.api.PolicySpec;
 import dev.holdpoint.api.RuleOutcome;
 import dev.holdpoint.api.TierName;
-import dev.holdpoint.app.derive.OwnRules;
-import dev.holdpoint.core.verdict.OwnFinding;
+import dev.holdpoint.app.derive.CustomRules;
+import dev.holdpoint.core.verdict.CustomFinding;
 import dev.holdpoint.core.verdict.Tier;
-import dev.holdpoint.core.verdict.evidence.Case;
+import dev.holdpoint.core.verdict.evidence.CheckInput;
+import dev.holdpoint.core.verdict.evidence.ClassifiedChange;
 import dev.holdpoint.core.verdict.evidence.Guard;
-import dev.holdpoint.core.verdict.evidence.Weighed;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -31,7 +31,7 @@ import java.util.Optional;
  * Rules in the Common Expression Language, with the macros, optional values and functions of strings that Kubernetes has. What
  * is known only after apply may be anything, so a rule that depends on it counts as true; so does one that fails.
  */
-public final class CelRules implements OwnRules {
+public final class CelRules implements CustomRules {
     /** A thing has thousands of members at most; without a bound, loops in loops never end. */
     private static final int MOST_STEPS = 100_000;
 
@@ -46,8 +46,8 @@ public final class CelRules implements OwnRules {
                 .setOptions(OPTIONS)
                 .setStandardMacros(CelStandardMacro.STANDARD_MACROS)
                 .addLibraries(CelExtensions.optional(), CelExtensions.strings())
-                .addVar(CelThing.RESOURCE, MapType.create(SimpleType.STRING, SimpleType.DYN))
-                .addVar(CelThing.PRODUCTION, SimpleType.BOOL)
+                .addVar(CelResource.RESOURCE, MapType.create(SimpleType.STRING, SimpleType.DYN))
+                .addVar(CelResource.PRODUCTION, SimpleType.BOOL)
                 .setResultType(SimpleType.BOOL)
                 .build();
         private static final CelRuntime RUNTIME = CelRuntimeFactory.plannerRuntimeBuilder()
@@ -57,8 +57,8 @@ public final class CelRules implements OwnRules {
     }
 
     @Override
-    public List<OwnFinding> judge(List<PolicySpec> policies, Case seen) {
-        List<OwnFinding> found = new ArrayList<>();
+    public List<CustomFinding> judge(List<PolicySpec> policies, CheckInput seen) {
+        List<CustomFinding> found = new ArrayList<>();
         for (PolicySpec policy : policies) {
             for (OwnRule rule : orEmpty(policy.rules)) {
                 judge(rule, seen, found);
@@ -79,12 +79,12 @@ public final class CelRules implements OwnRules {
         return Optional.empty();
     }
 
-    private static void judge(OwnRule rule, Case seen, List<OwnFinding> into) {
+    private static void judge(OwnRule rule, CheckInput seen, List<CustomFinding> into) {
         CelRuntime.Program program;
         try {
             program = Language.RUNTIME.createProgram(compiled(rule));
         } catch (CelValidationException | CelEvaluationException e) {
-            into.add(new OwnFinding(
+            into.add(new CustomFinding(
                     String.valueOf(rule.name),
                     "",
                     true,
@@ -93,10 +93,10 @@ public final class CelRules implements OwnRules {
                     "Have the policy mended; `holdpoint settings sign` says where it is wrong."));
             return;
         }
-        for (Weighed one : seen.weighed()) {
+        for (ClassifiedChange one : seen.weighed()) {
             if (one.action().managed() && isAbout(rule, one.action().type())) {
-                said(program, CelThing.of(one, seen.terms().production()))
-                        .ifPresent(how -> into.add(new OwnFinding(
+                said(program, CelResource.of(one, seen.terms().production()))
+                        .ifPresent(how -> into.add(new CustomFinding(
                                 rule.name,
                                 one.action().address(),
                                 rule.outcome != RuleOutcome.Ask,
@@ -116,7 +116,7 @@ public final class CelRules implements OwnRules {
     }
 
     /** Empty when the rule is false; else what to add to its message. The evaluator's own words may hold values. */
-    private static Optional<String> said(CelRuntime.Program program, CelThing thing) {
+    private static Optional<String> said(CelRuntime.Program program, CelResource thing) {
         try {
             Object value = program.eval(
                     PartialVars.of(name -> Optional.ofNullable(thing.variables().get(name)), thing.unknown()));

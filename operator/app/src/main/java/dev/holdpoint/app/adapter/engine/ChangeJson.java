@@ -110,20 +110,20 @@ final class ChangeJson {
         private final List<String> actions = new ArrayList<>();
         private final List<List<String>> replacePaths = new ArrayList<>();
         private boolean importing;
-        private Later before = Later.nothing();
-        private Later after = Later.nothing();
-        private Later afterUnknown = Later.nothing();
-        private Later beforeSensitive = Later.nothing();
-        private Later afterSensitive = Later.nothing();
+        private Lazy before = Lazy.nothing();
+        private Lazy after = Lazy.nothing();
+        private Lazy afterUnknown = Lazy.nothing();
+        private Lazy beforeSensitive = Lazy.nothing();
+        private Lazy afterSensitive = Lazy.nothing();
 
         void read(JsonParser json, String field) throws IOException {
             switch (field) {
                 case "actions" -> JsonSource.items(json, item -> actions.add(JsonSource.text(item)));
-                case "before" -> before = Later.read(json);
-                case "after" -> after = Later.read(json);
-                case "after_unknown" -> afterUnknown = Later.read(json);
-                case "before_sensitive" -> beforeSensitive = Later.read(json);
-                case "after_sensitive" -> afterSensitive = Later.read(json);
+                case "before" -> before = Lazy.read(json);
+                case "after" -> after = Lazy.read(json);
+                case "after_unknown" -> afterUnknown = Lazy.read(json);
+                case "before_sensitive" -> beforeSensitive = Lazy.read(json);
+                case "after_sensitive" -> afterSensitive = Lazy.read(json);
                 case "importing" -> importing = !JsonSource.value(json).isEmpty();
                 case "replace_paths" -> JsonSource.items(json, item -> replacePaths.add(path(JsonSource.value(item))));
                 default -> json.skipChildren();

@@ -1,7 +1,7 @@
 package dev.holdpoint.app.adapter.engine;
 
 import dev.holdpoint.app.port.Engine;
-import dev.holdpoint.app.port.RunDesk.Diagnostic;
+import dev.holdpoint.app.port.RunApi.Diagnostic;
 import dev.holdpoint.app.review.Redactor;
 import dev.holdpoint.core.plan.Plan;
 import dev.holdpoint.core.scan.EngineSnapshot;
@@ -64,13 +64,19 @@ final class Diagnostics {
 
     Diagnostic redact(Raw raw) {
         return new Diagnostic(
-                raw.severity(), SafeText.summary(mask.apply(raw.summary())), file(raw.file()), raw.line(), detail(raw));
+                raw.severity(),
+                EngineText.summary(mask.apply(raw.summary())),
+                file(raw.file()),
+                raw.line(),
+                detail(raw));
     }
 
     private String file(String relative) {
         return relative.isEmpty() || relative.startsWith("/")
                 ? ""
-                : EngineSnapshot.folder(stackPath, relative).map(SafeText::file).orElse("");
+                : EngineSnapshot.folder(stackPath, relative)
+                        .map(EngineText::file)
+                        .orElse("");
     }
 
     private String detail(Raw raw) {
@@ -79,14 +85,14 @@ final class Diagnostics {
                     .replaceFirst("(?s)\\s*This was checked by the validation rule.*", "")
                     .strip();
             return isWritten(message)
-                    ? SafeText.detail(mask.apply(message))
+                    ? EngineText.detail(mask.apply(message))
                     : "(the error_message contains computed values and is not shown)";
         }
         String text = mask.apply(raw.detail());
         text = text.substring(0, Math.min(text.length(), MAX_RAW));
         text = PROGRAM_OUTPUT.matcher(text).replaceFirst("(the program's output is not shown)");
         boolean evaluated = !raw.values().isEmpty() || raw.summary().contains("function");
-        return SafeText.detail(evaluated ? withoutValues(text, raw.values()) : text);
+        return EngineText.detail(evaluated ? withoutValues(text, raw.values()) : text);
     }
 
     /** Whether a configuration file contains this text literally. */
@@ -108,7 +114,7 @@ final class Diagnostics {
         for (String statement : statements) {
             String value = statement.replaceFirst("(?s)^is \"?(.*?)\"?$", "$1");
             boolean describesType = !statement.startsWith("is \"") && value.contains(" ");
-            if (!describesType && value.length() >= SafeText.SHORTEST_SECRET) {
+            if (!describesType && value.length() >= EngineText.SHORTEST_SECRET) {
                 // The value may be a part of a secret, so the rest of its word goes with it.
                 text = text.replace(value, "\0").replaceAll("(?<!\\S)\\S*\0\\S*", VALUE);
             }

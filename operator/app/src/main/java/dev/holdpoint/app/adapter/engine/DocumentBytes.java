@@ -11,7 +11,7 @@ import java.util.Arrays;
 
 /**
  * A document on its way to the parser, a piece at a time. Fails at the first byte that is not UTF-8, since the parser lets some
- * forms through that others read otherwise, and gives single values out again for {@link Later}.
+ * forms through that others read otherwise, and gives single values out again for {@link Lazy}.
  */
 final class DocumentBytes extends InputStream {
     private static final int PIECE = 8192;

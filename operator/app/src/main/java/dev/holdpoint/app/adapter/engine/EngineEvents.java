@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.ObjectReader;
 import dev.holdpoint.app.port.Engine;
 import dev.holdpoint.app.port.EngineReport;
-import dev.holdpoint.app.port.RunDesk.Diagnostic;
+import dev.holdpoint.app.port.RunApi.Diagnostic;
 import dev.holdpoint.core.text.Excerpt;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;

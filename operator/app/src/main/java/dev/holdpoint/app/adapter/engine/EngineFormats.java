@@ -9,7 +9,7 @@ import dev.holdpoint.core.plan.StateReading;
 public final class EngineFormats implements Formats {
     /** How an opened plan file is read. */
     private interface Contents {
-        PlanContents of(PlanFile plan, String root) throws PlanTrouble;
+        PlanContents of(PlanFile plan, String root) throws InvalidPlanFile;
     }
 
     @Override
@@ -37,7 +37,7 @@ public final class EngineFormats implements Formats {
             case PlanFile.Opening.Opened(var plan) -> {
                 try {
                     yield new PlanFileReading.Opened(contents.of(plan, root));
-                } catch (PlanTrouble e) {
+                } catch (InvalidPlanFile e) {
                     yield new PlanFileReading.Refused("this is no plan file as an engine writes it: " + e.getMessage());
                 }
             }

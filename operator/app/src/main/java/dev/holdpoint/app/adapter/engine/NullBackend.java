@@ -51,16 +51,16 @@ final class NullBackend {
     }
 
     /** Checks field 13 of a plan. */
-    static void check(byte[] backend) throws PlanTrouble {
+    static void check(byte[] backend) throws InvalidPlanFile {
         WireMessage message = WireMessage.read(backend);
         boolean http = text(message.only(TYPE, "backend's type")).equals("http");
         boolean workspace = text(message.only(WORKSPACE, "workspace")).equals("default");
         if (!http || !workspace || message.size() != 3) {
-            throw new PlanTrouble("it was made for another backend or workspace than ours");
+            throw new InvalidPlanFile("it was made for another backend or workspace than ours");
         }
         WireMessage config = WireMessage.read(message.only(CONFIG, "backend's settings"));
         if (config.size() != 1 || !new NullBackend(config.only(MESSAGE_PACK, "backend's settings")).isAllNull()) {
-            throw new PlanTrouble("its backend has settings of its own");
+            throw new InvalidPlanFile("its backend has settings of its own");
         }
     }
 

@@ -3,7 +3,7 @@ package dev.holdpoint.app.adapter.engine;
 import dev.holdpoint.app.port.StateHead;
 import dev.holdpoint.core.change.RepoPath;
 import dev.holdpoint.core.digest.Sha256;
-import dev.holdpoint.core.plan.Outline;
+import dev.holdpoint.core.plan.PlanOutline;
 import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -51,7 +51,7 @@ public final class PlanFile {
     private final String engineVersion;
     private final boolean targeted;
     private final boolean destroys;
-    private final Outline outline;
+    private final PlanOutline outline;
 
     private PlanFile(
             byte[] bytes,
@@ -60,7 +60,7 @@ public final class PlanFile {
             String engineVersion,
             boolean targeted,
             boolean destroys,
-            Outline outline) {
+            PlanOutline outline) {
         this.bytes = bytes;
         this.entries = Collections.unmodifiableMap(entries);
         this.prior = prior;
@@ -87,7 +87,7 @@ public final class PlanFile {
     public static Opening open(byte[] file) {
         try {
             return new Opening.Opened(read(file, true));
-        } catch (PlanTrouble e) {
+        } catch (InvalidPlanFile e) {
             return new Opening.Refused("this is no plan file of ours: " + e.getMessage());
         }
     }
@@ -96,20 +96,20 @@ public final class PlanFile {
     static Opening openForeign(byte[] file) {
         try {
             return new Opening.Opened(read(file, false));
-        } catch (PlanTrouble e) {
+        } catch (InvalidPlanFile e) {
             return new Opening.Refused("this is no plan file: " + e.getMessage());
         }
     }
 
-    private static PlanFile read(byte[] file, boolean ours) throws PlanTrouble {
+    private static PlanFile read(byte[] file, boolean ours) throws InvalidPlanFile {
         if (file.length > MAX_FILE) {
-            throw new PlanTrouble("it has more than " + MAX_FILE + " bytes");
+            throw new InvalidPlanFile("it has more than " + MAX_FILE + " bytes");
         }
         Map<String, byte[]> entries =
                 StrictZip.read(file, new StrictZip.Limits(MAX_ENTRIES, MAX_UNPACKED, PlanFile::isKnown));
         for (String name : REQUIRED) {
             if (!entries.containsKey(name)) {
-                throw new PlanTrouble("it has no " + name);
+                throw new InvalidPlanFile("it has no " + name);
             }
         }
         WireMessage plan = WireMessage.read(entries.get(PLAN));
@@ -118,12 +118,12 @@ public final class PlanFile {
         }
         String version = new String(plan.only(ENGINE_VERSION_FIELD, "engine version"), StandardCharsets.UTF_8);
         if (!version.matches("[0-9]{1,4}\\.[0-9]{1,4}\\.[0-9]{1,4}")) {
-            throw new PlanTrouble("it names no released engine version");
+            throw new InvalidPlanFile("it names no released engine version");
         }
         StateHead prior =
-                StateHead.read(entries.get(STATE)).orElseThrow(() -> new PlanTrouble("its prior state is none"));
+                StateHead.read(entries.get(STATE)).orElseThrow(() -> new InvalidPlanFile("its prior state is none"));
         if (StateHead.read(entries.get(PREVIOUS_STATE)).isEmpty()) {
-            throw new PlanTrouble("its previous state is none");
+            throw new InvalidPlanFile("its previous state is none");
         }
         boolean targeted = plan.has(TARGETS_FIELD) || plan.has(EXCLUDES_FIELD);
         boolean destroys = plan.number(MODE_FIELD) == DESTROY;
@@ -172,7 +172,7 @@ public final class PlanFile {
     }
 
     /** What it does to which resource. */
-    public Outline outline() {
+    public PlanOutline outline() {
         return outline;
     }
 

@@ -2,14 +2,14 @@ package dev.holdpoint.app.adapter.engine;
 
 import dev.holdpoint.app.review.NestedJson;
 import dev.holdpoint.core.digest.Sha256;
-import dev.holdpoint.core.plan.Held;
 import dev.holdpoint.core.plan.PlanContents;
 import dev.holdpoint.core.plan.PriorState;
+import dev.holdpoint.core.plan.StateResource;
 import dev.holdpoint.core.plan.Value;
 import dev.holdpoint.core.scan.BackendOverride;
+import dev.holdpoint.core.scan.ConfigurationSnapshot;
 import dev.holdpoint.core.scan.EngineSnapshot;
 import dev.holdpoint.core.scan.SharedModules;
-import dev.holdpoint.core.scan.Snapshot;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -33,18 +33,18 @@ final class PlanFileContents {
      * Reads it.
      *
      * @param root folder in the repository that the engine worked in
-     * @throws PlanTrouble when it is not what an engine writes, or its backend override is not ours
+     * @throws InvalidPlanFile when it is not what an engine writes, or its backend override is not ours
      */
-    static PlanContents of(PlanFile plan, String root) throws PlanTrouble {
-        SortedMap<String, Snapshot.Module> modules = modules(plan, root);
-        Snapshot.Module first = modules.get("");
+    static PlanContents of(PlanFile plan, String root) throws InvalidPlanFile {
+        SortedMap<String, ConfigurationSnapshot.Module> modules = modules(plan, root);
+        ConfigurationSnapshot.Module first = modules.get("");
         SortedMap<String, Sha256> files = new TreeMap<>(first.files());
         byte[] override = TofuEngine.BACKEND.getBytes(StandardCharsets.UTF_8);
         if (!Arrays.equals(plan.configuration().get("/" + OVERRIDE), override)) {
-            throw new PlanTrouble("its backend override is not ours");
+            throw new InvalidPlanFile("its backend override is not ours");
         }
         files.remove(OVERRIDE);
-        modules.put("", new Snapshot.Module(first.folder(), files));
+        modules.put("", new ConfigurationSnapshot.Module(first.folder(), files));
         return with(modules, plan, false);
     }
 
@@ -52,44 +52,46 @@ final class PlanFileContents {
      * Reads one that was made anywhere. What was installed from elsewhere is left out: no tree has it.
      *
      * @param root as in {@link #of}
-     * @throws PlanTrouble when it is not what an engine writes
+     * @throws InvalidPlanFile when it is not what an engine writes
      */
-    static PlanContents ofForeign(PlanFile plan, String root) throws PlanTrouble {
-        SortedMap<String, Snapshot.Module> modules = modules(plan, root);
+    static PlanContents ofForeign(PlanFile plan, String root) throws InvalidPlanFile {
+        SortedMap<String, ConfigurationSnapshot.Module> modules = modules(plan, root);
         modules.values()
                 .removeIf(module ->
                         ("/" + module.folder() + "/").contains(INSTALLED) || SharedModules.isShared(module.folder()));
         return with(modules, plan, true);
     }
 
-    private static PlanContents with(SortedMap<String, Snapshot.Module> modules, PlanFile plan, boolean foreign)
-            throws PlanTrouble {
-        Map<String, Held> held =
-                StateJson.held(plan.state()).orElseThrow(() -> new PlanTrouble("its prior state cannot be read"));
+    private static PlanContents with(
+            SortedMap<String, ConfigurationSnapshot.Module> modules, PlanFile plan, boolean foreign)
+            throws InvalidPlanFile {
+        Map<String, StateResource> held =
+                StateJson.held(plan.state()).orElseThrow(() -> new InvalidPlanFile("its prior state cannot be read"));
         return new PlanContents(
                 plan.outline(),
                 new PriorState(plan.prior().lineage(), plan.prior().serial()),
                 held,
                 providers(plan),
-                new Snapshot(modules),
+                new ConfigurationSnapshot(modules),
                 plan.targeted(),
                 plan.destroys(),
                 foreign);
     }
 
     /** The state as it was found, after moves: it still has what the refresh lost, with the provider that looked for it. */
-    private static Map<String, String> providers(PlanFile plan) throws PlanTrouble {
+    private static Map<String, String> providers(PlanFile plan) throws InvalidPlanFile {
         Map<String, String> providers = new HashMap<>();
         StateJson.held(plan.previousState())
-                .orElseThrow(() -> new PlanTrouble("its previous state cannot be read"))
+                .orElseThrow(() -> new InvalidPlanFile("its previous state cannot be read"))
                 .forEach((address, held) -> providers.put(address, held.provider()));
         return providers;
     }
 
-    private static SortedMap<String, Snapshot.Module> modules(PlanFile plan, String root) throws PlanTrouble {
+    private static SortedMap<String, ConfigurationSnapshot.Module> modules(PlanFile plan, String root)
+            throws InvalidPlanFile {
         Optional<Value> list = NestedJson.parse(new String(plan.modules(), StandardCharsets.UTF_8));
         if (list.isEmpty() || !(list.get() instanceof Value.Many(var entries))) {
-            throw new PlanTrouble("its list of modules cannot be read");
+            throw new InvalidPlanFile("its list of modules cannot be read");
         }
         SortedMap<String, SortedMap<String, Sha256>> files = new TreeMap<>();
         plan.configuration().forEach((name, content) -> {
@@ -97,25 +99,25 @@ final class PlanFileContents {
             files.computeIfAbsent(name.substring(0, slash), key -> new TreeMap<>())
                     .put(name.substring(slash + 1), Sha256.of(content));
         });
-        SortedMap<String, Snapshot.Module> modules = new TreeMap<>();
+        SortedMap<String, ConfigurationSnapshot.Module> modules = new TreeMap<>();
         for (Value entry : entries) {
             if (!(entry instanceof Value.Fields(var fields)) || !RECORD.containsAll(fields.keySet())) {
-                throw new PlanTrouble("its list of modules has a field that no engine writes");
+                throw new InvalidPlanFile("its list of modules has a field that no engine writes");
             }
             String key = text(entry, "Key");
             String folder = EngineSnapshot.folder(root, text(entry, "Dir"))
-                    .orElseThrow(() -> new PlanTrouble("a module lies outside of the tree"));
+                    .orElseThrow(() -> new InvalidPlanFile("a module lies outside of the tree"));
             SortedMap<String, Sha256> own =
                     Optional.ofNullable(files.remove(key)).orElseGet(TreeMap::new);
-            if (modules.put(key, new Snapshot.Module(folder, own)) != null) {
-                throw new PlanTrouble("a module is listed twice");
+            if (modules.put(key, new ConfigurationSnapshot.Module(folder, own)) != null) {
+                throw new InvalidPlanFile("a module is listed twice");
             }
         }
         if (!files.isEmpty()) {
-            throw new PlanTrouble("it holds files of a module that it does not list");
+            throw new InvalidPlanFile("it holds files of a module that it does not list");
         }
         if (!modules.containsKey("")) {
-            throw new PlanTrouble("its configuration has no root module");
+            throw new InvalidPlanFile("its configuration has no root module");
         }
         return modules;
     }

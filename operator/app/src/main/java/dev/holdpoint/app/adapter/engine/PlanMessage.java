@@ -2,7 +2,7 @@ package dev.holdpoint.app.adapter.engine;
 
 import dev.holdpoint.core.plan.Address;
 import dev.holdpoint.core.plan.Effect;
-import dev.holdpoint.core.plan.Outline;
+import dev.holdpoint.core.plan.PlanOutline;
 import dev.holdpoint.core.plan.PlannedAction.Mode;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -42,7 +42,7 @@ final class PlanMessage {
     private PlanMessage() {}
 
     /** What it does, as the engine would list it. */
-    static Outline outline(WireMessage plan) throws PlanTrouble {
+    static PlanOutline outline(WireMessage plan) throws InvalidPlanFile {
         Map<String, List<Effect>> effects = new HashMap<>();
         for (byte[] bytes : plan.all(CHANGES)) {
             WireMessage thing = WireMessage.read(bytes);
@@ -62,7 +62,7 @@ final class PlanMessage {
                 }
             }
         }
-        return new Outline(plan.text(MADE), effects);
+        return new PlanOutline(plan.text(MADE), effects);
     }
 
     private static String verb(long number) {

@@ -60,14 +60,14 @@ final class PriorStateJson {
 
     private void resource(JsonParser json) throws IOException {
         String[] found = {"", "", ""};
-        Later[] values = {Later.nothing(), Later.nothing()};
+        Lazy[] values = {Lazy.nothing(), Lazy.nothing()};
         JsonSource.fields(json, name -> {
             switch (name) {
                 case "address" -> found[0] = JsonSource.text(json);
                 case "mode" -> found[1] = JsonSource.text(json);
                 case "deposed_key" -> found[2] = JsonSource.text(json);
-                case "values" -> values[0] = Later.read(json);
-                case "sensitive_values" -> values[1] = Later.read(json);
+                case "values" -> values[0] = Lazy.read(json);
+                case "sensitive_values" -> values[1] = Lazy.read(json);
                 default -> json.skipChildren();
             }
         });

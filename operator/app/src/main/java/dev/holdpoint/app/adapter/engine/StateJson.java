@@ -2,11 +2,11 @@ package dev.holdpoint.app.adapter.engine;
 
 import com.fasterxml.jackson.core.JsonParser;
 import dev.holdpoint.core.plan.Canonical;
-import dev.holdpoint.core.plan.Held;
 import dev.holdpoint.core.plan.Marks;
 import dev.holdpoint.core.plan.RegisteredState;
+import dev.holdpoint.core.plan.ResourceIdentity;
 import dev.holdpoint.core.plan.StateReading;
-import dev.holdpoint.core.plan.Thing;
+import dev.holdpoint.core.plan.StateResource;
 import dev.holdpoint.core.plan.Value;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -23,8 +23,8 @@ public final class StateJson {
     private long serial = -1;
     private long version = -1;
     private final Set<String> managed = new TreeSet<>();
-    private final Map<String, Thing> things = new HashMap<>();
-    private final Map<String, Held> held = new HashMap<>();
+    private final Map<String, ResourceIdentity> things = new HashMap<>();
+    private final Map<String, StateResource> held = new HashMap<>();
     private final Set<String> secrets = new TreeSet<>();
 
     private StateJson() {}
@@ -46,7 +46,7 @@ public final class StateJson {
     }
 
     /** The managed things in a state that may have no lineage yet, as one inside a plan file; empty when it cannot be read. */
-    static Optional<Map<String, Held>> held(byte[] bytes) {
+    static Optional<Map<String, StateResource>> held(byte[] bytes) {
         StateJson reader = new StateJson();
         return JsonSource.read(bytes, reader::document).isPresent() ? Optional.empty() : Optional.of(reader.held);
     }
@@ -94,11 +94,11 @@ public final class StateJson {
                 String address = base + key(parts.getOrDefault("index_key", Value.nothing()));
                 managed.add(address);
                 Value attributes = parts.getOrDefault("attributes", Value.nothing());
-                Optional<Thing> thing = Thing.of(text(fields, "type"), attributes);
+                Optional<ResourceIdentity> thing = ResourceIdentity.of(text(fields, "type"), attributes);
                 String deposed = text(parts, "deposed");
                 held.put(
                         deposed.isEmpty() ? address : address + " (deposed " + deposed + ")",
-                        new Held(
+                        new StateResource(
                                 text(parts.containsKey("provider") ? parts : fields, "provider"),
                                 schema(parts),
                                 thing,

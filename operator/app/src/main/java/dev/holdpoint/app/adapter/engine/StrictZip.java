@@ -57,13 +57,13 @@ final class StrictZip {
     private record Row(String name, long at, int flags, int method, int crc, int packed, int size) {}
 
     /** All entries in their order. */
-    static Map<String, byte[]> read(byte[] zip, Limits limits) throws PlanTrouble {
+    static Map<String, byte[]> read(byte[] zip, Limits limits) throws InvalidPlanFile {
         StrictZip reader = new StrictZip(zip, limits);
         reader.read();
         return reader.entries;
     }
 
-    private void read() throws PlanTrouble {
+    private void read() throws InvalidPlanFile {
         int end = zip.limit() - END_BYTES;
         check(end >= 0 && zip.getInt(end) == END, "it does not end as a zip archive ends");
         int count = u16(end + 10);
@@ -82,7 +82,7 @@ final class StrictZip {
     }
 
     /** A few kilobytes may say that they unfold to more than a process has. */
-    private List<Row> rows(int directory, int end, int count) throws PlanTrouble {
+    private List<Row> rows(int directory, int end, int count) throws InvalidPlanFile {
         List<Row> rows = new ArrayList<>();
         int at = directory;
         long unpacked = 0;
@@ -99,7 +99,7 @@ final class StrictZip {
         return rows;
     }
 
-    private Row row(int at, int end) throws PlanTrouble {
+    private Row row(int at, int end) throws InvalidPlanFile {
         int nameLength = u16(at + 28);
         int extraLength = u16(at + 30);
         check(u16(at + 32) == 0 && u16(at + 34) == 0, "an entry has a comment or lies in another file");
@@ -119,7 +119,7 @@ final class StrictZip {
     }
 
     /** Reads the entry's bytes; returns the offset behind it. */
-    private int local(Row row, int at, int directory) throws PlanTrouble {
+    private int local(Row row, int at, int directory) throws InvalidPlanFile {
         check((row.flags & ~(HAS_DESCRIPTOR | UTF8_NAME)) == 0, "an entry is encrypted or of an unknown kind");
         check(row.method == STORED || row.method == DEFLATED, "an entry is packed in an unknown way");
         check(at + LOCAL_BYTES <= directory && zip.getInt(at) == LOCAL, "an entry does not start where it should");
@@ -149,7 +149,7 @@ final class StrictZip {
         return zip.getInt(at) == crc && zip.getInt(at + 4) == packed && zip.getInt(at + 8) == size;
     }
 
-    private byte[] unpack(Row row, int data) throws PlanTrouble {
+    private byte[] unpack(Row row, int data) throws InvalidPlanFile {
         byte[] content = new byte[row.size];
         if (row.method == STORED) {
             check(row.packed == row.size, "sizes differ");
@@ -163,7 +163,7 @@ final class StrictZip {
         return content;
     }
 
-    private void inflate(Row row, int data, byte[] content) throws PlanTrouble {
+    private void inflate(Row row, int data, byte[] content) throws InvalidPlanFile {
         Inflater inflater = new Inflater(true);
         try {
             inflater.setInput(zip.array(), data, row.packed);
@@ -176,13 +176,13 @@ final class StrictZip {
             check(inflater.inflate(new byte[1]) == 0 && inflater.finished(), "an entry is longer than it says");
             check(inflater.getBytesRead() == row.packed, "an entry holds bytes behind its end");
         } catch (DataFormatException e) {
-            throw new PlanTrouble("an entry is damaged");
+            throw new InvalidPlanFile("an entry is damaged");
         } finally {
             inflater.end();
         }
     }
 
-    private void extra(int at, int length) throws PlanTrouble {
+    private void extra(int at, int length) throws InvalidPlanFile {
         int i = at;
         while (i < at + length) {
             check(i + 4 <= at + length && u16(i) == TIME_STAMP, "an entry has an unknown extra field");
@@ -191,7 +191,7 @@ final class StrictZip {
         check(i == at + length, "an extra field is damaged");
     }
 
-    private String name(int at, int length) throws PlanTrouble {
+    private String name(int at, int length) throws InvalidPlanFile {
         check(length > 0 && length <= MAX_NAME, "a name is empty or too long");
         byte[] raw = new byte[length];
         zip.get(at, raw);
@@ -208,9 +208,9 @@ final class StrictZip {
         return Integer.toUnsignedLong(zip.getInt(at));
     }
 
-    private static void check(boolean sound, String why) throws PlanTrouble {
+    private static void check(boolean sound, String why) throws InvalidPlanFile {
         if (!sound) {
-            throw new PlanTrouble(why);
+            throw new InvalidPlanFile(why);
         }
     }
 }

@@ -26,20 +26,20 @@ final class WireMessage {
 
     /** One field; {@code content} is empty where it holds a number, and {@code value} 0 where it does not. */
     record Field(int number, int type, byte[] content, long value) {
-        private byte[] bytes() throws PlanTrouble {
+        private byte[] bytes() throws InvalidPlanFile {
             if (type != BYTES) {
-                throw new PlanTrouble("a text in it is none");
+                throw new InvalidPlanFile("a text in it is none");
             }
             return content;
         }
     }
 
     /** Reads all fields. */
-    static WireMessage read(byte[] bytes) throws PlanTrouble {
+    static WireMessage read(byte[] bytes) throws InvalidPlanFile {
         WireMessage message = new WireMessage(bytes);
         while (message.at < bytes.length) {
             if (message.fields.size() == MAX_FIELDS) {
-                throw new PlanTrouble("a message has too many fields");
+                throw new InvalidPlanFile("a message has too many fields");
             }
             message.fields.add(message.next());
         }
@@ -47,16 +47,16 @@ final class WireMessage {
     }
 
     /** The content of a field that occurs exactly once and holds bytes. */
-    byte[] only(int number, String name) throws PlanTrouble {
+    byte[] only(int number, String name) throws InvalidPlanFile {
         List<Field> found = fields.stream().filter(f -> f.number == number).toList();
         if (found.size() != 1 || found.get(0).type != BYTES) {
-            throw new PlanTrouble("its " + name + " occurs " + found.size() + " times or has another type");
+            throw new InvalidPlanFile("its " + name + " occurs " + found.size() + " times or has another type");
         }
         return found.get(0).content;
     }
 
     /** The contents of a repeated field, in their order. */
-    List<byte[]> all(int number) throws PlanTrouble {
+    List<byte[]> all(int number) throws InvalidPlanFile {
         List<byte[]> found = new ArrayList<>();
         for (Field field : fields) {
             if (field.number == number) {
@@ -67,19 +67,19 @@ final class WireMessage {
     }
 
     /** A field that may be left out, as text; empty when it is. Of several the last counts, as the format has it. */
-    String text(int number) throws PlanTrouble {
+    String text(int number) throws InvalidPlanFile {
         List<byte[]> found = all(number);
         return found.isEmpty() ? "" : new String(found.getLast(), StandardCharsets.UTF_8);
     }
 
     /** A number that may be left out, and is 0 then. Of several the last counts. */
-    long number(int number) throws PlanTrouble {
+    long number(int number) throws InvalidPlanFile {
         long value = 0;
         for (Field field : fields) {
             if (field.number == number) {
                 // Go would pass over a field of another type, and read another number than we.
                 if (field.type != VARINT) {
-                    throw new PlanTrouble("a number in it is none");
+                    throw new InvalidPlanFile("a number in it is none");
                 }
                 value = field.value;
             }
@@ -97,35 +97,35 @@ final class WireMessage {
         return fields.size();
     }
 
-    private Field next() throws PlanTrouble {
+    private Field next() throws InvalidPlanFile {
         long tag = varint();
         long number = tag >>> 3;
         if (number < 1 || number > 0x1fffffff) {
-            throw new PlanTrouble("a message is damaged");
+            throw new InvalidPlanFile("a message is damaged");
         }
         return switch ((int) (tag & 7)) {
             case VARINT -> new Field((int) number, VARINT, new byte[0], varint());
             case FIXED64 -> new Field((int) number, FIXED64, skip(8), 0);
             case FIXED32 -> new Field((int) number, FIXED32, skip(4), 0);
             case BYTES -> new Field((int) number, BYTES, skip(varint()), 0);
-            default -> throw new PlanTrouble("a message has a field of an unknown type");
+            default -> throw new InvalidPlanFile("a message has a field of an unknown type");
         };
     }
 
-    private byte[] skip(long length) throws PlanTrouble {
+    private byte[] skip(long length) throws InvalidPlanFile {
         if (length < 0 || length > bytes.length - at) {
-            throw new PlanTrouble("a message is cut off");
+            throw new InvalidPlanFile("a message is cut off");
         }
         int from = at;
         at += (int) length;
         return Arrays.copyOfRange(bytes, from, at);
     }
 
-    private long varint() throws PlanTrouble {
+    private long varint() throws InvalidPlanFile {
         long value = 0;
         for (int shift = 0; shift < 64; shift += 7) {
             if (at == bytes.length) {
-                throw new PlanTrouble("a message is cut off");
+                throw new InvalidPlanFile("a message is cut off");
             }
             byte b = bytes[at++];
             value |= (long) (b & 0x7f) << shift;
@@ -133,6 +133,6 @@ final class WireMessage {
                 return value;
             }
         }
-        throw new PlanTrouble("a number is too long");
+        throw new InvalidPlanFile("a number is too long");
     }
 }

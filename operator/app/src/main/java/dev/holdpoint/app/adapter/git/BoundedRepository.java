@@ -70,7 +70,7 @@ final class BoundedRepository extends FileRepository {
         config.setInt("core", null, "streamFileThreshold", HELD_WHOLE);
         config.setString("core", null, "hooksPath", "no-hooks");
         config.setBoolean("gc", null, "autoDetach", false);
-        config.setString("gc", null, "prunePackExpire", Tidying.EVERY.toMinutes() + ".minutes.ago");
+        config.setString("gc", null, "prunePackExpire", Repacker.EVERY.toMinutes() + ".minutes.ago");
         // A redirect would carry our credentials to wherever it points.
         config.setString("http", null, "followRedirects", "false");
         config.save();

@@ -1,12 +1,12 @@
 package dev.holdpoint.app.adapter.git;
 
 import dev.holdpoint.app.port.CommitDraft;
-import dev.holdpoint.app.port.Guest;
 import dev.holdpoint.app.port.PushResult;
 import dev.holdpoint.app.port.RefMove;
 import dev.holdpoint.app.port.Refs;
 import dev.holdpoint.app.port.Repository;
 import dev.holdpoint.app.port.Stalled;
+import dev.holdpoint.app.port.UntrustedRef;
 import dev.holdpoint.core.approval.SignedTag;
 import dev.holdpoint.core.change.TreeEntry;
 import java.io.IOException;
@@ -32,19 +32,19 @@ import org.eclipse.jgit.lib.ObjectReader;
 public final class JGitRepository implements Repository, AutoCloseable {
     private final GitRemote remote;
     private final RefScope scope;
-    private final Talking talking;
+    private final GitTransport talking;
 
     /** What nobody's guests point at. */
     private final BoundedRepository own;
 
     /** All of it, and what is written here. */
-    private final GuestStore local;
+    private final QuarantineStore local;
 
-    private final Guests guests;
+    private final UntrustedRefs guests;
 
     private final LocalReading reading;
-    private final Tidying tidying;
-    private final Together<Refs> fetches = new Together<>();
+    private final Repacker tidying;
+    private final SingleFlight<Refs> fetches = new SingleFlight<>();
 
     /** All branches and tags of the remote. */
     public JGitRepository(Path folder, GitRemote remote) {
@@ -64,18 +64,18 @@ public final class JGitRepository implements Repository, AutoCloseable {
     JGitRepository(Path folder, GitRemote remote, RefScope scope, LongSupplier clock) {
         this.remote = remote;
         this.scope = scope;
-        this.talking = new Talking(remote);
+        this.talking = new GitTransport(remote);
         try {
             Files.createDirectories(folder);
             this.own = BoundedRepository.in(folder, remote.limits().object());
-            this.local = new GuestStore(
+            this.local = new QuarantineStore(
                     folder.resolve("guests"), own, remote.limits().guests(), clock);
         } catch (IOException e) {
             throw new Stalled("The cache folder of " + remote.shown() + " cannot be written.", e);
         }
-        this.tidying = new Tidying(own, clock);
+        this.tidying = new Repacker(own, clock);
         this.reading = new LocalReading(local::current, remote);
-        this.guests = new Guests(remote, local, this::ask, scope);
+        this.guests = new UntrustedRefs(remote, local, this::ask, scope);
     }
 
     @Override
@@ -117,27 +117,27 @@ public final class JGitRepository implements Repository, AutoCloseable {
     }
 
     @Override
-    public Guest bring(Refs seen, String ref) {
+    public UntrustedRef bring(Refs seen, String ref) {
         return locally(() -> guests.bring(seen, ref));
     }
 
     @Override
-    public Guest holding(Refs seen, String where, String commit) {
+    public UntrustedRef holding(Refs seen, String where, String commit) {
         return locally(() -> guests.holding(seen, where, commit, tip -> contains(tip, commit)));
     }
 
-    private Guests.Came ask(RefScope about, BiPredicate<String, String> wanted, long mostBytes) {
+    private UntrustedRefs.Came ask(RefScope about, BiPredicate<String, String> wanted, long mostBytes) {
         BoundedRepository into = local.current();
         long most = Math.min(mostBytes, remote.limits().transfer());
         return locally(() -> talking.talk(into, most, (transport, conversation) -> {
             try {
-                return new Guests.Came.All(new Fetching(transport, into, remote).guests(about, wanted));
+                return new UntrustedRefs.Came.All(new Fetching(transport, into, remote).guests(about, wanted));
             } catch (TransportException e) {
-                if (Failures.isTooLarge(e)) {
-                    return new Guests.Came.TooLarge();
+                if (TransportFailures.isTooLarge(e)) {
+                    return new UntrustedRefs.Came.TooLarge();
                 }
-                if (Failures.isTooMuch(e)) {
-                    return new Guests.Came.TooMany();
+                if (TransportFailures.isTooMuch(e)) {
+                    return new UntrustedRefs.Came.TooMany();
                 }
                 throw e;
             }
@@ -151,7 +151,7 @@ public final class JGitRepository implements Repository, AutoCloseable {
             try {
                 return Pushing.push(transport, from, moves);
             } catch (TransportException e) {
-                Optional<String> why = Failures.readOnly(e, conversation.lastStatus());
+                Optional<String> why = TransportFailures.readOnly(e, conversation.lastStatus());
                 if (why.isPresent()) {
                     return new PushResult.Denied(moves.getFirst().ref(), why.get());
                 }

@@ -139,7 +139,7 @@ final class LocalReading {
                 walk.markStart(walk.parseCommit(ObjectId.fromString(to)));
                 walk.markUninteresting(walk.parseCommit(ObjectId.fromString(from)));
                 for (RevCommit next = walk.next(); next != null && found.size() < MAX_ADDRESSES; next = walk.next()) {
-                    People.gather(raw(reader, next), found);
+                    CommitAddresses.gather(raw(reader, next), found);
                 }
             }
             return found;

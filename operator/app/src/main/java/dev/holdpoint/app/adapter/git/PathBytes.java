@@ -8,7 +8,7 @@ import java.nio.charset.StandardCharsets;
 
 /**
  * Names in a tree are bytes. What is not UTF-8 becomes lone surrogates (U+DC80 to U+DCFF, one per byte), so that two
- * names never become one, and {@link dev.holdpoint.core.change.RepoPath} refuses the result.
+ * names never become one, and {@code RepoPath} refuses the result.
  */
 final class PathBytes {
     /** What a slash byte would be, were it not UTF-8. */

@@ -1,11 +1,11 @@
 package dev.holdpoint.app.adapter.git;
 
 import dev.holdpoint.app.port.CommitDraft;
-import dev.holdpoint.app.port.Guest;
 import dev.holdpoint.app.port.PushResult;
 import dev.holdpoint.app.port.RefMove;
 import dev.holdpoint.app.port.Refs;
 import dev.holdpoint.app.port.Repository;
+import dev.holdpoint.app.port.UntrustedRef;
 import dev.holdpoint.core.approval.SignedTag;
 import dev.holdpoint.core.change.TreeEntry;
 import java.time.Duration;
@@ -58,12 +58,12 @@ public final class RecentRefs implements Repository {
     }
 
     @Override
-    public Guest bring(Refs seen, String ref) {
+    public UntrustedRef bring(Refs seen, String ref) {
         return source.bring(seen, ref);
     }
 
     @Override
-    public Guest holding(Refs seen, String where, String commit) {
+    public UntrustedRef holding(Refs seen, String where, String commit) {
         return source.holding(seen, where, commit);
     }
 

@@ -25,7 +25,7 @@ final class SshCommand extends Process {
     private final InputStream answer;
     private final Complaints complaints;
 
-    SshCommand(Process command, Conversation conversation) {
+    SshCommand(Process command, TransportSession conversation) {
         this.command = command;
         this.answer = new Answer(conversation.bounded(command.getInputStream()));
         this.complaints = new Complaints(command.getErrorStream());
@@ -60,7 +60,7 @@ final class SshCommand extends Process {
     private IOException silence() {
         try {
             if (command.waitFor(LAST_WORDS_SECONDS, TimeUnit.SECONDS) && hasStatus()) {
-                return new Conversation.Refused(complaints.words());
+                return new TransportSession.Refused(complaints.words());
             }
             return new IOException("the remote ended without a word");
         } catch (InterruptedException e) {

@@ -84,16 +84,16 @@ final class SshLogin {
     }
 
     /** Lets the transport speak over this login, and its conversation bear what comes. */
-    void carry(SshTransport transport, Conversation conversation) {
+    void carry(SshTransport transport, TransportSession conversation) {
         transport.setSshSessionFactory(new Line(conversation));
     }
 
     /** What JGit takes for a login of its own, made for one conversation. */
     private final class Line extends SshSessionFactory implements RemoteSession2 {
-        private final Conversation conversation;
+        private final TransportSession conversation;
         private URIish url = new URIish();
 
-        private Line(Conversation conversation) {
+        private Line(TransportSession conversation) {
             this.conversation = conversation;
         }
 

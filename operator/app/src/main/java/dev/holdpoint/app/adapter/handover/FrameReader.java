@@ -18,7 +18,7 @@ final class FrameReader {
     FrameReader(InputStream in) throws IOException {
         this.in = new DataInputStream(in);
         if (number() != FrameWriter.MAGIC) {
-            throw new Malformed("this is no message of ours");
+            throw new MalformedMessage("this is no message of ours");
         }
         this.kind = octet();
     }
@@ -39,7 +39,7 @@ final class FrameReader {
     int upTo(int limit) throws IOException {
         int value = number();
         if (value < 0 || value > limit) {
-            throw new Malformed("a number is " + value + " and may be 0 to " + limit);
+            throw new MalformedMessage("a number is " + value + " and may be 0 to " + limit);
         }
         return value;
     }
@@ -47,7 +47,7 @@ final class FrameReader {
     byte[] bytes(int limit) throws IOException {
         int length = number();
         if (length < 0) {
-            throw new Malformed("a length is negative");
+            throw new MalformedMessage("a length is negative");
         }
         if (length > limit) {
             throw new BoundedStream.TooLarge();
@@ -68,24 +68,24 @@ final class FrameReader {
                     .decode(ByteBuffer.wrap(bytes(limit)))
                     .toString();
         } catch (CharacterCodingException e) {
-            throw new Malformed("a text is not UTF-8");
+            throw new MalformedMessage("a text is not UTF-8");
         }
     }
 
     Optional<byte[]> maybe(int limit) throws IOException {
         int there = octet();
         if (there > 1) {
-            throw new Malformed("a flag is " + there + " and may be 0 or 1");
+            throw new MalformedMessage("a flag is " + there + " and may be 0 or 1");
         }
         return there == 1 ? Optional.of(bytes(limit)) : Optional.empty();
     }
 
     void end() throws IOException {
         if (number() != FrameWriter.END) {
-            throw new Malformed("the end mark is missing");
+            throw new MalformedMessage("the end mark is missing");
         }
         if (in.read() >= 0) {
-            throw new Malformed("something follows the end mark");
+            throw new MalformedMessage("something follows the end mark");
         }
     }
 
@@ -97,7 +97,7 @@ final class FrameReader {
         return value;
     }
 
-    private static Malformed cutOff() {
-        return new Malformed("the message was cut off");
+    private static MalformedMessage cutOff() {
+        return new MalformedMessage("the message was cut off");
     }
 }

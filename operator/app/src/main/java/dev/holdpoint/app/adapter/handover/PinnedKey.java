@@ -32,7 +32,7 @@ final class PinnedKey extends X509ExtendedTrustManager {
     private void check(X509Certificate[] chain) throws CertificateException {
         if (chain == null
                 || chain.length == 0
-                || !DeskKey.pin(chain[0].getPublicKey()).equals(pin)) {
+                || !EndpointKey.pin(chain[0].getPublicKey()).equals(pin)) {
             throw new OtherKey();
         }
     }

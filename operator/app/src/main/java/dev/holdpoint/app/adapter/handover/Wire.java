@@ -1,10 +1,10 @@
 package dev.holdpoint.app.adapter.handover;
 
 import dev.holdpoint.app.port.GitLogin;
-import dev.holdpoint.app.port.RunDesk;
-import dev.holdpoint.app.port.RunDesk.Assignment;
-import dev.holdpoint.app.port.RunDesk.Delivery;
-import dev.holdpoint.app.port.RunDesk.Diagnostic;
+import dev.holdpoint.app.port.RunApi;
+import dev.holdpoint.app.port.RunApi.Assignment;
+import dev.holdpoint.app.port.RunApi.Delivery;
+import dev.holdpoint.app.port.RunApi.Diagnostic;
 import dev.holdpoint.app.port.RunInputs;
 import dev.holdpoint.app.port.SecretValues;
 import dev.holdpoint.core.change.Tree;
@@ -24,7 +24,7 @@ final class Wire {
     static final String DELIVERY_PATH = "/v1/delivery";
 
     /** Bytes of one product; a state is the largest. */
-    static final int MAX_BLOB = RunDesk.MAX_PRODUCT;
+    static final int MAX_BLOB = RunApi.MAX_PRODUCT;
 
     /** Bytes of a dependency lock, or of all that is said in words. */
     static final int MAX_TEXT = 1 << 20;
@@ -97,7 +97,7 @@ final class Wire {
     static Assignment readAssignment(InputStream in) throws IOException {
         FrameReader frame = new FrameReader(in);
         if (frame.kind() != ASSIGNMENT) {
-            throw new Malformed("this is no assignment");
+            throw new MalformedMessage("this is no assignment");
         }
         String engine = frame.text(MAX_WORD);
         String version = frame.text(MAX_WORD);
@@ -150,7 +150,7 @@ final class Wire {
         Map<String, String> environment = new HashMap<>();
         for (int i = 0; i < count; i++) {
             if (environment.put(frame.text(MAX_WORD), frame.text(longest)) != null) {
-                throw new Malformed("a variable is there twice");
+                throw new MalformedMessage("a variable is there twice");
             }
         }
         return environment;
@@ -161,7 +161,7 @@ final class Wire {
         Map<String, byte[]> files = new HashMap<>();
         for (int i = 0; i < count; i++) {
             if (files.put(frame.text(MAX_WORD), frame.bytes(Tree.MAX_FILE)) != null) {
-                throw new Malformed("a file is there twice");
+                throw new MalformedMessage("a file is there twice");
             }
         }
         return files;
@@ -228,7 +228,7 @@ final class Wire {
             case UNPLANNED -> new Delivery.Unplanned(diagnostics(frame));
             case FAILED -> new Delivery.Failed(frame.text(MAX_WORD));
             case STALLED -> new Delivery.Stalled(frame.text(MAX_WORD));
-            default -> throw new Malformed("this is no delivery");
+            default -> throw new MalformedMessage("this is no delivery");
         };
         frame.end();
         return delivery;

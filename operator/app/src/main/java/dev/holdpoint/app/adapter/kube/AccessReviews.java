@@ -37,7 +37,7 @@ final class AccessReviews {
     /** Acting in the attestor's name. */
     static ResourceAttributes impersonation() {
         return new ResourceAttributesBuilder()
-                .withNamespace(Places.SYSTEM)
+                .withNamespace(Namespaces.SYSTEM)
                 .withVerb("impersonate")
                 .withVersion("v1")
                 .withResource("serviceaccounts")

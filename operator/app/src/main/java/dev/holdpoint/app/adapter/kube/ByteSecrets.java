@@ -1,7 +1,7 @@
 package dev.holdpoint.app.adapter.kube;
 
 import dev.holdpoint.app.port.Stalled;
-import dev.holdpoint.app.port.StateCustody;
+import dev.holdpoint.app.port.StateStore;
 import dev.holdpoint.core.digest.Sha256;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.Secret;
@@ -24,7 +24,7 @@ final class ByteSecrets {
     /** Bytes per chunk; base64 makes a third more of it, and a Secret may hold 1 MiB. */
     static final int CHUNK = 700 * 1024;
 
-    private static final int MAX_CHUNKS = StateCustody.MAX_CANDIDATE / CHUNK;
+    private static final int MAX_CHUNKS = StateStore.MAX_CANDIDATE / CHUNK;
     private static final String KEY = "bytes";
 
     /** Annotation with how many there are: whoever counts them needs to read none. */

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.holdpoint.app.policy.Profile;
 import dev.holdpoint.app.policy.RuleText;
 import dev.holdpoint.app.policy.RuleTrouble;
-import dev.holdpoint.app.port.Vigil;
+import dev.holdpoint.app.port.AdmissionHealth;
 import dev.holdpoint.core.digest.Sha256;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -75,8 +75,8 @@ public final class Canary {
         CanaryLease.Baseline after = profile == Profile.STATIC
                 ? new CanaryLease.Baseline(release, "", "")
                 : compare(before, rules, troubles);
-        Vigil.Installed now =
-                new Vigil.Installed(release, RuleText.digest(texts).hex());
+        AdmissionHealth.Installed now =
+                new AdmissionHealth.Installed(release, RuleText.digest(texts).hex());
         List<String> words = troubles.stream().map(RuleTrouble::what).toList();
         lease.write(after, words, new CanaryLease.Sight(readers(), now, acknowledgements.asked()))
                 .ifPresent(why -> troubles.add(RuleTrouble.of(why)));

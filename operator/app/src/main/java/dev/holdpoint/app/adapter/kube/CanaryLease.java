@@ -1,8 +1,8 @@
 package dev.holdpoint.app.adapter.kube;
 
 import dev.holdpoint.api.Holdpoint;
+import dev.holdpoint.app.port.AdmissionHealth;
 import dev.holdpoint.app.port.Notice;
-import dev.holdpoint.app.port.Vigil;
 import dev.holdpoint.core.text.Excerpt;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
@@ -20,7 +20,7 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What the canary remembers and tells, in the Lease that {@link KubeVigil} reads. */
+/** What the canary remembers and tells, in the Lease that {@link KubeAdmissionHealth} reads. */
 final class CanaryLease {
     private static final Logger LOG = LoggerFactory.getLogger(CanaryLease.class);
     private static final String RELEASE = "holdpoint.dev/release";
@@ -32,9 +32,9 @@ final class CanaryLease {
     private static final int MAX_TROUBLE = 4000;
 
     private static final String REWRITTEN =
-            "somebody rewrites what the canary says of the rules (Lease " + KubeVigil.LEASE
+            "somebody rewrites what the canary says of the rules (Lease " + KubeAdmissionHealth.LEASE
                     + "), so it says no more, and nothing is applied: take away the mutating policy or webhook that looks at Leases"
-                    + " in " + Places.SYSTEM + ", then restart the canary";
+                    + " in " + Namespaces.SYSTEM + ", then restart the canary";
 
     private final KubernetesClient client;
     private final Clock clock;
@@ -62,8 +62,8 @@ final class CanaryLease {
         return Optional.ofNullable(KubeFailure.of(
                 "read the canary's lease",
                 () -> client.leases()
-                        .inNamespace(Places.SYSTEM)
-                        .withName(KubeVigil.LEASE)
+                        .inNamespace(Namespaces.SYSTEM)
+                        .withName(KubeAdmissionHealth.LEASE)
                         .get()));
     }
 
@@ -90,14 +90,14 @@ final class CanaryLease {
     void announce(Notice notice) {
         Lease about = new LeaseBuilder()
                 .withNewMetadata()
-                .withNamespace(Places.SYSTEM)
-                .withName(KubeVigil.LEASE)
+                .withNamespace(Namespaces.SYSTEM)
+                .withName(KubeAdmissionHealth.LEASE)
                 .endMetadata()
                 .build();
         try {
             client.v1()
                     .events()
-                    .inNamespace(Places.SYSTEM)
+                    .inNamespace(Namespaces.SYSTEM)
                     .resource(notice.about(about, "holdpoint-canary", clock.instant())
                             .build())
                     .create();
@@ -110,11 +110,12 @@ final class CanaryLease {
     /**
      * What was seen besides the rules' troubles.
      *
-     * @param readers see {@link KubeVigil#readers}
-     * @param installed see {@link KubeVigil#installed}
+     * @param readers see {@link KubeAdmissionHealth#readers}
+     * @param installed see {@link KubeAdmissionHealth#installed}
      * @param asked what two people are asked to acknowledge
      */
-    record Sight(Optional<String> readers, Vigil.Installed installed, Optional<Acknowledgements.Asked> asked) {}
+    record Sight(
+            Optional<String> readers, AdmissionHealth.Installed installed, Optional<Acknowledgements.Asked> asked) {}
 
     /**
      * Says it, and looks whether it is stored as it was said: whoever rewrites it could leave out what is wrong. Silence stops
@@ -128,9 +129,9 @@ final class CanaryLease {
         }
         Map<String, String> annotations = new HashMap<>(Map.of(
                 RELEASE, baseline.release(), FINGERPRINT, baseline.fingerprint(), REWRITERS, baseline.rewriters()));
-        sight.readers().ifPresent(who -> annotations.put(KubeVigil.READERS, shortly(who)));
+        sight.readers().ifPresent(who -> annotations.put(KubeAdmissionHealth.READERS, shortly(who)));
         annotations.put(
-                KubeVigil.INSTALLED,
+                KubeAdmissionHealth.INSTALLED,
                 sight.installed().image() + " " + sight.installed().rules());
         sight.asked().ifPresent(what -> annotations.put(ASKED, what.text()));
         Optional<Lease> there = find();
@@ -138,9 +139,9 @@ final class CanaryLease {
                 there.map(l -> l.getMetadata().getAnnotations()).orElseGet(Map::of);
         String all = String.join("; ", problems);
         String trouble = shortly(all);
-        String before = former.getOrDefault(KubeVigil.TROUBLE, "");
+        String before = former.getOrDefault(KubeAdmissionHealth.TROUBLE, "");
         if (!trouble.isEmpty()) {
-            annotations.put(KubeVigil.TROUBLE, trouble);
+            annotations.put(KubeAdmissionHealth.TROUBLE, trouble);
         }
         Lease said = lease(there, annotations);
         Lease stored = KubeFailure.of(
@@ -159,8 +160,8 @@ final class CanaryLease {
                             ? new Notice(false, "RulesInForce", "the rules are in force again")
                             : new Notice(true, "RulesOff", trouble));
         }
-        String readers = annotations.getOrDefault(KubeVigil.READERS, "");
-        if (!readers.isEmpty() && !readers.equals(former.get(KubeVigil.READERS))) {
+        String readers = annotations.getOrDefault(KubeAdmissionHealth.READERS, "");
+        if (!readers.isEmpty() && !readers.equals(former.get(KubeAdmissionHealth.READERS))) {
             announce(new Notice(true, "SecretsReadable", "besides Holdpoint and Kubernetes can read " + readers));
         }
         return Optional.empty();
@@ -169,8 +170,8 @@ final class CanaryLease {
     private Lease lease(Optional<Lease> there, Map<String, String> annotations) {
         return new LeaseBuilder()
                 .withMetadata(new ObjectMetaBuilder()
-                        .withNamespace(Places.SYSTEM)
-                        .withName(KubeVigil.LEASE)
+                        .withNamespace(Namespaces.SYSTEM)
+                        .withName(KubeAdmissionHealth.LEASE)
                         .withResourceVersion(there.map(l -> l.getMetadata().getResourceVersion())
                                 .orElse(null))
                         .withAnnotations(annotations)
@@ -208,7 +209,7 @@ final class CanaryLease {
                 .withResourceVersion(stored.getMetadata().getResourceVersion())
                 .endMetadata()
                 .editSpec()
-                .withRenewTime(KubeVigil.TAKEN_BACK.atZone(ZoneOffset.UTC))
+                .withRenewTime(KubeAdmissionHealth.TAKEN_BACK.atZone(ZoneOffset.UTC))
                 .endSpec()
                 .build();
         try {

@@ -1,8 +1,8 @@
 package dev.holdpoint.app.adapter.kube;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.holdpoint.app.policy.Kinds;
 import dev.holdpoint.app.policy.Profile;
+import dev.holdpoint.app.policy.ReleaseCrds;
 import dev.holdpoint.app.policy.RuleText;
 import dev.holdpoint.app.policy.RuleTrouble;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
@@ -70,7 +70,7 @@ final class InstalledRules {
     }
 
     private List<GenericKubernetesResource> kinds() {
-        return Kinds.names().stream()
+        return ReleaseCrds.names().stream()
                 .map(name -> Optional.ofNullable(client.genericKubernetesResources(DEFINITIONS)
                         .withName(name)
                         .get()))

@@ -41,13 +41,13 @@ public final class KubeGrants implements Grants {
                 "look for the grant " + name,
                 () -> client.rbac()
                                         .roleBindings()
-                                        .inNamespace(Places.APPROVALS)
+                                        .inNamespace(Namespaces.APPROVALS)
                                         .withName(name)
                                         .get()
                                 != null
                         && client.rbac()
                                         .roles()
-                                        .inNamespace(Places.APPROVALS)
+                                        .inNamespace(Namespaces.APPROVALS)
                                         .withName(name)
                                         .get()
                                 != null);
@@ -59,7 +59,7 @@ public final class KubeGrants implements Grants {
                         "look for grants of " + changeUid,
                         () -> client.rbac()
                                 .roles()
-                                .inNamespace(Places.APPROVALS)
+                                .inNamespace(Namespaces.APPROVALS)
                                 .withLabel(CHANGE_LABEL, changeUid)
                                 .list()
                                 .getItems())
@@ -72,7 +72,7 @@ public final class KubeGrants implements Grants {
                         "list grants",
                         () -> client.rbac()
                                 .roles()
-                                .inNamespace(Places.APPROVALS)
+                                .inNamespace(Namespaces.APPROVALS)
                                 .list()
                                 .getItems())
                 .stream()
@@ -86,7 +86,7 @@ public final class KubeGrants implements Grants {
     public void write(Grant grant) {
         String name = nameOf(grant);
         ObjectMeta meta = new ObjectMetaBuilder()
-                .withNamespace(Places.APPROVALS)
+                .withNamespace(Namespaces.APPROVALS)
                 .withName(name)
                 .withLabels(Map.of(CHANGE_LABEL, grant.changeUid()))
                 .build();
@@ -102,7 +102,7 @@ public final class KubeGrants implements Grants {
         RoleBinding binding = new RoleBindingBuilder()
                 .withMetadata(meta)
                 .withNewRoleRef("rbac.authorization.k8s.io", "Role", name)
-                .addNewSubject("", "ServiceAccount", SUBJECT, Places.APPROVALS)
+                .addNewSubject("", "ServiceAccount", SUBJECT, Namespaces.APPROVALS)
                 .build();
         createOnce(() -> client.resource(role).create());
         createOnce(() -> client.resource(binding).create());
@@ -113,13 +113,13 @@ public final class KubeGrants implements Grants {
         KubeFailure.of("drop the grants of " + changeUid, () -> {
             client.rbac()
                     .roleBindings()
-                    .inNamespace(Places.APPROVALS)
+                    .inNamespace(Namespaces.APPROVALS)
                     .withLabel(CHANGE_LABEL, changeUid)
                     .resources()
                     .forEach(r -> r.delete());
             client.rbac()
                     .roles()
-                    .inNamespace(Places.APPROVALS)
+                    .inNamespace(Namespaces.APPROVALS)
                     .withLabel(CHANGE_LABEL, changeUid)
                     .resources()
                     .forEach(r -> r.delete());

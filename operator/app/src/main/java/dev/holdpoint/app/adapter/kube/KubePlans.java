@@ -2,9 +2,9 @@ package dev.holdpoint.app.adapter.kube;
 
 import dev.holdpoint.api.InfrastructurePlan;
 import dev.holdpoint.api.PlanSpec;
+import dev.holdpoint.app.port.Cipher;
 import dev.holdpoint.app.port.Installation;
 import dev.holdpoint.app.port.Plans;
-import dev.holdpoint.app.port.Seal;
 import dev.holdpoint.app.port.SteadyClock;
 import dev.holdpoint.app.retention.PlanShare;
 import dev.holdpoint.core.digest.Sha256;
@@ -26,20 +26,20 @@ public final class KubePlans implements Plans {
 
     private final KubernetesClient client;
     private final ByteSecrets bytes;
-    private final Seal seal;
-    private final PlanRoom room;
+    private final Cipher seal;
+    private final PlanQuota room;
 
     /** With the room of a usual installation; {@code seal} closes plans: they hold values that nobody else should know. */
-    public KubePlans(KubernetesClient client, Seal seal) {
+    public KubePlans(KubernetesClient client, Cipher seal) {
         this(client, seal, PlanShare.of(Installation.USUAL_CUSTODY));
     }
 
     /** @param share what all plans together may take */
-    public KubePlans(KubernetesClient client, Seal seal, PlanShare share) {
+    public KubePlans(KubernetesClient client, Cipher seal, PlanShare share) {
         this.client = client;
         this.seal = seal;
-        this.room = new PlanRoom(client, share, new SteadyClock(), Thread::startVirtualThread);
-        this.bytes = new ByteSecrets(client, Places.STATE, "holdpoint.dev/plan");
+        this.room = new PlanQuota(client, share, new SteadyClock(), Thread::startVirtualThread);
+        this.bytes = new ByteSecrets(client, Namespaces.STATE, "holdpoint.dev/plan");
     }
 
     /** The name of the plan of one round of one change. */
@@ -54,7 +54,7 @@ public final class KubePlans implements Plans {
         return Optional.ofNullable(KubeFailure.of(
                 "read the plan of round " + round + " of " + changeUid,
                 () -> client.resources(InfrastructurePlan.class)
-                        .inNamespace(Places.STATE)
+                        .inNamespace(Namespaces.STATE)
                         .withName(nameOf(changeUid, round))
                         .get()));
     }
@@ -68,7 +68,7 @@ public final class KubePlans implements Plans {
         spec.secrets = bytes.store(name, seal.close(plan, PLAN), Map.of(CHANGE_LABEL, spec.change.uid));
         InfrastructurePlan object = new InfrastructurePlan();
         object.setMetadata(new ObjectMetaBuilder()
-                .withNamespace(Places.STATE)
+                .withNamespace(Namespaces.STATE)
                 .withName(name)
                 .addToLabels(CHANGE_LABEL, spec.change.uid)
                 .build());

@@ -1,8 +1,8 @@
 package dev.holdpoint.app.adapter.kube;
 
-import dev.holdpoint.app.port.Desk;
 import dev.holdpoint.app.port.PodProof;
-import dev.holdpoint.app.port.RunDesk;
+import dev.holdpoint.app.port.RunApi;
+import dev.holdpoint.app.port.RunEndpoint;
 import dev.holdpoint.app.port.RunKind;
 import dev.holdpoint.app.port.RunLabels;
 import dev.holdpoint.app.port.RunPaths;
@@ -33,18 +33,18 @@ public final class KubePodProof implements PodProof {
     private static final Set<String> OVER = Set.of("Succeeded", "Failed");
 
     private final KubernetesClient client;
-    private final Desk desk;
+    private final RunEndpoint desk;
     private final OwnJobs own;
 
     /** @param own the Jobs that this process started */
-    public KubePodProof(KubernetesClient client, Desk desk, OwnJobs own) {
+    public KubePodProof(KubernetesClient client, RunEndpoint desk, OwnJobs own) {
         this.client = client;
         this.desk = desk;
         this.own = own;
     }
 
     @Override
-    public Optional<RunDesk.RunPod> prove(String token) {
+    public Optional<RunApi.RunPod> prove(String token) {
         Optional<Run> run = run(token);
         if (run.isPresent()
                 && !run.get().leaving()
@@ -59,8 +59,7 @@ public final class KubePodProof implements PodProof {
     private record Run(Bearer bearer, RunKind kind, Job job, boolean leaving) {}
 
     private Optional<Run> run(String token) {
-        return bearer(token)
-                .flatMap(bearer -> RunPlaces.kind(bearer.namespace()).flatMap(kind -> run(bearer, kind)));
+        return bearer(token).flatMap(bearer -> RunNames.kind(bearer.namespace()).flatMap(kind -> run(bearer, kind)));
     }
 
     /** Whose token it is, in TokenReview's words. */
@@ -141,11 +140,11 @@ public final class KubePodProof implements PodProof {
                 .filter(job -> owner.getUid().equals(job.getMetadata().getUid()));
     }
 
-    private Optional<RunDesk.RunPod> known(Run run) {
+    private Optional<RunApi.RunPod> known(Run run) {
         return own.standbys().seen(run.job()).flatMap(job -> known(run, job));
     }
 
-    private Optional<RunDesk.RunPod> known(Run run, Job job) {
+    private Optional<RunApi.RunPod> known(Run run, Job job) {
         Bearer bearer = run.bearer();
         RunKind kind = run.kind();
         Map<String, String> labels = labels(job);
@@ -157,10 +156,10 @@ public final class KubePodProof implements PodProof {
         }
         String name = job.getMetadata().getName();
         String expected = number(labels.get(RunLabels.STANDBY))
-                .map(number -> RunPlaces.standby(kind, desk, number))
-                .orElseGet(() -> RunPlaces.job(kind, desk.asker(), change, round.get(), attempt.get()));
+                .map(number -> RunNames.standby(kind, desk, number))
+                .orElseGet(() -> RunNames.job(kind, desk.asker(), change, round.get(), attempt.get()));
         return expected.equals(name)
-                ? Optional.of(new RunDesk.RunPod(
+                ? Optional.of(new RunApi.RunPod(
                         kind,
                         bearer.namespace(),
                         bearer.pod(),
@@ -176,7 +175,7 @@ public final class KubePodProof implements PodProof {
         Map<String, String> labels = labels(job);
         return kind.word().equals(labels.get(RunLabels.KIND))
                 && desk.asker().equals(labels.get(RunLabels.ASKER))
-                && JobSight.atDesk(job, desk)
+                && JobObservation.atDesk(job, desk)
                 && own.has(job)
                 && bearer.account().equals(job.getSpec().getTemplate().getSpec().getServiceAccountName());
     }

@@ -2,11 +2,11 @@ package dev.holdpoint.app.adapter.kube;
 
 import dev.holdpoint.app.port.Stalled;
 import dev.holdpoint.app.port.Unavailable;
-import dev.holdpoint.app.retention.Need;
-import dev.holdpoint.app.retention.Piece;
-import dev.holdpoint.app.retention.PlanSight;
-import dev.holdpoint.app.retention.Room;
-import dev.holdpoint.app.retention.Unneeded;
+import dev.holdpoint.app.retention.PlanObservation;
+import dev.holdpoint.app.retention.RetentionPolicy;
+import dev.holdpoint.app.retention.StorageUsage;
+import dev.holdpoint.app.retention.StoredSecret;
+import dev.holdpoint.app.retention.UnusedSince;
 import io.fabric8.kubernetes.api.model.DeleteOptionsBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -29,25 +29,25 @@ import org.slf4j.LoggerFactory;
  * object that it read, or nothing.
  */
 public final class KubeRetention {
-    /** See {@link Unneeded}. */
+    /** See {@link UnusedSince}. */
     public static final Duration GRACE = Duration.ofMinutes(15);
 
     private static final Logger LOG = LoggerFactory.getLogger(KubeRetention.class);
     private static final String PLANS =
-            "/apis/holdpoint.dev/v1alpha1/namespaces/" + Places.STATE + "/infrastructureplans";
+            "/apis/holdpoint.dev/v1alpha1/namespaces/" + Namespaces.STATE + "/infrastructureplans";
 
     private final KubernetesClient client;
-    private final CustodySight sight;
+    private final StorageObservation sight;
     private final RetentionLease lease;
     private final Clock clock;
     private final long budget;
-    private final Unneeded unneeded = new Unneeded(GRACE);
+    private final UnusedSince unneeded = new UnusedSince(GRACE);
     private long deleted;
 
     /** @param budget bytes that states and plans may take of the cluster's etcd */
     public KubeRetention(KubernetesClient client, Clock clock, long budget) {
         this.client = client;
-        this.sight = new CustodySight(client);
+        this.sight = new StorageObservation(client);
         this.lease = new RetentionLease(client, clock);
         this.clock = clock;
         this.budget = budget;
@@ -63,29 +63,29 @@ public final class KubeRetention {
      *
      * @return how much room is taken after it
      */
-    public Room look() {
+    public StorageUsage look() {
         // Bytes are there before their plan is, and a plan after its change.
-        List<Piece> pieces = new ArrayList<>(sight.pieces());
-        List<PlanSight> plans = sight.plans();
+        List<StoredSecret> pieces = new ArrayList<>(sight.pieces());
+        List<PlanObservation> plans = sight.plans();
         Set<String> due = due(pieces, plans);
-        for (PlanSight plan : plans) {
+        for (PlanObservation plan : plans) {
             if (due.contains(plan.uid())) {
                 tried("plan " + plan.name() + " of " + plan.change(), () -> delete(plan, pieces));
             }
         }
-        List<Piece> loose =
+        List<StoredSecret> loose =
                 pieces.stream().filter(piece -> due.contains(piece.uid())).toList();
         Set<String> named = loose.isEmpty() ? Set.of() : names(sight.plans());
         loose.stream()
                 .filter(piece -> !named.contains(piece.name()))
                 .forEach(piece -> tried(piece.kind().word() + " " + piece.name(), () -> delete(piece, pieces)));
-        Room room = Room.of(budget, pieces);
+        StorageUsage room = StorageUsage.of(budget, pieces);
         lease.write(room);
         return room;
     }
 
-    private Set<String> due(List<Piece> pieces, List<PlanSight> plans) {
-        Need need = sight.need();
+    private Set<String> due(List<StoredSecret> pieces, List<PlanObservation> plans) {
+        RetentionPolicy need = sight.need();
         Instant now = clock.instant();
         Set<String> named = names(plans);
         Set<String> uids = new HashSet<>();
@@ -95,7 +95,7 @@ public final class KubeRetention {
     }
 
     /** The Secrets that any plan names. */
-    private static Set<String> names(List<PlanSight> plans) {
+    private static Set<String> names(List<PlanObservation> plans) {
         return plans.stream().flatMap(plan -> plan.pieces().stream()).collect(Collectors.toSet());
     }
 
@@ -108,12 +108,12 @@ public final class KubeRetention {
         }
     }
 
-    private void delete(PlanSight seen, List<Piece> pieces) {
-        Optional<PlanSight> now = sight.again(seen);
+    private void delete(PlanObservation seen, List<StoredSecret> pieces) {
+        Optional<PlanObservation> now = sight.again(seen);
         if (now.isEmpty() || sight.needOf(now.get()).of(now.get()).isPresent()) {
             return;
         }
-        PlanSight plan = now.get();
+        PlanObservation plan = now.get();
         if (delete(PLANS + "/" + plan.name(), plan.uid(), plan.version())) {
             LOG.info(
                     "role=retention deleted=plan name={} change={} round={}", plan.name(), plan.change(), plan.round());
@@ -124,8 +124,8 @@ public final class KubeRetention {
         }
     }
 
-    private void delete(Piece piece, List<Piece> pieces) {
-        if (delete(CustodySight.SECRETS + "/" + piece.name(), piece.uid(), piece.version())) {
+    private void delete(StoredSecret piece, List<StoredSecret> pieces) {
+        if (delete(StorageObservation.SECRETS + "/" + piece.name(), piece.uid(), piece.version())) {
             LOG.info(
                     "role=retention deleted={} secret={} bytes={}", piece.kind().word(), piece.name(), piece.bytes());
             pieces.remove(piece);

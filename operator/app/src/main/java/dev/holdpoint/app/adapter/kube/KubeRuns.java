@@ -1,10 +1,10 @@
 package dev.holdpoint.app.adapter.kube;
 
-import dev.holdpoint.app.port.Desk;
 import dev.holdpoint.app.port.Installation;
+import dev.holdpoint.app.port.RunEndpoint;
 import dev.holdpoint.app.port.RunKind;
 import dev.holdpoint.app.port.RunLabels;
-import dev.holdpoint.app.port.RunOrder;
+import dev.holdpoint.app.port.RunRequest;
 import dev.holdpoint.app.port.Runs;
 import io.fabric8.kubernetes.api.model.DeleteOptions;
 import io.fabric8.kubernetes.api.model.DeleteOptionsBuilder;
@@ -43,25 +43,25 @@ public final class KubeRuns implements Runs {
 
     private final KubernetesClient client;
     private final RunJob shape;
-    private final Desk desk;
+    private final RunEndpoint desk;
     private final OwnJobs own;
-    private final StandbyRuns standbys;
+    private final WarmPool standbys;
     private final LastAttempts last = new LastAttempts();
 
     /**
      * @param own is told what is started; the proof of the same desk asks it
      * @param desk where this process takes what its runs hand over
      */
-    public KubeRuns(KubernetesClient client, Installation installation, Desk desk, OwnJobs own) {
+    public KubeRuns(KubernetesClient client, Installation installation, RunEndpoint desk, OwnJobs own) {
         this.client = client;
         this.shape = new RunJob(installation, desk);
         this.desk = desk;
         this.own = own;
-        this.standbys = new StandbyRuns(client, shape, desk, own, installation.standbyStacks());
+        this.standbys = new WarmPool(client, shape, desk, own, installation.standbyStacks());
     }
 
     @Override
-    public void start(RunOrder order) {
+    public void start(RunRequest order) {
         last.note(new LastAttempts.Run(order.kind(), order.change().uid, order.round()), order.attempt());
         Optional<Job> standby = own.standbys().give(order);
         if (standby.isPresent()) {
@@ -87,7 +87,7 @@ public final class KubeRuns implements Runs {
     }
 
     @Override
-    public void standBy(RunOrder like) {
+    public void standBy(RunRequest like) {
         standbys.standBy(like);
     }
 
@@ -108,7 +108,9 @@ public final class KubeRuns implements Runs {
                 .filter(own::has)
                 .map(job -> job.getMetadata().getName())
                 .toList();
-        return attempts.stream().max(Comparator.comparingInt(JobSight::attempt)).map(job -> sight(job, kind, ours));
+        return attempts.stream()
+                .max(Comparator.comparingInt(JobObservation::attempt))
+                .map(job -> sight(job, kind, ours));
     }
 
     /**
@@ -124,14 +126,14 @@ public final class KubeRuns implements Runs {
         int missing = 0;
         for (int attempt = 1; known.isPresent() ? attempt <= known.get() : missing < MOST_MISSING; attempt++) {
             int number = attempt;
-            boolean stoodBy = all.stream().anyMatch(job -> JobSight.attempt(job) == number);
+            boolean stoodBy = all.stream().anyMatch(job -> JobObservation.attempt(job) == number);
             Optional<Job> job =
-                    stoodBy ? Optional.empty() : job(kind, RunPlaces.job(kind, asker, changeUid, round, number));
+                    stoodBy ? Optional.empty() : job(kind, RunNames.job(kind, asker, changeUid, round, number));
             job.ifPresent(all::add);
             missing = stoodBy || job.isPresent() ? 0 : missing + 1;
         }
         if (ours) {
-            last.note(run, all.stream().mapToInt(JobSight::attempt).max().orElse(0));
+            last.note(run, all.stream().mapToInt(JobObservation::attempt).max().orElse(0));
         }
         return all;
     }
@@ -142,7 +144,7 @@ public final class KubeRuns implements Runs {
                 () -> client.batch()
                         .v1()
                         .jobs()
-                        .inNamespace(RunPlaces.namespace(kind))
+                        .inNamespace(RunNames.namespace(kind))
                         .withName(name)
                         .get()));
     }
@@ -150,11 +152,11 @@ public final class KubeRuns implements Runs {
     @Override
     public List<UnderWay> underWay(RunKind kind, String asker) {
         Map<String, String> labels = Map.of(RunLabels.KIND, kind.word(), RunLabels.ASKER, asker);
-        return jobs(RunPlaces.namespace(kind), labels).stream()
+        return jobs(RunNames.namespace(kind), labels).stream()
                 .flatMap(job -> own.standbys().seen(job).stream())
-                .map(job -> new JobSight(job, Optional.empty(), desk))
+                .map(job -> new JobObservation(job, Optional.empty(), desk))
                 .filter(job -> !job.isOver())
-                .map(JobSight::underWay)
+                .map(JobObservation::underWay)
                 .toList();
     }
 
@@ -164,14 +166,14 @@ public final class KubeRuns implements Runs {
                 "read the pod of " + name,
                 () -> client
                         .pods()
-                        .inNamespace(RunPlaces.namespace(kind))
-                        .withLabel(JobSight.JOB_NAME, name)
+                        .inNamespace(RunNames.namespace(kind))
+                        .withLabel(JobObservation.JOB_NAME, name)
                         .list()
                         .getItems()
                         .stream()
-                        .filter(one -> JobSight.belongs(one, job))
+                        .filter(one -> JobObservation.belongs(one, job))
                         .max(Comparator.comparing(one -> one.getMetadata().getCreationTimestamp())));
-        JobSight sight = new JobSight(job, pod, desk);
+        JobObservation sight = new JobObservation(job, pod, desk);
         if (sight.findsNoRoom()) {
             // Whoever has work comes before those that may never have any.
             standbys.dismiss();
@@ -183,7 +185,7 @@ public final class KubeRuns implements Runs {
     public List<Left> left() {
         Map<String, String> own = Map.of(RunLabels.ASKER, desk.asker());
         List<Left> all = new ArrayList<>(left(RunKind.RENDER, own));
-        if (desk.asker().equals(Desk.OPERATOR)) {
+        if (desk.asker().equals(RunEndpoint.OPERATOR)) {
             all.addAll(left(RunKind.PLAN, own));
             all.addAll(left(RunKind.APPLY, own));
         }
@@ -191,23 +193,23 @@ public final class KubeRuns implements Runs {
     }
 
     private List<Left> left(RunKind kind, Map<String, String> labels) {
-        return jobs(RunPlaces.namespace(kind), labels).stream()
+        return jobs(RunNames.namespace(kind), labels).stream()
                 .flatMap(job -> own.standbys().seen(job).stream())
-                .flatMap(job -> new JobSight(job, Optional.empty(), desk).left(kind).stream())
+                .flatMap(job -> new JobObservation(job, Optional.empty(), desk).left(kind).stream())
                 .toList();
     }
 
     @Override
     public void discard(String changeUid) {
         discard(RunKind.RENDER, changeUid);
-        if (desk.asker().equals(Desk.OPERATOR)) {
+        if (desk.asker().equals(RunEndpoint.OPERATOR)) {
             discard(RunKind.PLAN, changeUid);
         }
     }
 
     private void discard(RunKind kind, String changeUid) {
         Map<String, String> labels = Map.of(RunLabels.CHANGE_UID, changeUid, RunLabels.ASKER, desk.asker());
-        for (Job job : jobs(RunPlaces.namespace(kind), labels)) {
+        for (Job job : jobs(RunNames.namespace(kind), labels)) {
             remove(job);
         }
         standbys.discard(kind, changeUid);
@@ -216,11 +218,12 @@ public final class KubeRuns implements Runs {
     @Override
     public void discardSpent(Predicate<String> spent) {
         Map<String, String> asked = Map.of(RunLabels.ASKER, desk.asker());
-        List<RunKind> kinds =
-                desk.asker().equals(Desk.OPERATOR) ? List.of(RunKind.PLAN, RunKind.RENDER) : List.of(RunKind.RENDER);
+        List<RunKind> kinds = desk.asker().equals(RunEndpoint.OPERATOR)
+                ? List.of(RunKind.PLAN, RunKind.RENDER)
+                : List.of(RunKind.RENDER);
         kinds.stream()
-                .flatMap(kind -> jobs(RunPlaces.namespace(kind), asked).stream())
-                .filter(job -> new JobSight(job, Optional.empty(), desk).isOver())
+                .flatMap(kind -> jobs(RunNames.namespace(kind), asked).stream())
+                .filter(job -> new JobObservation(job, Optional.empty(), desk).isOver())
                 .filter(job -> !own.has(job) || spent.test(job.getMetadata().getName()))
                 .forEach(this::remove);
     }
@@ -235,7 +238,7 @@ public final class KubeRuns implements Runs {
 
     @Override
     public void discardEndedApply(String changeUid) {
-        for (Job job : jobs(Places.RUNS_APPLY, Map.of(RunLabels.CHANGE_UID, changeUid))) {
+        for (Job job : jobs(Namespaces.RUNS_APPLY, Map.of(RunLabels.CHANGE_UID, changeUid))) {
             Sight sight = sight(job, RunKind.APPLY, List.of());
             if (sight.ended().isPresent() || sight.unstarted().isPresent()) {
                 remove(job);
@@ -247,7 +250,7 @@ public final class KubeRuns implements Runs {
     public void removeUnstartedPod(String changeUid, int round) {
         Map<String, String> labels = Map.of(RunLabels.CHANGE_UID, changeUid, RunLabels.ROUND, Integer.toString(round));
         for (Pod pod : applyPods(labels)) {
-            if (!JobSight.rendererRan(pod)) {
+            if (!JobObservation.rendererRan(pod)) {
                 remove(pod, Optional.of(UNSTARTED_GRACE_SECONDS));
             }
         }
@@ -305,9 +308,9 @@ public final class KubeRuns implements Runs {
 
     private List<Pod> applyPods(Map<String, String> labels) {
         return KubeFailure.of(
-                "read pods in " + Places.RUNS_APPLY,
+                "read pods in " + Namespaces.RUNS_APPLY,
                 () -> client.pods()
-                        .inNamespace(Places.RUNS_APPLY)
+                        .inNamespace(Namespaces.RUNS_APPLY)
                         .withLabels(labels)
                         .list()
                         .getItems());

@@ -1,6 +1,6 @@
 package dev.holdpoint.app.adapter.kube;
 
-import dev.holdpoint.app.port.Seal;
+import dev.holdpoint.app.port.Cipher;
 import dev.holdpoint.app.port.SecretStore;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -12,10 +12,10 @@ import java.util.Optional;
 /** Reads a stack's Secrets one by one and caches none, so a rotated value takes effect with the next run. */
 public final class KubeSecrets implements SecretStore {
     private final KubernetesClient client;
-    private final Seal seal;
+    private final Cipher seal;
 
     /** @param seal encrypts this installation's plans and states */
-    public KubeSecrets(KubernetesClient client, Seal seal) {
+    public KubeSecrets(KubernetesClient client, Cipher seal) {
         this.client = client;
         this.seal = seal;
     }

@@ -1,7 +1,7 @@
 package dev.holdpoint.app.adapter.kube;
 
 import dev.holdpoint.api.ApproverRoster;
-import dev.holdpoint.app.adapter.kube.Examination.Finding;
+import dev.holdpoint.app.adapter.kube.DoctorChecks.Finding;
 import io.fabric8.kubernetes.api.model.admissionregistration.v1.ValidatingWebhookConfigurationBuilder;
 import io.fabric8.kubernetes.api.model.authentication.SelfSubjectReview;
 import io.fabric8.kubernetes.api.model.authentication.UserInfo;
@@ -71,7 +71,7 @@ public final class OwnAccess {
                     who + "can switch the API server's rules off; the canary stops all applies when it sees that",
                     ELSEWHERE + "; or use the static profile"));
         }
-        if (reads(Places.STATE) || reads(Places.SYSTEM)) {
+        if (reads(Namespaces.STATE) || reads(Namespaces.SYSTEM)) {
             all.add(Finding.ill(
                     who + "can read Holdpoint's Secrets: states, plans and keys, unless a KMS has closed them",
                     ELSEWHERE));

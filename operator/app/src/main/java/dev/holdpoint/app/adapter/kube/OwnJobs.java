@@ -24,13 +24,13 @@ public final class OwnJobs {
     /** Marks of Jobs whose creation was not answered, by namespace and name. */
     private final Map<String, String> unanswered = new ConcurrentHashMap<>();
 
-    private final Standbys standbys;
+    private final WarmPoolRegistry standbys;
 
     public OwnJobs() {
-        this(new Standbys(Clock.systemUTC(), QUESTION_HELD));
+        this(new WarmPoolRegistry(Clock.systemUTC(), QUESTION_HELD));
     }
 
-    OwnJobs(Standbys standbys) {
+    OwnJobs(WarmPoolRegistry standbys) {
         this.standbys = standbys;
     }
 
@@ -71,7 +71,7 @@ public final class OwnJobs {
     }
 
     /** Those of them that stand by, or did. */
-    Standbys standbys() {
+    WarmPoolRegistry standbys() {
         return standbys;
     }
 }

@@ -6,10 +6,10 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import dev.holdpoint.api.StateVersion;
-import dev.holdpoint.app.adapter.seal.HybridSeal;
-import dev.holdpoint.app.port.Seal;
+import dev.holdpoint.app.adapter.seal.HybridCipher;
+import dev.holdpoint.app.port.Cipher;
 import dev.holdpoint.app.port.Stalled;
-import dev.holdpoint.app.port.StateCustody;
+import dev.holdpoint.app.port.StateStore;
 import dev.holdpoint.core.digest.Sha256;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.ByteArrayOutputStream;
@@ -27,17 +27,17 @@ final class PublishedOutputs {
     private static final String CONTEXT = "outputs";
     private static final JsonFactory JSON = JsonFactory.builder()
             .streamReadConstraints(StreamReadConstraints.builder()
-                    .maxStringLength(StateCustody.MAX_STATE)
+                    .maxStringLength(StateStore.MAX_STATE)
                     .build())
             .build();
 
     private final ByteSecrets secrets;
 
     PublishedOutputs(KubernetesClient client) {
-        this.secrets = new ByteSecrets(client, Places.STATE, "holdpoint.dev/outputs");
+        this.secrets = new ByteSecrets(client, Namespaces.STATE, "holdpoint.dev/outputs");
     }
 
-    /** See {@link StateCustody#publishOutputs}. */
+    /** See {@link StateStore#publishOutputs}. */
     void publish(String stack, StateVersion version, String readerKey, Supplier<byte[]> state) {
         if (readerKey.isEmpty()) {
             throw new Stalled("an entry of spec.outputReaders of the stack " + stack + " is empty");
@@ -46,7 +46,7 @@ final class PublishedOutputs {
         if (secrets.find(name).isPresent()) {
             return;
         }
-        byte[] encrypted = StoredState.of(onlyOutputs(state.get()), HybridSeal.toward(readerKey), CONTEXT);
+        byte[] encrypted = StoredState.of(onlyOutputs(state.get()), HybridCipher.toward(readerKey), CONTEXT);
         if (encrypted.length > ByteSecrets.CHUNK) {
             throw new Stalled("the outputs of the stack " + stack + " are larger than " + ByteSecrets.CHUNK / 1024
                     + " KiB when compressed, and are not published");
@@ -55,11 +55,11 @@ final class PublishedOutputs {
     }
 
     /** A JSON object with the state's field {@code outputs} alone; empty when nothing is published for this key. */
-    Optional<byte[]> find(String stack, StateVersion version, String readerKey, Seal seal) {
+    Optional<byte[]> find(String stack, StateVersion version, String readerKey, Cipher seal) {
         String name = name(stack, version, readerKey);
         return secrets.find(name).map(stored -> {
             try {
-                return StoredState.open(stored, seal, CONTEXT, StateCustody.MAX_STATE);
+                return StoredState.open(stored, seal, CONTEXT, StateStore.MAX_STATE);
             } catch (IOException e) {
                 throw new Stalled("the Secret " + name + " is damaged", e);
             }

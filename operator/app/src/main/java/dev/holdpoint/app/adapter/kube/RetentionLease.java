@@ -2,7 +2,7 @@ package dev.holdpoint.app.adapter.kube;
 
 import dev.holdpoint.api.StackState;
 import dev.holdpoint.app.port.Notice;
-import dev.holdpoint.app.retention.Room;
+import dev.holdpoint.app.retention.StorageUsage;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
 import io.fabric8.kubernetes.api.model.coordination.v1.LeaseBuilder;
@@ -42,8 +42,8 @@ final class RetentionLease {
     /**
      * What it said last.
      *
-     * @param room see {@link Room#words}
-     * @param trouble see {@link Room#trouble}
+     * @param room see {@link StorageUsage#words}
+     * @param trouble see {@link StorageUsage#trouble}
      */
     record Said(String room, Optional<String> trouble) {}
 
@@ -55,22 +55,26 @@ final class RetentionLease {
                 .map(lease ->
                         Objects.requireNonNullElse(lease.getMetadata().getAnnotations(), Map.<String, String>of()))
                 .map(all -> new Said(
-                        all.getOrDefault(ROOM, "an unknown part"), Optional.ofNullable(all.get(KubeVigil.TROUBLE))));
+                        all.getOrDefault(ROOM, "an unknown part"),
+                        Optional.ofNullable(all.get(KubeAdmissionHealth.TROUBLE))));
     }
 
     private Optional<Lease> find() {
         return Optional.ofNullable(KubeFailure.of(
                 "read what retention saw",
-                () -> client.leases().inNamespace(Places.SYSTEM).withName(NAME).get()));
+                () -> client.leases()
+                        .inNamespace(Namespaces.SYSTEM)
+                        .withName(NAME)
+                        .get()));
     }
 
-    void write(Room room) {
+    void write(StorageUsage room) {
         Map<String, String> annotations = new HashMap<>(Map.of(ROOM, room.words()));
-        room.trouble().ifPresent(trouble -> annotations.put(KubeVigil.TROUBLE, trouble));
+        room.trouble().ifPresent(trouble -> annotations.put(KubeAdmissionHealth.TROUBLE, trouble));
         Optional<Lease> there = find();
         Lease lease = new LeaseBuilder()
                 .withMetadata(new ObjectMetaBuilder()
-                        .withNamespace(Places.SYSTEM)
+                        .withNamespace(Namespaces.SYSTEM)
                         .withName(NAME)
                         .withResourceVersion(there.map(l -> l.getMetadata().getResourceVersion())
                                 .orElse(null))
@@ -93,13 +97,13 @@ final class RetentionLease {
         Instant now = clock.instant();
         try {
             StackState state = Optional.ofNullable(client.resources(StackState.class)
-                            .inNamespace(Places.STATE)
+                            .inNamespace(Namespaces.STATE)
                             .withName(stack)
                             .get())
                     .orElseGet(() -> named(stack));
             client.v1()
                     .events()
-                    .inNamespace(Places.STATE)
+                    .inNamespace(Namespaces.STATE)
                     .resource(new Notice(true, "CustodyNearlyFull", trouble)
                             .about(state, "holdpoint-retention", now)
                             .editMetadata()
@@ -119,7 +123,7 @@ final class RetentionLease {
 
     private static StackState named(String stack) {
         StackState gone = new StackState();
-        gone.getMetadata().setNamespace(Places.STATE);
+        gone.getMetadata().setNamespace(Namespaces.STATE);
         gone.getMetadata().setName(stack);
         return gone;
     }

@@ -5,8 +5,8 @@ import dev.holdpoint.api.ProviderSpec;
 import dev.holdpoint.app.port.Installation;
 import dev.holdpoint.app.port.RunKind;
 import dev.holdpoint.app.port.RunLabels;
-import dev.holdpoint.app.port.RunOrder;
 import dev.holdpoint.app.port.RunPaths;
+import dev.holdpoint.app.port.RunRequest;
 import dev.holdpoint.app.port.Stalled;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerBuilder;
@@ -39,11 +39,11 @@ final class RunContainers {
 
     private static final int ENGINE_ALONE = 256;
 
-    private final RunOrder order;
+    private final RunRequest order;
     private final Installation installation;
     private final RunVolumes volumes;
 
-    RunContainers(RunOrder order, Installation installation) {
+    RunContainers(RunRequest order, Installation installation) {
         this.order = order;
         this.installation = installation;
         this.volumes = new RunVolumes(order);
@@ -79,7 +79,7 @@ final class RunContainers {
     }
 
     /** Names of the containers with foreign images. */
-    static List<String> bringers(RunOrder order) {
+    static List<String> bringers(RunRequest order) {
         RunVolumes volumes = new RunVolumes(order);
         List<ProviderSpec> providers = volumes.providerImages();
         List<String> names = new ArrayList<>(List.of(RunPaths.ENGINE_CONTAINER));

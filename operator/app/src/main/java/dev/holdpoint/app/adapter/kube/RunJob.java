@@ -2,11 +2,11 @@ package dev.holdpoint.app.adapter.kube;
 
 import dev.holdpoint.api.RunLimits;
 import dev.holdpoint.app.derive.StackEngine;
-import dev.holdpoint.app.port.Desk;
 import dev.holdpoint.app.port.Installation;
+import dev.holdpoint.app.port.RunEndpoint;
 import dev.holdpoint.app.port.RunKind;
 import dev.holdpoint.app.port.RunLabels;
-import dev.holdpoint.app.port.RunOrder;
+import dev.holdpoint.app.port.RunRequest;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.PodSpecBuilder;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
@@ -41,15 +41,15 @@ final class RunJob {
     private static final String WITHOUT_IDENTITY = "eks.amazonaws.com/skip-containers";
 
     private final Installation installation;
-    private final Desk desk;
+    private final RunEndpoint desk;
 
-    RunJob(Installation installation, Desk desk) {
+    RunJob(Installation installation, RunEndpoint desk) {
         this.installation = installation;
         this.desk = desk;
     }
 
     /** @throws IllegalArgumentException if the order lacks what its kind needs, or another role asks */
-    Job of(RunOrder order) {
+    Job of(RunRequest order) {
         check(
                 order.asker().equals(desk.asker()),
                 "the desk of " + desk.asker() + " takes nothing for " + order.asker());
@@ -59,7 +59,7 @@ final class RunJob {
         annotations.put(RunLabels.CHANGE, change(order));
         order.plan().ifPresent(plan -> annotations.put(RunLabels.PLAN_DIGEST, plan.hex()));
         order.order().ifPresent(number -> annotations.put(RunLabels.ORDER, Long.toString(number)));
-        String name = RunPlaces.job(order.kind(), order.asker(), order.change().uid, order.round(), order.attempt());
+        String name = RunNames.job(order.kind(), order.asker(), order.change().uid, order.round(), order.attempt());
         return job(order, name, labels(order), annotations, deadline(order));
     }
 
@@ -70,19 +70,19 @@ final class RunJob {
      * @param number of this process, from 1
      * @throws IllegalArgumentException for an apply, which never starts before its order
      */
-    Job standby(RunOrder like, int number) {
+    Job standby(RunRequest like, int number) {
         check(like.kind() != RunKind.APPLY, "no apply stands by");
         Map<String, String> labels = own(like);
         labels.put(RunLabels.STANDBY, Integer.toString(number));
-        long deadline = Standbys.WANTED.toSeconds() + deadline(like);
-        return job(like, RunPlaces.standby(like.kind(), desk, number), labels, annotations(like), deadline);
+        long deadline = WarmPoolRegistry.WANTED.toSeconds() + deadline(like);
+        return job(like, RunNames.standby(like.kind(), desk, number), labels, annotations(like), deadline);
     }
 
     private Job job(
-            RunOrder order, String name, Map<String, String> labels, Map<String, String> annotations, Long deadline) {
+            RunRequest order, String name, Map<String, String> labels, Map<String, String> annotations, Long deadline) {
         return new JobBuilder()
                 .withNewMetadata()
-                .withNamespace(RunPlaces.namespace(order.kind()))
+                .withNamespace(RunNames.namespace(order.kind()))
                 .withName(name)
                 .withLabels(labels)
                 .withAnnotations(annotations)
@@ -110,7 +110,7 @@ final class RunJob {
     }
 
     /** @param deadline counts from when a node has the pod: a Job's own would count the time in which others have the room */
-    private PodSpec pod(RunOrder order, Long deadline) {
+    private PodSpec pod(RunRequest order, Long deadline) {
         // Stalls before there is a pod if this image lacks the engine that the stack asks for.
         StackEngine.of(order.spec());
         RunContainers containers = new RunContainers(order, installation);
@@ -134,16 +134,16 @@ final class RunJob {
                 .build();
     }
 
-    static String account(RunOrder order) {
+    static String account(RunRequest order) {
         return switch (order.kind()) {
             case PLAN -> order.spec().accounts.plan;
-            case RENDER -> RunPlaces.RENDER_ACCOUNT;
+            case RENDER -> RunNames.RENDER_ACCOUNT;
             case APPLY -> order.spec().accounts.apply;
         };
     }
 
     /** None for an apply: a deadline would kill it, and a killed apply orphans what it was making. */
-    private static Long deadline(RunOrder order) {
+    private static Long deadline(RunRequest order) {
         return switch (order.kind()) {
             case PLAN -> (long) seconds(order) + AROUND_SECONDS;
             // It may have been started beside its plan run, whose deadline comes first.
@@ -153,11 +153,11 @@ final class RunJob {
     }
 
     /** A node that drains asks the pod to end: an apply may finish first. */
-    private static long grace(RunOrder order) {
+    private static long grace(RunRequest order) {
         return order.kind() == RunKind.APPLY ? (long) seconds(order) + AROUND_SECONDS : GRACE_SECONDS;
     }
 
-    private static int seconds(RunOrder order) {
+    private static int seconds(RunRequest order) {
         RunLimits limits = order.spec().limits == null ? new RunLimits() : order.spec().limits;
         Integer said = order.kind() == RunKind.APPLY ? limits.applySeconds : limits.planSeconds;
         int unsaid = order.kind() == RunKind.APPLY ? APPLY_SECONDS : PLAN_SECONDS;
@@ -165,14 +165,14 @@ final class RunJob {
     }
 
     /** What a run is, whoever it works for. */
-    private static Map<String, String> own(RunOrder order) {
+    private static Map<String, String> own(RunRequest order) {
         return new TreeMap<>(Map.of(
                 RunLabels.KIND, order.kind().word(),
                 RunLabels.ASKER, order.asker(),
                 RunLabels.STACK, order.stack()));
     }
 
-    static Map<String, String> labels(RunOrder order) {
+    static Map<String, String> labels(RunRequest order) {
         Map<String, String> all = own(order);
         all.put(RunLabels.CHANGE_UID, order.change().uid);
         all.put(RunLabels.ROUND, Integer.toString(order.round()));
@@ -181,11 +181,11 @@ final class RunJob {
     }
 
     /** In the words of its annotation. */
-    static String change(RunOrder order) {
+    static String change(RunRequest order) {
         return order.change().namespace + "/" + order.change().name;
     }
 
-    private Map<String, String> annotations(RunOrder order) {
+    private Map<String, String> annotations(RunRequest order) {
         Map<String, String> all = new TreeMap<>(Map.of(
                 RunLabels.DESK, desk.address().toString(),
                 RunLabels.DESK_PIN, desk.pin().hex(),

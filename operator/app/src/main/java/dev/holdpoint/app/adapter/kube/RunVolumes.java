@@ -4,8 +4,8 @@ import dev.holdpoint.api.ProviderSpec;
 import dev.holdpoint.app.derive.CloudEnvironment;
 import dev.holdpoint.app.port.RunKind;
 import dev.holdpoint.app.port.RunLabels;
-import dev.holdpoint.app.port.RunOrder;
 import dev.holdpoint.app.port.RunPaths;
+import dev.holdpoint.app.port.RunRequest;
 import io.fabric8.kubernetes.api.model.EmptyDirVolumeSource;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.Volume;
@@ -39,9 +39,9 @@ final class RunVolumes {
     /** Read by owner and group: the pod's group is the containers' own. */
     private static final int TOKEN_MODE = 0440;
 
-    private final RunOrder order;
+    private final RunRequest order;
 
-    RunVolumes(RunOrder order) {
+    RunVolumes(RunRequest order) {
         this.order = order;
     }
 

@@ -30,8 +30,8 @@ public final class SecretReaders {
 
     /** Where our Secrets lie, and what is in them. */
     private static final Map<String, String> CUSTODY = Map.of(
-            Places.STATE, "states and plans",
-            Places.SYSTEM, "the keys of operator and attestor");
+            Namespaces.STATE, "states and plans",
+            Namespaces.SYSTEM, "the keys of operator and attestor");
 
     private static final String OLD_STATES = "states and plans that were stored before they were closed, if any";
 
@@ -41,10 +41,10 @@ public final class SecretReaders {
     private static final Set<String> IDENTITIES = Set.of("*", "users", "groups", "serviceaccounts");
 
     private static final Set<String> OWN = Set.of(
-            "account " + Places.SYSTEM + "/controller",
-            "account " + Places.SYSTEM + "/attestor",
+            "account " + Namespaces.SYSTEM + "/controller",
+            "account " + Namespaces.SYSTEM + "/attestor",
             // Whoever may delete a Secret may read it.
-            "account " + Places.SYSTEM + "/retention",
+            "account " + Namespaces.SYSTEM + "/retention",
             "user system:kube-controller-manager",
             "group system:masters");
 
@@ -76,15 +76,15 @@ public final class SecretReaders {
     public SortedMap<String, SortedSet<String>> strangers() {
         SortedMap<String, SortedSet<String>> all = new TreeMap<>();
         CUSTODY.forEach((namespace, what) -> {
-            if (closed && namespace.equals(Places.SYSTEM)) {
+            if (closed && namespace.equals(Namespaces.SYSTEM)) {
                 return;
             }
             SortedSet<String> readers = who(namespace, SecretReaders::reads);
             readers.removeAll(OWN);
             readers.removeIf(reader -> reviews.refuse(reader, AccessReviews.secrets(namespace)));
-            all.put(closed && namespace.equals(Places.STATE) ? OLD_STATES : what, readers);
+            all.put(closed && namespace.equals(Namespaces.STATE) ? OLD_STATES : what, readers);
         });
-        SortedSet<String> actors = who(Places.SYSTEM, SecretReaders::impersonates);
+        SortedSet<String> actors = who(Namespaces.SYSTEM, SecretReaders::impersonates);
         actors.removeAll(OWN);
         actors.removeIf(actor -> reviews.refuse(actor, AccessReviews.impersonation()));
         all.put(IMPERSONATION, actors);

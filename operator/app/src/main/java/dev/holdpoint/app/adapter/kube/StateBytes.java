@@ -1,9 +1,9 @@
 package dev.holdpoint.app.adapter.kube;
 
 import dev.holdpoint.api.StateVersion;
-import dev.holdpoint.app.port.Seal;
+import dev.holdpoint.app.port.Cipher;
 import dev.holdpoint.app.port.Stalled;
-import dev.holdpoint.app.port.StateCustody;
+import dev.holdpoint.app.port.StateStore;
 import dev.holdpoint.core.digest.Sha256;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
@@ -22,12 +22,12 @@ final class StateBytes {
 
     private final ByteSecrets secrets;
     private final ByteSecrets candidates;
-    private final Seal seal;
+    private final Cipher seal;
 
-    StateBytes(KubernetesClient client, Seal seal) {
+    StateBytes(KubernetesClient client, Cipher seal) {
         this.seal = seal;
-        this.secrets = new ByteSecrets(client, Places.STATE, "holdpoint.dev/state");
-        this.candidates = new ByteSecrets(client, Places.STATE, "holdpoint.dev/candidate");
+        this.secrets = new ByteSecrets(client, Namespaces.STATE, "holdpoint.dev/state");
+        this.candidates = new ByteSecrets(client, Namespaces.STATE, "holdpoint.dev/candidate");
     }
 
     /** Keeps what never became current, under a type of its own, as it comes: compressed. */
@@ -41,9 +41,9 @@ final class StateBytes {
 
     /** @throws Stalled if they are more than custody takes */
     List<String> store(String stack, byte[] state) {
-        if (state.length > StateCustody.MAX_STATE) {
+        if (state.length > StateStore.MAX_STATE) {
             throw new Stalled("the state of " + stack + " has " + state.length + " bytes and may have "
-                    + StateCustody.MAX_STATE
+                    + StateStore.MAX_STATE
                     + "; split the stack");
         }
         return secrets.store("state-" + stack, StoredState.of(state, seal), Map.of(STACK_LABEL, stack));
@@ -54,7 +54,7 @@ final class StateBytes {
         Sha256 expected = Sha256.parse(version.digest);
         byte[] bytes;
         try {
-            bytes = StoredState.open(secrets.read(version.secrets), seal, StateCustody.MAX_STATE + 1);
+            bytes = StoredState.open(secrets.read(version.secrets), seal, StateStore.MAX_STATE + 1);
         } catch (IOException e) {
             throw secrets.otherBytes(version.secrets, expected);
         }

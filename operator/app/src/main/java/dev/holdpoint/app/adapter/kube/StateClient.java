@@ -4,8 +4,8 @@ import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.StackState;
 import dev.holdpoint.api.StateSource;
 import dev.holdpoint.api.StateVersion;
+import dev.holdpoint.app.port.Cipher;
 import dev.holdpoint.app.port.Installation;
-import dev.holdpoint.app.port.Seal;
 import dev.holdpoint.app.port.Stalled;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
@@ -42,7 +42,7 @@ public final class StateClient implements AutoCloseable {
         return Optional.ofNullable(KubeFailure.of(
                 "read the StackState " + stack,
                 () -> client.resources(StackState.class)
-                        .inNamespace(Places.STATE)
+                        .inNamespace(Namespaces.STATE)
                         .withName(stack)
                         .get()));
     }
@@ -56,7 +56,7 @@ public final class StateClient implements AutoCloseable {
                 "read the public key for states from the Deployment operator",
                 () -> client.apps()
                         .deployments()
-                        .inNamespace(Places.SYSTEM)
+                        .inNamespace(Namespaces.SYSTEM)
                         .withName("operator")
                         .get());
         return Optional.ofNullable(operator).stream()
@@ -66,14 +66,14 @@ public final class StateClient implements AutoCloseable {
                 .map(variable -> Objects.requireNonNullElse(variable.getValue(), ""))
                 .findFirst()
                 .orElseThrow(() -> new Stalled("there is no Deployment operator with " + Installation.STATES_KEY
-                        + " in " + Places.SYSTEM + "; is Holdpoint installed on this cluster?"));
+                        + " in " + Namespaces.SYSTEM + "; is Holdpoint installed on this cluster?"));
     }
 
     /** The private keys for states as PEM; empty when they are in a KMS or the user may not read them. */
     public Optional<String> privateStatesKeys() {
         try {
             Secret keys = client.secrets()
-                    .inNamespace(Places.SYSTEM)
+                    .inNamespace(Namespaces.SYSTEM)
                     .withName("operator-signing")
                     .get();
             return Optional.ofNullable(keys)
@@ -90,21 +90,21 @@ public final class StateClient implements AutoCloseable {
 
     /** The beginning of a version as it is stored, which tells whether and to which key it is encrypted. */
     public byte[] firstPart(StateVersion version) {
-        return new ByteSecrets(client, Places.STATE, "holdpoint.dev/state").read(version.secrets.subList(0, 1));
+        return new ByteSecrets(client, Namespaces.STATE, "holdpoint.dev/state").read(version.secrets.subList(0, 1));
     }
 
     /** The state, verified by its digest. */
-    public byte[] state(StateVersion version, Seal seal) {
+    public byte[] state(StateVersion version, Cipher seal) {
         return new StateBytes(client, seal).load(version);
     }
 
     /** See {@link PublishedOutputs#find}. */
-    public Optional<byte[]> outputs(String stack, StateVersion version, String readerKey, Seal seal) {
+    public Optional<byte[]> outputs(String stack, StateVersion version, String readerKey, Cipher seal) {
         return new PublishedOutputs(client).find(stack, version, readerKey, seal);
     }
 
     /** See {@link StateUploads#store}. */
-    public StateSource upload(String stack, byte[] state, Seal seal) {
+    public StateSource upload(String stack, byte[] state, Cipher seal) {
         return new StateUploads(client, seal).store(stack, state);
     }
 

@@ -1,9 +1,9 @@
 package dev.holdpoint.app.adapter.kube;
 
 import dev.holdpoint.api.StateSource;
-import dev.holdpoint.app.port.Seal;
+import dev.holdpoint.app.port.Cipher;
 import dev.holdpoint.app.port.Stalled;
-import dev.holdpoint.app.port.StateCustody;
+import dev.holdpoint.app.port.StateStore;
 import dev.holdpoint.core.digest.Sha256;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
@@ -19,10 +19,10 @@ public final class StateUploads {
     private static final String CONTEXT = "import";
 
     private final ByteSecrets secrets;
-    private final Seal seal;
+    private final Cipher seal;
 
-    public StateUploads(KubernetesClient client, Seal seal) {
-        this.secrets = new ByteSecrets(client, Places.STATE, "holdpoint.dev/candidate");
+    public StateUploads(KubernetesClient client, Cipher seal) {
+        this.secrets = new ByteSecrets(client, Namespaces.STATE, "holdpoint.dev/candidate");
         this.seal = seal;
     }
 
@@ -35,7 +35,7 @@ public final class StateUploads {
         return source;
     }
 
-    /** See {@link StateCustody#uploaded}. */
+    /** See {@link StateStore#uploaded}. */
     byte[] load(String stack, StateSource source) {
         Pattern own = Pattern.compile(Pattern.quote(prefix(stack)) + "-[a-z0-9]+-[0-9]+");
         if (!source.secrets.stream().allMatch(own.asMatchPredicate())) {
@@ -43,12 +43,12 @@ public final class StateUploads {
         }
         byte[] state;
         try {
-            state = StoredState.open(secrets.read(source.secrets), seal, CONTEXT, StateCustody.MAX_STATE + 1);
+            state = StoredState.open(secrets.read(source.secrets), seal, CONTEXT, StateStore.MAX_STATE + 1);
         } catch (IOException e) {
             throw new Stalled("the upload is damaged or incomplete", e);
         }
-        if (state.length > StateCustody.MAX_STATE) {
-            throw new Stalled("the uploaded state is larger than " + (StateCustody.MAX_STATE >> 20) + " MiB");
+        if (state.length > StateStore.MAX_STATE) {
+            throw new Stalled("the uploaded state is larger than " + (StateStore.MAX_STATE >> 20) + " MiB");
         }
         if (!Sha256.of(state).hex().equals(source.digest)) {
             throw new Stalled("the upload does not have the digest in spec.source.state.digest");

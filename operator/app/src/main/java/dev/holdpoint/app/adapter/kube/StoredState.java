@@ -1,6 +1,6 @@
 package dev.holdpoint.app.adapter.kube;
 
-import dev.holdpoint.app.port.Seal;
+import dev.holdpoint.app.port.Cipher;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -14,11 +14,11 @@ public final class StoredState {
 
     private StoredState() {}
 
-    static byte[] of(byte[] state, Seal seal) {
+    static byte[] of(byte[] state, Cipher seal) {
         return of(state, seal, WHAT);
     }
 
-    static byte[] of(byte[] state, Seal seal, String context) {
+    static byte[] of(byte[] state, Cipher seal, String context) {
         ByteArrayOutputStream compressed = new ByteArrayOutputStream();
         try (GZIPOutputStream out = new GZIPOutputStream(compressed)) {
             out.write(state);
@@ -35,11 +35,11 @@ public final class StoredState {
      * @throws IOException if it is no state
      * @throws dev.holdpoint.app.port.Stalled if it was closed with another key
      */
-    public static byte[] open(byte[] stored, Seal seal, int limit) throws IOException {
+    public static byte[] open(byte[] stored, Cipher seal, int limit) throws IOException {
         return open(stored, seal, WHAT, limit);
     }
 
-    static byte[] open(byte[] stored, Seal seal, String context, int limit) throws IOException {
+    static byte[] open(byte[] stored, Cipher seal, String context, int limit) throws IOException {
         try (GZIPInputStream in = new GZIPInputStream(new ByteArrayInputStream(seal.open(stored, context)))) {
             return in.readNBytes(limit);
         }

@@ -1,7 +1,6 @@
 package dev.holdpoint.app.adapter.providers;
 
 import dev.holdpoint.app.port.Unavailable;
-import dev.holdpoint.app.runner.PackageHash;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -44,7 +43,7 @@ public final class PackageStore {
     /**
      * Marks a package as used.
      *
-     * @param name see {@link PackageHash#folderName}
+     * @param name see {@code PackageHash.folderName}
      */
     synchronized Optional<Path> use(String name) {
         Path folder = packages.resolve(name);

@@ -1,6 +1,6 @@
 package dev.holdpoint.app.adapter.seal;
 
-import dev.holdpoint.app.port.Seal;
+import dev.holdpoint.app.port.Cipher;
 import java.nio.ByteBuffer;
 import java.util.List;
 
@@ -10,15 +10,15 @@ public final class PrivateKeys {
 
     /** Their public keys in base64. */
     public static List<String> publicKeys(String pem) {
-        return SealKey.parse(pem).stream().map(SealKey::publicHalf).toList();
+        return DecryptionKey.parse(pem).stream().map(DecryptionKey::publicHalf).toList();
     }
 
     /** Whether encrypted bytes name one of these keys. Tink's prefix is a version byte and the key's id. */
     public static boolean hasKeyFor(String pem, byte[] encrypted) {
-        int at = Seal.MARK.length() + 1;
+        int at = Cipher.MARK.length() + 1;
         return encrypted.length >= at + Integer.BYTES
-                && SealKey.parse(pem).stream()
-                        .anyMatch(key -> SealKey.id(key.publicBytes())
+                && DecryptionKey.parse(pem).stream()
+                        .anyMatch(key -> DecryptionKey.id(key.publicBytes())
                                 == ByteBuffer.wrap(encrypted).getInt(at));
     }
 }

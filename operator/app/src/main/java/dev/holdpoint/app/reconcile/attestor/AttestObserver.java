@@ -14,11 +14,11 @@ import dev.holdpoint.app.reconcile.Withdrawals;
 import dev.holdpoint.app.reconcile.runs.ApplyRuns;
 import dev.holdpoint.app.reconcile.runs.RunRoles;
 import dev.holdpoint.app.reconcile.scene.ChangeBranch;
+import dev.holdpoint.app.reconcile.scene.ChangeContext;
+import dev.holdpoint.app.reconcile.scene.ChangeContextLoader;
 import dev.holdpoint.app.reconcile.scene.HeldElsewhere;
 import dev.holdpoint.app.reconcile.scene.OnBase;
 import dev.holdpoint.app.reconcile.scene.RoundJudge;
-import dev.holdpoint.app.reconcile.scene.Scene;
-import dev.holdpoint.app.reconcile.scene.Scenery;
 import dev.holdpoint.app.reconcile.scene.StateView;
 import dev.holdpoint.core.approval.Ballot;
 import dev.holdpoint.core.digest.Sha256;
@@ -26,11 +26,11 @@ import dev.holdpoint.core.flow.ApplyRun;
 import dev.holdpoint.core.flow.AttestSnapshot;
 import dev.holdpoint.core.flow.BallotView;
 import dev.holdpoint.core.flow.Basis;
-import dev.holdpoint.core.flow.Derived;
+import dev.holdpoint.core.flow.FlowPhase;
 import dev.holdpoint.core.flow.Objection;
+import dev.holdpoint.core.flow.PreviewCheck;
 import dev.holdpoint.core.flow.Run;
-import dev.holdpoint.core.flow.Settings;
-import dev.holdpoint.core.flow.Stage;
+import dev.holdpoint.core.flow.SettingsStanding;
 import dev.holdpoint.core.record.PlanApproved;
 import java.util.Optional;
 import java.util.TreeSet;
@@ -38,29 +38,29 @@ import java.util.TreeSet;
 /** Reads what the attestor decides on, from the sources themselves: Git, plan bytes, state, settings, ledger. */
 final class AttestObserver {
     private final Ports ports;
-    private final Scenery scenery;
-    private final AttestParts parts;
+    private final ChangeContextLoader scenery;
+    private final AttestorDependencies parts;
     private final ApplyRuns applies;
     private final HeldElsewhere elsewhere;
 
     private final ReviewReader reviews;
 
     /** For repositories without a forge. */
-    AttestObserver(Ports ports, AttestParts parts) {
+    AttestObserver(Ports ports, AttestorDependencies parts) {
         this(ports, parts, new ReviewReader(Forges.NONE, change -> {}, ports.steady()));
     }
 
-    AttestObserver(Ports ports, AttestParts parts, ReviewReader reviews) {
+    AttestObserver(Ports ports, AttestorDependencies parts, ReviewReader reviews) {
         this.reviews = reviews;
         this.ports = ports;
-        this.scenery = new Scenery(ports);
+        this.scenery = new ChangeContextLoader(ports);
         this.parts = parts;
         this.applies = new ApplyRuns(ports.runs(), ports.clock(), ports.steady());
         this.elsewhere = new HeldElsewhere(ports);
     }
 
-    AttestSeen observe(InfrastructureChange change) {
-        Stage stage = Phases.stage(change.getStatus() == null ? null : change.getStatus().phase);
+    AttestorObservation observe(InfrastructureChange change) {
+        FlowPhase stage = Phases.stage(change.getStatus() == null ? null : change.getStatus().phase);
         if (stage.isEnd()) {
             reviews.forget(change);
         }
@@ -77,17 +77,17 @@ final class AttestObserver {
                     SUPERSEDED,
                     EXPIRED ->
                 switch (scenery.of(change)) {
-                    case Scenery.Found.Missing(var why, var next) ->
-                        nothing(change, stage, new Settings.NotInForce(why, next));
-                    case Scenery.Found.Set(var scene) -> seen(scene, stage);
+                    case ChangeContextLoader.Found.Missing(var why, var next) ->
+                        nothing(change, stage, new SettingsStanding.NotInForce(why, next));
+                    case ChangeContextLoader.Found.Set(var scene) -> seen(scene, stage);
                 };
         };
     }
 
-    private AttestSeen early(InfrastructureChange change, Stage stage) {
-        Facts facts = new Facts(stage, round(change), new Settings.InForce(""));
+    private AttestorObservation early(InfrastructureChange change, FlowPhase stage) {
+        Facts facts = new Facts(stage, round(change), new SettingsStanding.InForce(""));
         facts.granted = ports.grants().any(change.getMetadata().getUid());
-        return new AttestSeen(
+        return new AttestorObservation(
                 facts.snapshot(),
                 change,
                 Optional.empty(),
@@ -97,9 +97,10 @@ final class AttestObserver {
                 Optional.empty());
     }
 
-    private static AttestSeen nothing(InfrastructureChange change, Stage stage, Settings settings) {
+    private static AttestorObservation nothing(
+            InfrastructureChange change, FlowPhase stage, SettingsStanding settings) {
         Facts facts = new Facts(stage, round(change), settings);
-        return new AttestSeen(
+        return new AttestorObservation(
                 facts.snapshot(),
                 change,
                 Optional.empty(),
@@ -114,18 +115,18 @@ final class AttestObserver {
         return status == null || status.round == null ? 1 : status.round;
     }
 
-    private AttestSeen seen(Scene scene, Stage stage) {
-        return stage == Stage.REFUSED ? refused(scene) : decided(scene, stage);
+    private AttestorObservation seen(ChangeContext scene, FlowPhase stage) {
+        return stage == FlowPhase.REFUSED ? refused(scene) : decided(scene, stage);
     }
 
-    private AttestSeen refused(Scene scene) {
+    private AttestorObservation refused(ChangeContext scene) {
         Facts facts = new Facts(
-                Stage.REFUSED,
+                FlowPhase.REFUSED,
                 round(scene.change()),
-                new Settings.InForce(scene.settings().digest().hex()));
+                new SettingsStanding.InForce(scene.settings().digest().hex()));
         facts.granted = ports.grants().any(scene.uid());
         facts.unrecordedRefusal = !scene.history().refused(scene.uid(), facts.round);
-        return new AttestSeen(
+        return new AttestorObservation(
                 facts.snapshot(),
                 scene.change(),
                 Optional.of(scene),
@@ -135,20 +136,22 @@ final class AttestObserver {
                 Optional.empty());
     }
 
-    private AttestSeen decided(Scene scene, Stage stage) {
+    private AttestorObservation decided(ChangeContext scene, FlowPhase stage) {
         int round = round(scene.change());
         Facts facts = new Facts(
-                stage, round, new Settings.InForce(scene.settings().digest().hex()));
+                stage,
+                round,
+                new SettingsStanding.InForce(scene.settings().digest().hex()));
         Optional<InfrastructurePlan> plan = ports.plans().find(scene.uid(), round);
         Optional<Sha256> digest = plan.map(p -> Sha256.parse(p.getSpec().digest));
         facts.order = digest.flatMap(d -> scene.history().order(scene.uid(), round, d));
-        boolean roundIsOver = stage.isEnd() || stage == Stage.REJECTED;
+        boolean roundIsOver = stage.isEnd() || stage == FlowPhase.REJECTED;
         facts.granted = roundIsOver
                 ? ports.grants().any(scene.uid())
                 : digest.map(d -> ports.grants().stands(new Grants.Grant(scene.uid(), scene.stack(), round, d)))
                         .orElse(false);
         facts.intent = facts.order.flatMap(o -> scene.history().intent(scene.stack(), o));
-        if (stage == Stage.AWAITING_APPROVAL || stage == Stage.REJECTED) {
+        if (stage == FlowPhase.AWAITING_APPROVAL || stage == FlowPhase.REJECTED) {
             return attested(scene, facts, plan);
         }
         facts.withdrawn = Withdrawals.reason(scene.change()).isPresent();
@@ -161,12 +164,12 @@ final class AttestObserver {
         facts.unmerged = facts.order.isPresent()
                 && new StateView(scene.state()).unmerged().equals(facts.order);
         Optional<RoundJudge.Counted> late =
-                stage == Stage.APPROVED ? plan.flatMap(it -> late(scene, it, facts)) : Optional.empty();
-        return new AttestSeen(
+                stage == FlowPhase.APPROVED ? plan.flatMap(it -> late(scene, it, facts)) : Optional.empty();
+        return new AttestorObservation(
                 facts.snapshot(), scene.change(), Optional.of(scene), Optional.empty(), plan, Optional.empty(), late);
     }
 
-    private Optional<RoundJudge.Counted> late(Scene scene, InfrastructurePlan plan, Facts facts) {
+    private Optional<RoundJudge.Counted> late(ChangeContext scene, InfrastructurePlan plan, Facts facts) {
         boolean release = isRelease(facts);
         ReviewReader.Reading reading = release ? reviews.now(scene, plan) : reviews.ifUpdated(scene, plan);
         Optional<RoundJudge.Counted> late = facts.order
@@ -196,18 +199,18 @@ final class AttestObserver {
     }
 
     /** Whether the commit that was approved, in the ledger's words, is on the base branch. */
-    private static boolean merged(Scene scene, int round) {
+    private static boolean merged(ChangeContext scene, int round) {
         return OnBase.approved(scene, round).anyMatch(commit -> OnBase.holds(scene, commit));
     }
 
-    private AttestSeen attested(Scene scene, Facts facts, Optional<InfrastructurePlan> plan) {
+    private AttestorObservation attested(ChangeContext scene, Facts facts, Optional<InfrastructurePlan> plan) {
         Optional<ChangeBranch.Standing> standing = parts.branches().of(scene).standing();
         if (plan.isEmpty() || standing.isEmpty()) {
             if (plan.isEmpty()) {
                 facts.basis = Basis.changed("the plan of this round is gone");
             }
-            facts.derived = new Derived.Gone();
-            return new AttestSeen(
+            facts.derived = new PreviewCheck.Gone();
+            return new AttestorObservation(
                     facts.snapshot(),
                     scene.change(),
                     Optional.of(scene),
@@ -247,13 +250,14 @@ final class AttestObserver {
                     .orElseGet(() -> view(count.votes().ballot(), required));
             facts.heldBack = isGiven(facts.ballot) ? heldBack(scene, preview.get()) : Optional.empty();
             if (facts.unrecorded == 0
-                    && facts.derived instanceof Derived.Same
+                    && facts.derived instanceof PreviewCheck.Same
                     && !(facts.ballot instanceof BallotView.Denied)) {
                 reading.demandComplete();
             }
             votes = Optional.of(count);
         }
-        return new AttestSeen(facts.snapshot(), scene.change(), Optional.of(scene), standing, plan, preview, votes);
+        return new AttestorObservation(
+                facts.snapshot(), scene.change(), Optional.of(scene), standing, plan, preview, votes);
     }
 
     private static boolean isGiven(BallotView ballot) {
@@ -261,12 +265,12 @@ final class AttestObserver {
     }
 
     /** The controller refused what another stack had when it was planned; this is about what one took since. */
-    private Optional<String> heldBack(Scene scene, Preview preview) {
+    private Optional<String> heldBack(ChangeContext scene, Preview preview) {
         return elsewhere.of(scene, preview).stream().findFirst().map(Objection::toString);
     }
 
     /** The votes name a ledger head; what was fetched must contain it, or somebody shows an older ledger. */
-    private static Basis basis(Scene scene, InfrastructurePlan plan) {
+    private static Basis basis(ChangeContext scene, InfrastructurePlan plan) {
         String named = plan.getSpec().ledger;
         boolean known = named == null
                 || Sha256.tryParse(named).filter(scene.history()::contains).isPresent();
@@ -290,11 +294,11 @@ final class AttestObserver {
 
     /** The fields of a snapshot while they are being gathered; what is not set is the earlier stage. */
     private static final class Facts {
-        private final Stage stage;
+        private final FlowPhase stage;
         private final int round;
-        private final Settings settings;
+        private final SettingsStanding settings;
         private Run render = new Run.NotStarted(1);
-        private Derived derived = new Derived.None();
+        private PreviewCheck derived = new PreviewCheck.None();
         private Basis basis = Basis.STANDS;
         private int unrecorded;
         private BallotView ballot = new BallotView.Pending(0, 1);
@@ -309,7 +313,7 @@ final class AttestObserver {
         private boolean mergedSeen;
         private boolean unmerged;
 
-        private Facts(Stage stage, int round, Settings settings) {
+        private Facts(FlowPhase stage, int round, SettingsStanding settings) {
             this.stage = stage;
             this.round = round;
             this.settings = settings;

@@ -11,19 +11,19 @@ import dev.holdpoint.app.derive.Calendars;
 import dev.holdpoint.app.port.Grants;
 import dev.holdpoint.app.port.Ledger;
 import dev.holdpoint.app.port.RunKind;
-import dev.holdpoint.app.port.RunOrder;
+import dev.holdpoint.app.port.RunRequest;
 import dev.holdpoint.app.port.Stalled;
 import dev.holdpoint.app.reconcile.Outcome;
 import dev.holdpoint.app.reconcile.Ports;
 import dev.holdpoint.app.reconcile.runs.RunRoles;
+import dev.holdpoint.app.reconcile.scene.ChangeContext;
 import dev.holdpoint.app.reconcile.scene.RoundJudge;
-import dev.holdpoint.app.reconcile.scene.Scene;
 import dev.holdpoint.app.reconcile.scene.StateView;
-import dev.holdpoint.app.settings.Footing;
+import dev.holdpoint.app.settings.ApplyPreconditions;
 import dev.holdpoint.app.settings.StackDocuments;
 import dev.holdpoint.core.approval.Approval;
+import dev.holdpoint.core.approval.AutoApproval;
 import dev.holdpoint.core.approval.Ballot;
-import dev.holdpoint.core.approval.Cover;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.flow.AttestStep;
 import dev.holdpoint.core.record.Fact;
@@ -47,7 +47,7 @@ final class AttestPerformer {
         this.others = new SeenByOthers(ports);
     }
 
-    Outcome perform(AttestStep step, AttestSeen seen) {
+    Outcome perform(AttestStep step, AttestorObservation seen) {
         return switch (step) {
             case AttestStep.StartRender start -> {
                 ports.runs().start(render(start.attempt(), seen));
@@ -57,7 +57,7 @@ final class AttestPerformer {
             case AttestStep.NumberOrder number -> closed(seen).orElseGet(() -> numberOrder(seen));
             case AttestStep.WriteGrant grant -> {
                 // A grant says something only while the rules that ask for it are in force.
-                Footing.seen(ports.vigil())
+                ApplyPreconditions.seen(ports.vigil())
                         .problem(scene(seen).settings().policies())
                         .ifPresent(why -> {
                             throw new Stalled("approved, and not started: " + why);
@@ -90,10 +90,10 @@ final class AttestPerformer {
                 yield Outcome.DONE;
             }
             case AttestStep.MarkFailed failed -> Outcome.status(s -> fail(s, failed));
-            case AttestStep.RecordRefusal refusal -> append(scene(seen), Refusals.fact(scene(seen), round(seen)));
+            case AttestStep.RecordRefusal refusal -> append(scene(seen), RefusalEntries.fact(scene(seen), round(seen)));
             case AttestStep.RecordEnd end -> {
                 ports.runs().discard(uid(seen));
-                yield append(scene(seen), Ends.fact(scene(seen), seen.snapshot()));
+                yield append(scene(seen), EndEntries.fact(scene(seen), seen.snapshot()));
             }
             case AttestStep.ClearUnmerged clear -> {
                 ports.custody()
@@ -106,7 +106,7 @@ final class AttestPerformer {
     }
 
     /** People have decided, and the calendar has not; a number is given when it is open, so that others are not behind it. */
-    private Optional<Outcome> closed(AttestSeen seen) {
+    private Optional<Outcome> closed(AttestorObservation seen) {
         Instant now = ports.clock().instant();
         return Calendars.closed(scene(seen).settings().policySpecs(), now).map(closed -> {
             String why = "approved, and not applied yet: " + Calendars.words(closed);
@@ -114,29 +114,29 @@ final class AttestPerformer {
         });
     }
 
-    private static Scene scene(AttestSeen seen) {
+    private static ChangeContext scene(AttestorObservation seen) {
         return seen.scene().orElseThrow();
     }
 
-    private static String uid(AttestSeen seen) {
+    private static String uid(AttestorObservation seen) {
         return seen.change().getMetadata().getUid();
     }
 
-    private static int round(AttestSeen seen) {
+    private static int round(AttestorObservation seen) {
         return seen.snapshot().round();
     }
 
-    private static Sha256 plan(AttestSeen seen) {
+    private static Sha256 plan(AttestorObservation seen) {
         return Sha256.parse(seen.plan().orElseThrow().getSpec().digest);
     }
 
-    private static RunOrder render(int attempt, AttestSeen seen) {
-        Scene scene = scene(seen);
+    private static RunRequest render(int attempt, AttestorObservation seen) {
+        ChangeContext scene = scene(seen);
         ChangeRef ref = new ChangeRef();
         ref.namespace = scene.change().getMetadata().getNamespace();
         ref.name = scene.change().getMetadata().getName();
         ref.uid = scene.uid();
-        return new RunOrder(
+        return new RunRequest(
                 RunKind.RENDER,
                 RunRoles.ATTESTOR,
                 ref,
@@ -150,8 +150,8 @@ final class AttestPerformer {
     }
 
     /** All new votes of the round, one entry each. Who appended first wins; the rest is done in the next pass. */
-    private Outcome recordVotes(AttestSeen seen) {
-        Scene scene = scene(seen);
+    private Outcome recordVotes(AttestorObservation seen) {
+        ChangeContext scene = scene(seen);
         RoundJudge.Counted counted = seen.votes().orElseThrow();
         others.demand(scene);
         History history = scene.history();
@@ -167,8 +167,8 @@ final class AttestPerformer {
         return Outcome.DONE;
     }
 
-    private Outcome numberOrder(AttestSeen seen) {
-        Scene scene = scene(seen);
+    private Outcome numberOrder(AttestorObservation seen) {
+        ChangeContext scene = scene(seen);
         RoundJudge.Counted counted = seen.votes().orElseThrow();
         Optional<Ballot.Granted> granted = counted.votes().ballot().granted();
         if (granted.isEmpty()) {
@@ -189,7 +189,7 @@ final class AttestPerformer {
         }
         // A claim that skipped numbers must not make later orders unclaimable: the next one lies above both.
         long order = Math.max(scene.history().lastOrder(scene.stack()), new StateView(scene.state()).lastOrder()) + 1;
-        Optional<Cover> cover = counted.votes().cover();
+        Optional<AutoApproval> cover = counted.votes().cover();
         Ledger.Draft draft = draft(PlanApproved.of(
                 Approval.of(granted.get()),
                 counted.poll(),
@@ -201,22 +201,22 @@ final class AttestPerformer {
         return cover.isPresent() && !written.isBefore(cover.get().until()) ? Outcome.DONE : append(scene, draft);
     }
 
-    private Outcome append(Scene scene, Fact fact) {
+    private Outcome append(ChangeContext scene, Fact fact) {
         return append(scene, draft(fact));
     }
 
-    private Outcome append(Scene scene, Ledger.Draft draft) {
+    private Outcome append(ChangeContext scene, Ledger.Draft draft) {
         others.demand(scene);
         ledger(scene).append(scene.history(), draft).ifPresent(history -> note(scene, history));
         return Outcome.DONE;
     }
 
     /** The stack remembers the newest head, so that a ledger that was rolled back is noticed. */
-    private void note(Scene scene, History history) {
+    private void note(ChangeContext scene, History history) {
         ports.custody().noteLedger(scene.state(), history.number(), history.head());
     }
 
-    private Ledger ledger(Scene scene) {
+    private Ledger ledger(ChangeContext scene) {
         return ledgers.apply(scene.settings().repository());
     }
 
@@ -224,8 +224,8 @@ final class AttestPerformer {
         return Ledger.Draft.of(ports.clock().instant().truncatedTo(ChronoUnit.SECONDS), fact);
     }
 
-    private void approve(ChangeStatus status, AttestSeen seen, long order) {
-        Scene scene = scene(seen);
+    private void approve(ChangeStatus status, AttestorObservation seen, long order) {
+        ChangeContext scene = scene(seen);
         Ballot.Granted granted =
                 seen.votes().orElseThrow().votes().ballot().granted().orElseThrow();
         ApprovalStatus approval = new ApprovalStatus();

@@ -4,14 +4,14 @@ import dev.holdpoint.api.ChangeStatus;
 import dev.holdpoint.api.ForgeReviews;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.app.derive.SettingsInForce;
-import dev.holdpoint.app.reconcile.Cadence;
 import dev.holdpoint.app.reconcile.Outcome;
 import dev.holdpoint.app.reconcile.Phases;
-import dev.holdpoint.app.reconcile.Reporter;
+import dev.holdpoint.app.reconcile.RequeueIntervals;
 import dev.holdpoint.app.reconcile.Role;
-import dev.holdpoint.app.reconcile.Speaker;
+import dev.holdpoint.app.reconcile.StatusOwner;
+import dev.holdpoint.app.reconcile.StatusWriter;
 import dev.holdpoint.app.reconcile.runs.RunRoles;
-import dev.holdpoint.app.reconcile.scene.Scene;
+import dev.holdpoint.app.reconcile.scene.ChangeContext;
 import dev.holdpoint.app.reconcile.scene.StateView;
 import dev.holdpoint.core.approval.Ballot;
 import dev.holdpoint.core.flow.Actor;
@@ -19,10 +19,10 @@ import dev.holdpoint.core.flow.ApplyRun;
 import dev.holdpoint.core.flow.AttestFlow;
 import dev.holdpoint.core.flow.AttestSnapshot;
 import dev.holdpoint.core.flow.AttestStep;
-import dev.holdpoint.core.flow.Decision;
-import dev.holdpoint.core.flow.Derived;
+import dev.holdpoint.core.flow.FlowDecision;
+import dev.holdpoint.core.flow.FlowPhase;
+import dev.holdpoint.core.flow.PreviewCheck;
 import dev.holdpoint.core.flow.Run;
-import dev.holdpoint.core.flow.Stage;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.Optional;
@@ -31,11 +31,16 @@ import java.util.Optional;
 final class AttestRole implements Role {
     private final AttestObserver observer;
     private final AttestPerformer performer;
-    private final Reporter reporter;
-    private final Turns turns;
+    private final StatusWriter reporter;
+    private final LedgerAppendQueue turns;
     private final Clock clock;
 
-    AttestRole(AttestObserver observer, AttestPerformer performer, Reporter reporter, Turns turns, Clock clock) {
+    AttestRole(
+            AttestObserver observer,
+            AttestPerformer performer,
+            StatusWriter reporter,
+            LedgerAppendQueue turns,
+            Clock clock) {
         this.observer = observer;
         this.performer = performer;
         this.reporter = reporter;
@@ -57,7 +62,7 @@ final class AttestRole implements Role {
                 return act(look);
             }
             if (!turns.take(ledger(look), change, isAwaited(look))) {
-                return Cadence.IDLE;
+                return RequeueIntervals.IDLE;
             }
             // Somebody may have appended while this pass read.
             return act(turns.ended() == before ? look : look(change));
@@ -66,19 +71,19 @@ final class AttestRole implements Role {
         }
     }
 
-    private record Look(AttestSeen seen, Decision<AttestStep> decision) {}
+    private record Look(AttestorObservation seen, FlowDecision<AttestStep> decision) {}
 
     private Look look(InfrastructureChange change) {
-        AttestSeen seen = observer.observe(change);
+        AttestorObservation seen = observer.observe(change);
         return new Look(seen, AttestFlow.decide(seen.snapshot()));
     }
 
     private Duration act(Look look) {
-        AttestSeen seen = look.seen();
+        AttestorObservation seen = look.seen();
         Outcome outcome = performer.perform(look.decision().step(), seen);
         report(seen.change(), seen, look.decision(), outcome);
         return outcome.until()
-                .map(end -> Cadence.until(end, clock.instant()))
+                .map(end -> RequeueIntervals.until(end, clock.instant()))
                 .orElseGet(() -> again(seen, look.decision().step(), outcome));
     }
 
@@ -100,13 +105,14 @@ final class AttestRole implements Role {
                         && look.seen().snapshot().order().isEmpty());
     }
 
-    private void report(InfrastructureChange change, AttestSeen seen, Decision<AttestStep> decision, Outcome outcome) {
+    private void report(
+            InfrastructureChange change, AttestorObservation seen, FlowDecision<AttestStep> decision, Outcome outcome) {
         if (outcome.isAlarm()) {
             // Whoever speaks of the change: the status may belong to the role that the alarm is about.
             reporter.alarm(change, outcome.trouble().orElseThrow());
         }
         AttestSnapshot now = seen.snapshot();
-        if (outcome.edit().isEmpty() && Speaker.of(now.stage(), now.apply()) != Speaker.ATTESTOR) {
+        if (outcome.edit().isEmpty() && StatusOwner.of(now.stage(), now.apply()) != StatusOwner.ATTESTOR) {
             outcome.trouble().filter(trouble -> !outcome.isAlarm()).ifPresent(why -> cannotGoOn(change, why));
             return;
         }
@@ -121,12 +127,13 @@ final class AttestRole implements Role {
     }
 
     /** With forge reviews, "2 of 2" may still lack a signed tag. */
-    private static String aboutReviews(AttestSeen seen) {
-        Optional<SettingsInForce> settings =
-                seen.scene().map(Scene::settings).filter(it -> it.stack().getSpec().forgeReviews == ForgeReviews.Count);
+    private static String aboutReviews(AttestorObservation seen) {
+        Optional<SettingsInForce> settings = seen.scene()
+                .map(ChangeContext::settings)
+                .filter(it -> it.stack().getSpec().forgeReviews == ForgeReviews.Count);
         if (settings.isEmpty()
                 || !(seen.votes().map(it -> it.votes().ballot()).orElse(null) instanceof Ballot.Pending pending)
-                || seen.snapshot().stage() != Stage.AWAITING_APPROVAL) {
+                || seen.snapshot().stage() != FlowPhase.AWAITING_APPROVAL) {
             return "";
         }
         return settings.get().hasForge()
@@ -135,40 +142,43 @@ final class AttestRole implements Role {
     }
 
     /** Nobody shall take what one person tries out for what two must sign. */
-    private static String evaluation(AttestSeen seen) {
+    private static String evaluation(AttestorObservation seen) {
         boolean one = seen.scene()
                 .filter(scene -> scene.settings().roster().isEvaluation())
                 .isPresent();
         return one ? " (profile: evaluation)" : "";
     }
 
-    private static void votes(ChangeStatus status, AttestSeen seen) {
-        if (seen.snapshot().stage() == Stage.AWAITING_APPROVAL
-                || seen.snapshot().stage() == Stage.REJECTED) {
+    private static void votes(ChangeStatus status, AttestorObservation seen) {
+        if (seen.snapshot().stage() == FlowPhase.AWAITING_APPROVAL
+                || seen.snapshot().stage() == FlowPhase.REJECTED) {
             VoteReport.write(status, seen);
         }
     }
 
     /** When to look at it again, after what was seen and done. */
-    static Duration again(AttestSeen all, AttestStep step, Outcome outcome) {
+    static Duration again(AttestorObservation all, AttestStep step, Outcome outcome) {
         AttestSnapshot seen = all.snapshot();
         if (outcome.trouble().isPresent()) {
-            return Cadence.AGAIN;
+            return RequeueIntervals.AGAIN;
         }
         if (!(step instanceof AttestStep.Wait)) {
             // A pod on a node that died goes when the node does, however often it is asked.
             boolean waits = step instanceof AttestStep.RemovePod || step instanceof AttestStep.RemoveUnstartedPod;
-            return step instanceof AttestStep.StartRender ? Cadence.RUNNING : waits ? Cadence.QUEUED : Cadence.AT_ONCE;
+            return step instanceof AttestStep.StartRender
+                    ? RequeueIntervals.RUNNING
+                    : waits ? RequeueIntervals.QUEUED : RequeueIntervals.AT_ONCE;
         }
         return switch (seen.stage()) {
             case AWAITING_APPROVAL, REJECTED ->
-                seen.derived() instanceof Derived.None && !(seen.render() instanceof Run.Resting)
-                        ? Cadence.RUNNING
-                        : Cadence.IDLE;
-            case APPROVED -> Cadence.STARTING;
-            case APPLYING -> Cadence.RUNNING;
-            case APPLIED, FAILED, WITHDRAWN, SUPERSEDED, EXPIRED -> isOver(all) ? Cadence.OVER : Cadence.QUEUED;
-            case NEW, PENDING, OPEN, PLANNING, REFUSED -> Cadence.IDLE;
+                seen.derived() instanceof PreviewCheck.None && !(seen.render() instanceof Run.Resting)
+                        ? RequeueIntervals.RUNNING
+                        : RequeueIntervals.IDLE;
+            case APPROVED -> RequeueIntervals.STARTING;
+            case APPLYING -> RequeueIntervals.RUNNING;
+            case APPLIED, FAILED, WITHDRAWN, SUPERSEDED, EXPIRED ->
+                isOver(all) ? RequeueIntervals.OVER : RequeueIntervals.QUEUED;
+            case NEW, PENDING, OPEN, PLANNING, REFUSED -> RequeueIntervals.IDLE;
         };
     }
 
@@ -176,7 +186,7 @@ final class AttestRole implements Role {
      * Whether nothing is left to do. A run writes its end first and gives the lock back after it: when it dies in between,
      * only this change's passes free its stack.
      */
-    private static boolean isOver(AttestSeen all) {
+    private static boolean isOver(AttestorObservation all) {
         AttestSnapshot seen = all.snapshot();
         boolean waited = all.scene()
                 .map(scene -> new StateView(scene.state()).waitsFor(scene.change()))
@@ -206,8 +216,8 @@ final class AttestRole implements Role {
 
     @Override
     public void trouble(InfrastructureChange change, String why, boolean administrator) {
-        Stage stage = Phases.stage(change.getStatus() == null ? null : change.getStatus().phase);
-        if (Speaker.ofTrouble(stage) == Speaker.ATTESTOR) {
+        FlowPhase stage = Phases.stage(change.getStatus() == null ? null : change.getStatus().phase);
+        if (StatusOwner.ofTrouble(stage) == StatusOwner.ATTESTOR) {
             reporter.report(change, administrator ? Actor.PLATFORM : Actor.HOLDPOINT, why, status -> {});
         } else if (administrator) {
             cannotGoOn(change, why);

@@ -8,9 +8,9 @@ import dev.holdpoint.app.port.Forge;
 import dev.holdpoint.app.port.Forges;
 import dev.holdpoint.app.port.Stalled;
 import dev.holdpoint.app.port.Unavailable;
-import dev.holdpoint.app.reconcile.Remembered;
+import dev.holdpoint.app.reconcile.BoundedCache;
+import dev.holdpoint.app.reconcile.scene.ChangeContext;
 import dev.holdpoint.app.reconcile.scene.RoundReviews;
-import dev.holdpoint.app.reconcile.scene.Scene;
 import dev.holdpoint.app.reconcile.watch.ForgePoller;
 import java.time.Clock;
 import java.util.List;
@@ -23,7 +23,7 @@ final class ReviewReader {
     private final ForgePoller poller;
 
     /** By UID, the changes whose pull request was updated since their reviews were read. */
-    private final Remembered<Boolean> updated = new Remembered<>();
+    private final BoundedCache<Boolean> updated = new BoundedCache<>();
 
     ReviewReader(Forges forges, Consumer<InfrastructureChange> wake, Clock clock) {
         this.forges = forges;
@@ -60,7 +60,7 @@ final class ReviewReader {
     }
 
     /** The reviews as the forge has them now or, if it cannot tell, as the ledger has them. */
-    Reading now(Scene scene, InfrastructurePlan plan) {
+    Reading now(ChangeContext scene, InfrastructurePlan plan) {
         if (!scene.settings().countsReviews()) {
             return new Reading(RoundReviews.live(List.of(), plan), Optional.empty());
         }
@@ -74,7 +74,7 @@ final class ReviewReader {
     }
 
     /** The number in the status is the controller's word, so the pull request must prove to be that of this change's branch. */
-    private Reading read(Scene scene, InfrastructurePlan plan) {
+    private Reading read(ChangeContext scene, InfrastructurePlan plan) {
         long number =
                 watch(scene).orElseThrow(() -> new Unavailable("reviews are counted once the pull request is open"));
         Forge forge = forges.of(scene.settings().repository());
@@ -94,7 +94,7 @@ final class ReviewReader {
         return new Unavailable("pull request " + number + " is no longer open; the operator withdraws the change");
     }
 
-    private Optional<Long> watch(Scene scene) {
+    private Optional<Long> watch(ChangeContext scene) {
         Optional<Long> number =
                 Optional.ofNullable(scene.change().getStatus().pullRequest).map(pull -> pull.number);
         number.ifPresent(
@@ -103,7 +103,7 @@ final class ReviewReader {
     }
 
     /** For an approved change that is reconciled twice a second: the forge is asked only after an update. */
-    Reading ifUpdated(Scene scene, InfrastructurePlan plan) {
+    Reading ifUpdated(ChangeContext scene, InfrastructurePlan plan) {
         boolean unchanged =
                 scene.settings().countsReviews() && updated.get(scene.uid()).isEmpty() && poller.renew(scene.change());
         return unchanged ? new Reading(RoundReviews.recorded(scene, plan), Optional.empty()) : now(scene, plan);

@@ -4,8 +4,8 @@ import dev.holdpoint.api.ChangeRepository;
 import dev.holdpoint.api.StackState;
 import dev.holdpoint.app.port.Stalled;
 import dev.holdpoint.app.reconcile.Ports;
+import dev.holdpoint.app.reconcile.scene.ChangeContext;
 import dev.holdpoint.app.reconcile.scene.LedgerHeads;
-import dev.holdpoint.app.reconcile.scene.Scene;
 import dev.holdpoint.core.digest.Sha256;
 import java.util.Optional;
 
@@ -22,7 +22,7 @@ final class SeenByOthers {
     }
 
     /** @throws Stalled if the ledger lacks what some stack has seen of it */
-    void demand(Scene scene) {
+    void demand(ChangeContext scene) {
         for (StackState state : ports.custody().all()) {
             Optional<Sha256> head = LedgerHeads.of(state);
             String stack = state.getSpec().stack;

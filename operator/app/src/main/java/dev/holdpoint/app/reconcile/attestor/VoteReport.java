@@ -20,7 +20,7 @@ final class VoteReport {
 
     private VoteReport() {}
 
-    static void write(ChangeStatus status, AttestSeen seen) {
+    static void write(ChangeStatus status, AttestorObservation seen) {
         if (seen.votes().isEmpty()) {
             return;
         }
@@ -89,7 +89,7 @@ final class VoteReport {
         };
     }
 
-    private static int required(AttestSeen seen) {
+    private static int required(AttestorObservation seen) {
         boolean covered = seen.votes().orElseThrow().votes().cover().isPresent();
         return covered ? 0 : seen.preview().orElseThrow().derived().quorum().required();
     }

@@ -8,7 +8,7 @@ import dev.holdpoint.api.InfrastructureStack;
 import dev.holdpoint.api.StackState;
 import dev.holdpoint.app.port.Notice;
 import dev.holdpoint.app.reconcile.Events;
-import dev.holdpoint.app.reconcile.watch.WatchEyes;
+import dev.holdpoint.app.reconcile.watch.PollSources;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Clock;
@@ -36,7 +36,7 @@ public final class Confirmations {
     private final KubernetesClient client;
     private final Clock clock;
     private final Events events;
-    private final Pace pace;
+    private final Throttle pace;
 
     /** When each was told last. */
     private Map<Confirmation, Instant> told = Map.of();
@@ -45,7 +45,7 @@ public final class Confirmations {
         this.client = client;
         this.clock = clock;
         this.events = new Events(client, clock);
-        this.pace = new Pace(steady, LOOK_EVERY);
+        this.pace = new Throttle(steady, LOOK_EVERY);
     }
 
     /** @param said what the annotation holds: what was seen, a colon, and who saw it */
@@ -77,7 +77,8 @@ public final class Confirmations {
                         DeletionGuard.class)
                 .flatMap(kind -> client.resources(kind).list().getItems().stream());
         return Stream.concat(
-                settings, client.resources(StackState.class).inNamespace(WatchEyes.STATES).list().getItems().stream());
+                settings,
+                client.resources(StackState.class).inNamespace(PollSources.STATES).list().getItems().stream());
     }
 
     /** What somebody confirmed before the last edit, or the last holder of the lock, is worth nothing any more. */

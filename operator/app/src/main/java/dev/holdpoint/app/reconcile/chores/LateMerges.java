@@ -11,7 +11,7 @@ import dev.holdpoint.app.reconcile.Ports;
 import dev.holdpoint.app.reconcile.scene.LedgerHeads;
 import dev.holdpoint.app.reconcile.scene.StateFloor;
 import dev.holdpoint.app.reconcile.scene.StateView;
-import dev.holdpoint.app.settings.SettingsCourt;
+import dev.holdpoint.app.settings.SettingsVerifier;
 import dev.holdpoint.core.record.ChangeEnded;
 import dev.holdpoint.core.record.History;
 import dev.holdpoint.core.record.PlanApproved;
@@ -37,12 +37,12 @@ public final class LateMerges {
 
     private final KubernetesClient client;
     private final Ports ports;
-    private final Pace pace;
+    private final Throttle pace;
 
     public LateMerges(KubernetesClient client, Ports ports) {
         this.client = client;
         this.ports = ports;
-        this.pace = new Pace(ports.steady(), EVERY);
+        this.pace = new Throttle(ports.steady(), EVERY);
     }
 
     /** Looks at every stack that waits for a merge, at most once a minute. */
@@ -88,7 +88,7 @@ public final class LateMerges {
         Optional<String> base = repository.fetch().at(baseRef);
         History history = ports.ledgers().apply(spec.get()).read(LedgerHeads.of(state));
         if (ports.court().settings(place.stack(), history::settings)
-                instanceof SettingsCourt.Finding.Missing<SettingsInForce>(var why)) {
+                instanceof SettingsVerifier.Finding.Missing<SettingsInForce>(var why)) {
             return Optional.of(why);
         }
         Optional<ChangeEnded> end = applied(history, place.stack())

@@ -10,7 +10,7 @@ import dev.holdpoint.app.port.Unavailable;
 import dev.holdpoint.app.reconcile.Ports;
 import dev.holdpoint.app.reconcile.scene.LedgerHeads;
 import dev.holdpoint.app.reconcile.scene.StateView;
-import dev.holdpoint.app.settings.SettingsCourt;
+import dev.holdpoint.app.settings.SettingsVerifier;
 import dev.holdpoint.core.record.History;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Duration;
@@ -29,7 +29,7 @@ public final class OutputPublisher {
 
     private final KubernetesClient client;
     private final Ports ports;
-    private final Pace pace;
+    private final Throttle pace;
 
     /** By stack name. */
     private final Map<String, Published> published = new HashMap<>();
@@ -39,7 +39,7 @@ public final class OutputPublisher {
     public OutputPublisher(KubernetesClient client, Ports ports) {
         this.client = client;
         this.ports = ports;
-        this.pace = new Pace(ports.steady(), EVERY);
+        this.pace = new Throttle(ports.steady(), EVERY);
     }
 
     /** Publishes what is missing. A stack that fails does not delay the others. */
@@ -84,7 +84,7 @@ public final class OutputPublisher {
         ports.repositories().apply(repository.get()).fetch();
         History history = ports.ledgers().apply(repository.get()).read(LedgerHeads.of(state));
         return ports.court().settings(stack.getMetadata().getName(), history::settings)
-                        instanceof SettingsCourt.Finding.InForce<SettingsInForce>(var settings)
+                        instanceof SettingsVerifier.Finding.InForce<SettingsInForce>(var settings)
                 ? Optional.of(settings.stack())
                 : Optional.empty();
     }

@@ -12,27 +12,27 @@ import dev.holdpoint.app.reconcile.Phases;
 import dev.holdpoint.app.reconcile.Ports;
 import dev.holdpoint.app.reconcile.Withdrawals;
 import dev.holdpoint.app.reconcile.runs.ApplyRuns;
-import dev.holdpoint.app.reconcile.runs.RunBook;
+import dev.holdpoint.app.reconcile.runs.RunReports;
 import dev.holdpoint.app.reconcile.runs.RunRoles;
 import dev.holdpoint.app.reconcile.scene.ChangeBranch;
+import dev.holdpoint.app.reconcile.scene.ChangeContext;
+import dev.holdpoint.app.reconcile.scene.ChangeContextLoader;
 import dev.holdpoint.app.reconcile.scene.HeldElsewhere;
 import dev.holdpoint.app.reconcile.scene.OnBase;
 import dev.holdpoint.app.reconcile.scene.PreviewCommit;
 import dev.holdpoint.app.reconcile.scene.RoundReader;
-import dev.holdpoint.app.reconcile.scene.Scene;
-import dev.holdpoint.app.reconcile.scene.Scenery;
 import dev.holdpoint.app.reconcile.scene.StateView;
 import dev.holdpoint.core.approval.SshSigner;
 import dev.holdpoint.core.flow.ApplyRun;
 import dev.holdpoint.core.flow.Basis;
+import dev.holdpoint.core.flow.ControllerSnapshot;
+import dev.holdpoint.core.flow.FlowPhase;
 import dev.holdpoint.core.flow.Judgement;
-import dev.holdpoint.core.flow.Lane;
 import dev.holdpoint.core.flow.Objection;
+import dev.holdpoint.core.flow.QueuePosition;
 import dev.holdpoint.core.flow.Run;
-import dev.holdpoint.core.flow.Settings;
-import dev.holdpoint.core.flow.Snapshot;
-import dev.holdpoint.core.flow.Source;
-import dev.holdpoint.core.flow.Stage;
+import dev.holdpoint.core.flow.SettingsStanding;
+import dev.holdpoint.core.flow.SourceStatus;
 import dev.holdpoint.core.record.PlanApproved;
 import dev.holdpoint.core.verdict.Severity;
 import dev.holdpoint.core.verdict.Verdict;
@@ -47,21 +47,21 @@ final class ControllerObserver {
     private static final Duration UNPLANNED = Duration.ofDays(30);
 
     private final Ports ports;
-    private final Scenery scenery;
+    private final ChangeContextLoader scenery;
     private final ChangeBranch branches;
     private final RoundReader rounds;
-    private final RunBook book;
+    private final RunReports book;
     private final ApplyRuns applies;
     private final HeldElsewhere elsewhere;
     private final UploadCheck uploads;
-    private final Neighbours neighbours;
+    private final StackQueue neighbours;
     private final Successions successions;
     private final WaitingRenders waiting;
     private final SshSigner operator;
 
-    ControllerObserver(Ports ports, ControllerParts parts) {
+    ControllerObserver(Ports ports, ControllerDependencies parts) {
         this.ports = ports;
-        this.scenery = new Scenery(ports);
+        this.scenery = new ChangeContextLoader(ports);
         this.branches = parts.branches();
         this.rounds = parts.rounds();
         this.book = parts.book();
@@ -74,32 +74,33 @@ final class ControllerObserver {
         this.operator = parts.operator();
     }
 
-    ControllerSeen observe(InfrastructureChange change) {
-        Stage stage = Phases.stage(change.getStatus() == null ? null : change.getStatus().phase);
-        if (stage == Stage.NEW) {
-            return bare(change, stage, new Settings.InForce(""));
+    ControllerObservation observe(InfrastructureChange change) {
+        FlowPhase stage = Phases.stage(change.getStatus() == null ? null : change.getStatus().phase);
+        if (stage == FlowPhase.NEW) {
+            return bare(change, stage, new SettingsStanding.InForce(""));
         }
         return switch (scenery.of(change)) {
-            case Scenery.Found.Missing(var why, var next) -> bare(change, stage, new Settings.NotInForce(why, next));
-            case Scenery.Found.Set(var scene) -> stage.isEnd() ? ended(scene, stage) : living(scene, stage);
+            case ChangeContextLoader.Found.Missing(var why, var next) ->
+                bare(change, stage, new SettingsStanding.NotInForce(why, next));
+            case ChangeContextLoader.Found.Set(var scene) -> stage.isEnd() ? ended(scene, stage) : living(scene, stage);
         };
     }
 
     /** Everything unknown reads as "an earlier stage". */
-    private ControllerSeen bare(InfrastructureChange change, Stage stage, Settings settings) {
+    private ControllerObservation bare(InfrastructureChange change, FlowPhase stage, SettingsStanding settings) {
         Facts facts = new Facts(stage, settings);
-        return new ControllerSeen(
+        return new ControllerObservation(
                 facts.snapshot(change, successions),
                 Optional.empty(),
-                ChangeBranch.Found.only(new Source.Unbuilt()),
+                ChangeBranch.Found.only(new SourceStatus.Unbuilt()),
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty());
     }
 
-    private ControllerSeen ended(Scene scene, Stage stage) {
-        Facts facts =
-                new Facts(stage, new Settings.InForce(scene.settings().digest().hex()));
+    private ControllerObservation ended(ChangeContext scene, FlowPhase stage) {
+        Facts facts = new Facts(
+                stage, new SettingsStanding.InForce(scene.settings().digest().hex()));
         ChangeStatus status = scene.change().getStatus();
         boolean ended = scene.history().ended(scene.uid());
         // The attestor records an applied change when it has seen the merge: what the base becomes later undoes
@@ -117,33 +118,33 @@ final class ControllerObserver {
         facts.cleaned = job.isEmpty()
                 && scene.refs().at(scene.branchRef()).isEmpty()
                 && scene.refs().below(scene.tagPrefix()).isEmpty();
-        return new ControllerSeen(
+        return new ControllerObservation(
                 facts.snapshot(scene.change(), successions),
                 Optional.of(scene),
-                ChangeBranch.Found.only(new Source.Unbuilt()),
+                ChangeBranch.Found.only(new SourceStatus.Unbuilt()),
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty());
     }
 
-    private ControllerSeen living(Scene scene, Stage stage) {
-        Facts facts =
-                new Facts(stage, new Settings.InForce(scene.settings().digest().hex()));
+    private ControllerObservation living(ChangeContext scene, FlowPhase stage) {
+        Facts facts = new Facts(
+                stage, new SettingsStanding.InForce(scene.settings().digest().hex()));
         int round = facts.round(scene.change());
         ChangeBranch.Found branch = uploads.checked(scene, branches.of(scene));
         facts.source = branch.source();
-        if (stage == Stage.REFUSED
-                && branch.source() instanceof Source.Refused refused
+        if (stage == FlowPhase.REFUSED
+                && branch.source() instanceof SourceStatus.Refused refused
                 && !PlanReport.says(scene.change().getStatus(), refused.findings())) {
             // Whoever pushed another version learns in a new round what is wrong with that one.
-            facts.source = new Source.Unbuilt();
+            facts.source = new SourceStatus.Unbuilt();
         }
-        facts.unrecordedRefusal = stage == Stage.REFUSED && !scene.history().refused(scene.uid(), round);
+        facts.unrecordedRefusal = stage == FlowPhase.REFUSED && !scene.history().refused(scene.uid(), round);
         Optional<InfrastructurePlan> plan = ports.plans().find(scene.uid(), round);
         facts.basis = basis(scene, stage, branch, plan, ports.clock().instant());
         Optional<RoundSources> sources = Optional.empty();
         Optional<Preview> preview = Optional.empty();
-        if (stage == Stage.PLANNING) {
+        if (stage == FlowPhase.PLANNING) {
             facts.rejected =
                     !scene.history().recorded(scene.uid(), round).rejected().isEmpty();
             Optional<Runs.Sight> planning =
@@ -166,21 +167,21 @@ final class ControllerObserver {
         }
         facts.apply = apply(scene, stage, round);
         // Whoever looks for those in front reads all changes, and an apply that was started has nobody in front.
-        facts.lane = stage == Stage.APPROVED && facts.apply instanceof ApplyRun.NotStarted
+        facts.lane = stage == FlowPhase.APPROVED && facts.apply instanceof ApplyRun.NotStarted
                 ? neighbours.lane(scene)
-                : Neighbours.atWork(scene).orElseGet(Lane.Clear::new);
-        return new ControllerSeen(
+                : StackQueue.atWork(scene).orElseGet(QueuePosition.Clear::new);
+        return new ControllerObservation(
                 facts.snapshot(scene.change(), successions), Optional.of(scene), branch, plan, sources, preview);
     }
 
-    private static boolean onBase(Scene scene, ChangeStatus status) {
+    private static boolean onBase(ChangeContext scene, ChangeStatus status) {
         return status.plan != null
                 && status.branch != null
                 && status.branch.changeCommit != null
                 && OnBase.holds(scene, status.branch.changeCommit);
     }
 
-    private Run render(Scene scene, int round, boolean rendered) {
+    private Run render(ChangeContext scene, int round, boolean rendered) {
         return rendered
                 ? new Run.Delivered()
                 : book.undelivered(
@@ -194,18 +195,23 @@ final class ControllerObserver {
         return ports.runs().find(kind, RunRoles.OPERATOR, uid, round);
     }
 
-    private ApplyRun apply(Scene scene, Stage stage, int round) {
-        boolean possible = stage == Stage.APPROVED || stage == Stage.APPLYING;
+    private ApplyRun apply(ChangeContext scene, FlowPhase stage, int round) {
+        boolean possible = stage == FlowPhase.APPROVED || stage == FlowPhase.APPLYING;
         return possible ? applies.of(scene, stage, round) : new ApplyRun.NotStarted();
     }
 
     private static Basis basis(
-            Scene scene, Stage stage, ChangeBranch.Found branch, Optional<InfrastructurePlan> plan, Instant now) {
-        boolean planned = stage == Stage.AWAITING_APPROVAL || stage == Stage.APPROVED || stage == Stage.REJECTED;
+            ChangeContext scene,
+            FlowPhase stage,
+            ChangeBranch.Found branch,
+            Optional<InfrastructurePlan> plan,
+            Instant now) {
+        boolean planned =
+                stage == FlowPhase.AWAITING_APPROVAL || stage == FlowPhase.APPROVED || stage == FlowPhase.REJECTED;
         if (plan.isEmpty()) {
             return planned ? Basis.changed("the plan of this round is gone") : Basis.STANDS;
         }
-        if (stage == Stage.APPROVED && hasEnded(scene, now)) {
+        if (stage == FlowPhase.APPROVED && hasEnded(scene, now)) {
             return Basis.changed("the auto-approval rule that covered this plan has expired");
         }
         Basis basis = new StateView(scene.state()).basis(plan.get(), scene.settings());
@@ -219,7 +225,7 @@ final class ControllerObserver {
     }
 
     /** An order may wait for others longer than its standing rule lasts; the apply pod would only find that out. */
-    private static boolean hasEnded(Scene scene, Instant now) {
+    private static boolean hasEnded(ChangeContext scene, Instant now) {
         return Optional.ofNullable(scene.change().getStatus().approval)
                 .map(approval -> approval.order)
                 .flatMap(order -> scene.history().approval(new PlanApproved.Place(scene.stack(), order)))
@@ -228,7 +234,7 @@ final class ControllerObserver {
                 .isPresent();
     }
 
-    private Judgement judgement(Scene scene, Preview preview) {
+    private Judgement judgement(ChangeContext scene, Preview preview) {
         return switch (preview.derived().verdict()) {
             case Verdict.Refused refused ->
                 new Judgement.Refused((int) refused.findings().stream()
@@ -247,7 +253,7 @@ final class ControllerObserver {
 
     /** Whether the branch's head is exactly the preview commit that this role would write. */
     private boolean previewed(
-            Scene scene, ChangeBranch.Found branch, Optional<RoundSources> sources, Optional<Preview> preview) {
+            ChangeContext scene, ChangeBranch.Found branch, Optional<RoundSources> sources, Optional<Preview> preview) {
         if (sources.isEmpty() || preview.isEmpty() || branch.standing().isEmpty()) {
             return false;
         }
@@ -259,9 +265,9 @@ final class ControllerObserver {
 
     /** The fields of a snapshot while they are being gathered; what is not set is the earlier stage. */
     private static final class Facts {
-        private final Stage stage;
-        private final Settings settings;
-        private Source source = new Source.Unbuilt();
+        private final FlowPhase stage;
+        private final SettingsStanding settings;
+        private SourceStatus source = new SourceStatus.Unbuilt();
         private Basis basis = Basis.STANDS;
         private Run plan = new Run.NotStarted(1);
         private Run render = new Run.NotStarted(1);
@@ -270,7 +276,7 @@ final class ControllerObserver {
 
         private Judgement judgement = new Judgement.None();
         private boolean previewed;
-        private Lane lane = new Lane.Clear();
+        private QueuePosition lane = new QueuePosition.Clear();
         private ApplyRun apply = new ApplyRun.NotStarted();
         private Optional<String> said = Optional.empty();
         private boolean merged;
@@ -279,7 +285,7 @@ final class ControllerObserver {
         private boolean rejected;
         private boolean unrecordedRefusal;
 
-        private Facts(Stage stage, Settings settings) {
+        private Facts(FlowPhase stage, SettingsStanding settings) {
             this.stage = stage;
             this.settings = settings;
         }
@@ -292,7 +298,7 @@ final class ControllerObserver {
         /** The round's own end; what never came to a plan does not lie about for ever either. */
         private Optional<Instant> expires(InfrastructureChange change) {
             ChangeStatus status = change.getStatus();
-            if (status == null || (status.plan != null && stage == Stage.PLANNING)) {
+            if (status == null || (status.plan != null && stage == FlowPhase.PLANNING)) {
                 return Optional.empty();
             }
             return status.plan == null || status.plan.expires == null
@@ -301,13 +307,13 @@ final class ControllerObserver {
                     : Optional.of(Instant.parse(status.plan.expires));
         }
 
-        private Snapshot snapshot(InfrastructureChange change, Successions successions) {
+        private ControllerSnapshot snapshot(InfrastructureChange change, Successions successions) {
             ChangeStatus status = change.getStatus();
-            return new Snapshot(
+            return new ControllerSnapshot(
                     stage,
                     round(change),
                     Withdrawals.reason(change),
-                    stage == Stage.NEW ? Optional.empty() : successions.supersededBy(change),
+                    stage == FlowPhase.NEW ? Optional.empty() : successions.supersededBy(change),
                     Optional.ofNullable(status).flatMap(s -> WhyFailed.of(s, said)),
                     expires(change),
                     settings,

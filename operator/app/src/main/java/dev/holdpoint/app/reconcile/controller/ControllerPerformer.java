@@ -11,22 +11,22 @@ import dev.holdpoint.app.derive.StackSecretValues;
 import dev.holdpoint.app.port.PushResult;
 import dev.holdpoint.app.port.RefMove;
 import dev.holdpoint.app.port.RunKind;
-import dev.holdpoint.app.port.RunOrder;
+import dev.holdpoint.app.port.RunRequest;
 import dev.holdpoint.app.port.Stalled;
 import dev.holdpoint.app.reconcile.Outcome;
 import dev.holdpoint.app.reconcile.Phases;
 import dev.holdpoint.app.reconcile.Ports;
-import dev.holdpoint.app.reconcile.runs.RunBook;
+import dev.holdpoint.app.reconcile.runs.RunReports;
 import dev.holdpoint.app.reconcile.runs.RunRoles;
 import dev.holdpoint.app.reconcile.scene.ChangeBranch;
+import dev.holdpoint.app.reconcile.scene.ChangeContext;
 import dev.holdpoint.app.reconcile.scene.EditsOfChange;
 import dev.holdpoint.app.reconcile.scene.PlaceholderCommit;
 import dev.holdpoint.app.reconcile.scene.PreviewCommit;
-import dev.holdpoint.app.reconcile.scene.Scene;
 import dev.holdpoint.core.approval.SshSigner;
 import dev.holdpoint.core.digest.Sha256;
-import dev.holdpoint.core.flow.Source;
-import dev.holdpoint.core.flow.Stage;
+import dev.holdpoint.core.flow.FlowPhase;
+import dev.holdpoint.core.flow.SourceStatus;
 import dev.holdpoint.core.flow.Step;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,12 +43,12 @@ final class ControllerPerformer {
 
     private final Ports ports;
     private final ChangeBranch branches;
-    private final RunBook book;
+    private final RunReports book;
     private final MergeOfChange merges;
     private final SshSigner operator;
-    private final NextRuns next;
+    private final WarmPoolRefill next;
 
-    ControllerPerformer(Ports ports, ControllerParts parts, MergeOfChange merges, NextRuns next) {
+    ControllerPerformer(Ports ports, ControllerDependencies parts, MergeOfChange merges, WarmPoolRefill next) {
         this.ports = ports;
         this.branches = parts.branches();
         this.book = parts.book();
@@ -57,7 +57,7 @@ final class ControllerPerformer {
         this.next = next;
     }
 
-    Outcome perform(Step step, ControllerSeen seen) {
+    Outcome perform(Step step, ControllerObservation seen) {
         return switch (step) {
             case Step.Accept accept ->
                 Outcome.status(s -> {
@@ -96,22 +96,22 @@ final class ControllerPerformer {
     }
 
     /** A missing Secret stalls the change with a message, instead of failing a pod. */
-    private Optional<Outcome> missingSecrets(RunKind kind, ControllerSeen seen) {
-        Scene scene = scene(seen);
+    private Optional<Outcome> missingSecrets(RunKind kind, ControllerObservation seen) {
+        ChangeContext scene = scene(seen);
         return StackSecretValues.problem(
                         ports.secrets(), scene.stack(), scene.settings().stack().getSpec(), kind)
                 .map(Outcome::stalled);
     }
 
-    private Outcome startApply(ControllerSeen seen) {
-        RunOrder order = order(RunKind.APPLY, 1, seen);
+    private Outcome startApply(ControllerObservation seen) {
+        RunRequest order = order(RunKind.APPLY, 1, seen);
         next.giveWay(order.stack());
         ports.runs().start(order);
         return Outcome.DONE;
     }
 
     /** Where a plan would find no place, none is made. */
-    private Outcome startPlan(Step.StartPlan start, ControllerSeen seen) {
+    private Outcome startPlan(Step.StartPlan start, ControllerObservation seen) {
         Optional<String> full =
                 ports.plans().full(Math.max(UNDER_WAY, book.wanted(scene(seen).uid())));
         if (full.isPresent()) {
@@ -122,7 +122,7 @@ final class ControllerPerformer {
     }
 
     /** Only after a plan, which says that runs can work with these settings; they may have moved since. */
-    private void expectAnother(ControllerSeen seen, boolean refused) {
+    private void expectAnother(ControllerObservation seen, boolean refused) {
         if (seen.plan().isPresent()) {
             try {
                 next.like(List.of(order(RunKind.PLAN, 1, seen), order(RunKind.RENDER, 1, seen)), refused);
@@ -132,7 +132,7 @@ final class ControllerPerformer {
         }
     }
 
-    private static Scene scene(ControllerSeen seen) {
+    private static ChangeContext scene(ControllerObservation seen) {
         return seen.scene()
                 .orElseThrow(() -> new Stalled("the settings of this change's stack are not in force; sign them"));
     }
@@ -141,10 +141,10 @@ final class ControllerPerformer {
      * What is refused before there is a plan has no branch. One that stands then holds edits that are not the
      * change's any more, and goes; the next pass observes the refusal and says so.
      */
-    private Outcome buildBranch(Scene scene, ControllerSeen seen) {
+    private Outcome buildBranch(ChangeContext scene, ControllerObservation seen) {
         EditsOfChange.Building building = branches.fresh(scene);
         // Where there is no branch, this very building was judged when it was looked at.
-        boolean judged = seen.snapshot().source() instanceof Source.Unbuilt;
+        boolean judged = seen.snapshot().source() instanceof SourceStatus.Unbuilt;
         Optional<String> commit = building instanceof EditsOfChange.Building.Ready ready
                         && (judged || branches.against(scene, building).isEmpty())
                 ? Optional.of(scene.repository().write(ready.draft().signedBy(operator)))
@@ -159,8 +159,8 @@ final class ControllerPerformer {
                 : push(scene, List.of(new RefMove(scene.branchRef(), stands, commit)));
     }
 
-    private Outcome beginPlanning(Step.BeginPlanning begin, ControllerSeen seen) {
-        if (seen.snapshot().stage() != Stage.OPEN) {
+    private Outcome beginPlanning(Step.BeginPlanning begin, ControllerObservation seen) {
+        if (seen.snapshot().stage() != FlowPhase.OPEN) {
             // Before the first round nothing was ever started, and whoever just asked waits for the two lists.
             ports.runs().discard(scene(seen).uid());
         }
@@ -175,8 +175,8 @@ final class ControllerPerformer {
         });
     }
 
-    private Outcome publish(ControllerSeen seen) {
-        Scene scene = scene(seen);
+    private Outcome publish(ControllerObservation seen) {
+        ChangeContext scene = scene(seen);
         ChangeBranch.Standing standing = seen.branch().standing().orElseThrow();
         RoundSources sources = seen.sources().orElseThrow();
         String commit = scene.repository()
@@ -188,8 +188,8 @@ final class ControllerPerformer {
         return push(scene, List.of(new RefMove(scene.branchRef(), Optional.of(standing.head()), Optional.of(commit))));
     }
 
-    private RunOrder order(RunKind kind, int attempt, ControllerSeen seen) {
-        Scene scene = scene(seen);
+    private RunRequest order(RunKind kind, int attempt, ControllerObservation seen) {
+        ChangeContext scene = scene(seen);
         // settings that no run could work with stall here, before there is a pod
         StackLock.of(scene.stack(), scene.settings().stack().getSpec());
         CloudEnvironment.of(scene.stack(), kind, scene.settings().stack().getSpec());
@@ -198,7 +198,7 @@ final class ControllerPerformer {
         ref.namespace = change.getMetadata().getNamespace();
         ref.name = change.getMetadata().getName();
         ref.uid = change.getMetadata().getUid();
-        return new RunOrder(
+        return new RunRequest(
                 kind,
                 RunRoles.OPERATOR,
                 ref,
@@ -211,7 +211,7 @@ final class ControllerPerformer {
                 kind == RunKind.APPLY ? Optional.of(change.getStatus().approval.order) : Optional.empty());
     }
 
-    private Outcome merge(Scene scene) {
+    private Outcome merge(ChangeContext scene) {
         return switch (merges.merge(scene)) {
             case MergeOfChange.Merging.Done done -> Outcome.DONE;
             case MergeOfChange.Merging.Conflict conflict ->
@@ -228,7 +228,7 @@ final class ControllerPerformer {
      * A forge detects the merge only if the pull request's head is part of it, so the branch drops its preview in the same push.
      * Done afterwards, Gitea would show the merged pull request without its edits.
      */
-    private static List<RefMove> mergeMoves(Scene scene, String merge) {
+    private static List<RefMove> mergeMoves(ChangeContext scene, String merge) {
         List<RefMove> moves = new ArrayList<>();
         String edits = scene.change().getStatus().branch.changeCommit;
         scene.refs()
@@ -239,7 +239,7 @@ final class ControllerPerformer {
         return moves;
     }
 
-    private Outcome cleanUp(Scene scene) {
+    private Outcome cleanUp(ChangeContext scene) {
         ports.runs().discard(scene.uid());
         ports.runs().discardEndedApply(scene.uid());
         List<RefMove> moves = new ArrayList<>();
@@ -252,7 +252,7 @@ final class ControllerPerformer {
         return moves.isEmpty() ? Outcome.DONE : push(scene, moves);
     }
 
-    private static Outcome push(Scene scene, List<RefMove> moves) {
+    private static Outcome push(ChangeContext scene, List<RefMove> moves) {
         return switch (scene.repository().push(moves)) {
             case PushResult.Done done -> Outcome.DONE;
             // Somebody was faster; the next pass sees what they did.

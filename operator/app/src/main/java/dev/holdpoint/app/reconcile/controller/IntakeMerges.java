@@ -3,11 +3,11 @@ package dev.holdpoint.app.reconcile.controller;
 import dev.holdpoint.api.ApprovalStatus;
 import dev.holdpoint.api.ChangeStatus;
 import dev.holdpoint.app.intake.MergeBuilder;
-import dev.holdpoint.app.intake.Operator;
+import dev.holdpoint.app.intake.OperatorIdentity;
 import dev.holdpoint.app.port.Stalled;
+import dev.holdpoint.app.reconcile.scene.ChangeContext;
 import dev.holdpoint.app.reconcile.scene.EditsOfChange;
 import dev.holdpoint.app.reconcile.scene.PreviewCommit;
-import dev.holdpoint.app.reconcile.scene.Scene;
 import dev.holdpoint.core.approval.SshSigner;
 import java.time.Clock;
 import java.time.temporal.ChronoUnit;
@@ -29,7 +29,7 @@ final class IntakeMerges implements MergeOfChange {
     }
 
     @Override
-    public Merging merge(Scene scene) {
+    public Merging merge(ChangeContext scene) {
         String head = scene.refs()
                 .at(scene.baseRef())
                 .orElseThrow(
@@ -38,7 +38,8 @@ final class IntakeMerges implements MergeOfChange {
         if (!scene.repository().contains(commit, commit)) {
             makeAgain(scene, commit);
         }
-        MergeBuilder.Merge merge = new MergeBuilder(scene.repository(), new Operator(PreviewCommit.OPERATOR, operator))
+        MergeBuilder.Merge merge = new MergeBuilder(
+                        scene.repository(), new OperatorIdentity(PreviewCommit.OPERATOR, operator))
                 .merge(
                         scene.change(),
                         commit,
@@ -56,7 +57,7 @@ final class IntakeMerges implements MergeOfChange {
     }
 
     /** Somebody deleted the branch while its plan was applied, and this role was started again: no branch has the edits. */
-    private void makeAgain(Scene scene, String commit) {
+    private void makeAgain(ChangeContext scene, String commit) {
         String base = scene.change().getStatus().branch.base;
         boolean same = edits.build(scene, base) instanceof EditsOfChange.Building.Ready ready
                 && scene.repository().write(ready.draft().signedBy(operator)).equals(commit);

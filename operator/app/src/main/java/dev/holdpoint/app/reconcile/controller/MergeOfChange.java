@@ -1,13 +1,13 @@
 package dev.holdpoint.app.reconcile.controller;
 
 import dev.holdpoint.app.port.CommitDraft;
-import dev.holdpoint.app.reconcile.scene.Scene;
+import dev.holdpoint.app.reconcile.scene.ChangeContext;
 import java.util.List;
 
 /** Makes the merge of an applied change's edits to the base branch as it is now. */
 @FunctionalInterface
 interface MergeOfChange {
-    Merging merge(Scene scene);
+    Merging merge(ChangeContext scene);
 
     /** What is to be done. */
     sealed interface Merging {

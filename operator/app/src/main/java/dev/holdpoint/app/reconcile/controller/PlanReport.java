@@ -8,10 +8,10 @@ import dev.holdpoint.app.derive.Preview;
 import dev.holdpoint.app.derive.RoundDerivation;
 import dev.holdpoint.app.derive.RoundSources;
 import dev.holdpoint.app.reconcile.Phases;
-import dev.holdpoint.app.reconcile.scene.Scene;
+import dev.holdpoint.app.reconcile.scene.ChangeContext;
+import dev.holdpoint.core.approval.ApprovalStatement;
 import dev.holdpoint.core.approval.Origin;
 import dev.holdpoint.core.approval.Parsed;
-import dev.holdpoint.core.approval.Template;
 import dev.holdpoint.core.flow.Objection;
 import dev.holdpoint.core.text.Excerpt;
 import dev.holdpoint.core.verdict.Finding;
@@ -29,10 +29,10 @@ final class PlanReport {
 
     private PlanReport() {}
 
-    static void write(ChangeStatus status, ControllerSeen seen) {
+    static void write(ChangeStatus status, ControllerObservation seen) {
         Preview preview = seen.preview().orElseThrow();
         RoundSources sources = seen.sources().orElseThrow();
-        Template template = preview.template();
+        ApprovalStatement template = preview.template();
         PlanStatus plan = new PlanStatus();
         plan.round = template.round();
         plan.name = sources.plan().getMetadata().getName();
@@ -62,7 +62,7 @@ final class PlanReport {
     }
 
     /** A refusal: of a verdict with all its findings, or of what made no plan possible. */
-    static void refuse(ChangeStatus status, ControllerSeen seen, List<Objection> reasons) {
+    static void refuse(ChangeStatus status, ControllerObservation seen, List<Objection> reasons) {
         if (reasons.isEmpty() && seen.preview().isPresent()) {
             write(status, seen);
             status.approvals = null;
@@ -113,8 +113,8 @@ final class PlanReport {
         return finding;
     }
 
-    private static List<String> barred(ControllerSeen seen) {
-        Scene scene = seen.scene().orElseThrow();
+    private static List<String> barred(ControllerObservation seen) {
+        ChangeContext scene = seen.scene().orElseThrow();
         Origin origin = new Origin(
                 scene.change().getSpec().requester,
                 seen.branch().standing().orElseThrow().emails());
@@ -125,7 +125,7 @@ final class PlanReport {
         };
     }
 
-    private static Counts counts(Template.Actions actions) {
+    private static Counts counts(ApprovalStatement.Actions actions) {
         Counts counts = new Counts();
         counts.create = actions.create();
         counts.update = actions.update();
@@ -136,7 +136,7 @@ final class PlanReport {
     }
 
     /** {@code +3 ~1 -0}; a replacement counts on both sides, a forgotten thing as gone. */
-    private static String summary(Template.Actions a) {
+    private static String summary(ApprovalStatement.Actions a) {
         return "+" + (a.create() + a.replace()) + " ~" + a.update() + " -" + (a.delete() + a.replace() + a.forget());
     }
 

@@ -3,12 +3,12 @@ package dev.holdpoint.app.reconcile.controller;
 import dev.holdpoint.api.StateSource;
 import dev.holdpoint.app.derive.ImportDerivation;
 import dev.holdpoint.app.port.Stalled;
+import dev.holdpoint.app.reconcile.BoundedCache;
 import dev.holdpoint.app.reconcile.Ports;
-import dev.holdpoint.app.reconcile.Remembered;
 import dev.holdpoint.app.reconcile.scene.ChangeBranch;
-import dev.holdpoint.app.reconcile.scene.Scene;
+import dev.holdpoint.app.reconcile.scene.ChangeContext;
 import dev.holdpoint.app.reconcile.scene.StateImports;
-import dev.holdpoint.core.flow.Source;
+import dev.holdpoint.core.flow.SourceStatus;
 import java.util.List;
 import java.util.Optional;
 
@@ -17,24 +17,24 @@ final class UploadCheck {
     private final Ports ports;
 
     /** By change UID. Both the spec and the Secrets are immutable, so an upload that was read once need not be read again. */
-    private final Remembered<Optional<String>> problems = new Remembered<>();
+    private final BoundedCache<Optional<String>> problems = new BoundedCache<>();
 
     UploadCheck(Ports ports) {
         this.ports = ports;
     }
 
     /** Returns {@code branch}, or a refusal in its place. */
-    ChangeBranch.Found checked(Scene scene, ChangeBranch.Found branch) {
+    ChangeBranch.Found checked(ChangeContext scene, ChangeBranch.Found branch) {
         return StateImports.source(scene)
-                .filter(upload -> branch.source() instanceof Source.Unbuilt)
+                .filter(upload -> branch.source() instanceof SourceStatus.Unbuilt)
                 .flatMap(upload -> problem(scene, upload))
                 .map(why -> StateImports.objection(
                         why + ".", "Withdraw this change and run `holdpoint state import` again."))
-                .map(objection -> ChangeBranch.Found.only(new Source.Refused(List.of(objection))))
+                .map(objection -> ChangeBranch.Found.only(new SourceStatus.Refused(List.of(objection))))
                 .orElse(branch);
     }
 
-    private Optional<String> problem(Scene scene, StateSource upload) {
+    private Optional<String> problem(ChangeContext scene, StateSource upload) {
         Optional<Optional<String>> known = problems.get(scene.uid());
         if (known.isPresent()) {
             return known.get();

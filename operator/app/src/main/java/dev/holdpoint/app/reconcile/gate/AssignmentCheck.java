@@ -6,11 +6,11 @@ import dev.holdpoint.app.derive.CloudEnvironment;
 import dev.holdpoint.app.derive.StackEngine;
 import dev.holdpoint.app.derive.StackSecretValues;
 import dev.holdpoint.app.derive.StackVariables;
-import dev.holdpoint.app.port.RunDesk.Assignment;
+import dev.holdpoint.app.port.RunApi.Assignment;
 import dev.holdpoint.app.port.RunKind;
 import dev.holdpoint.app.port.SecretValues;
 import dev.holdpoint.app.reconcile.scene.ChangeBranch;
-import dev.holdpoint.app.reconcile.scene.Scene;
+import dev.holdpoint.app.reconcile.scene.ChangeContext;
 import java.util.Objects;
 import java.util.Optional;
 
@@ -23,7 +23,7 @@ final class AssignmentCheck {
 
     /** What differs; empty when nothing does. */
     static Optional<String> problem(
-            Assignment given, Scene scene, ChangeBranch.Standing standing, InfrastructurePlan plan) {
+            Assignment given, ChangeContext scene, ChangeBranch.Standing standing, InfrastructurePlan plan) {
         StackSpec stack = scene.settings().stack().getSpec();
         if (!given.manifest()
                 .equals(StackVariables.tree(standing.tree(), stack).digest().hex())) {

@@ -10,18 +10,18 @@ import dev.holdpoint.api.StateSource;
 import dev.holdpoint.api.StateVersion;
 import dev.holdpoint.app.derive.Calendars;
 import dev.holdpoint.app.derive.KnownSecrets;
-import dev.holdpoint.app.port.RunDesk;
+import dev.holdpoint.app.port.RunApi;
 import dev.holdpoint.app.port.Stalled;
-import dev.holdpoint.app.port.StateCustody;
 import dev.holdpoint.app.port.StateHead;
+import dev.holdpoint.app.port.StateStore;
 import dev.holdpoint.app.port.Unavailable;
 import dev.holdpoint.app.reconcile.Ports;
 import dev.holdpoint.app.reconcile.Withdrawals;
 import dev.holdpoint.app.reconcile.runs.Scrubbed;
-import dev.holdpoint.app.reconcile.scene.Scenery;
+import dev.holdpoint.app.reconcile.scene.ChangeContextLoader;
 import dev.holdpoint.app.reconcile.scene.StateView;
 import dev.holdpoint.app.runner.ApplyGate;
-import dev.holdpoint.app.settings.Footing;
+import dev.holdpoint.app.settings.ApplyPreconditions;
 import dev.holdpoint.core.apply.ApplyOrder;
 import dev.holdpoint.core.apply.ApplyOutcome;
 import dev.holdpoint.core.approval.Approval;
@@ -62,10 +62,10 @@ final class OrderGate implements ApplyGate {
     private static final int FORGE_PATIENCE = 35;
 
     private final Ports ports;
-    private final GateParts parts;
+    private final GateDependencies parts;
     private final GateSubject subject;
-    private final RunDesk.Assignment assignment;
-    private final OrderSight sight;
+    private final RunApi.Assignment assignment;
+    private final OrderObservation sight;
     private boolean resumed;
     // Written by the request that opens the gate, which may take minutes and so holds no lock; read by the engine's
     // requests.
@@ -75,12 +75,12 @@ final class OrderGate implements ApplyGate {
     private volatile Optional<byte[]> rendered = Optional.empty();
     private Optional<byte[]> posted = Optional.empty();
 
-    OrderGate(Ports ports, GateParts parts, GateSubject subject, RunDesk.Assignment assignment) {
+    OrderGate(Ports ports, GateDependencies parts, GateSubject subject, RunApi.Assignment assignment) {
         this.ports = ports;
         this.parts = parts;
         this.subject = subject;
         this.assignment = assignment;
-        this.sight = new OrderSight(ports, parts, subject, assignment);
+        this.sight = new OrderObservation(ports, parts, subject, assignment);
     }
 
     @Override
@@ -114,7 +114,7 @@ final class OrderGate implements ApplyGate {
 
     /** Why the engine may not start; empty when the order is claimed and everything held twice. */
     private Optional<String> judge(byte[] planJson) {
-        OrderSight.Look before = patiently(() -> sight.look(planJson, Phase.Approved));
+        OrderObservation.Look before = patiently(() -> sight.look(planJson, Phase.Approved));
         if (before.problem().isPresent()) {
             return before.problem();
         }
@@ -134,7 +134,7 @@ final class OrderGate implements ApplyGate {
         Optional<StackState> claimed = ports.custody()
                 .claim(
                         before.scene().state(),
-                        new StateCustody.Claim(
+                        new StateStore.Claim(
                                 subject.podUid(), order.number(), subject.namespace() + "/" + subject.name()));
         if (claimed.isEmpty()) {
             return Optional.of(
@@ -149,7 +149,7 @@ final class OrderGate implements ApplyGate {
         if (!applying) {
             return Optional.of(stop("the change could not be set to Applying").why());
         }
-        OrderSight.Look after = patiently(() -> sight.look(planJson, Phase.Applying));
+        OrderObservation.Look after = patiently(() -> sight.look(planJson, Phase.Applying));
         return after.problem()
                 // The second look may have waited for Git for a while.
                 .or(() -> guarded(after.scene().settings().policies()))
@@ -196,7 +196,7 @@ final class OrderGate implements ApplyGate {
 
     private Optional<String> unguarded(List<ChangePolicy> policies) {
         try {
-            return Footing.seen(ports.vigil()).problem(policies);
+            return ApplyPreconditions.seen(ports.vigil()).problem(policies);
         } catch (Unavailable | Stalled e) {
             return Optional.of(e.getMessage());
         }
@@ -239,7 +239,7 @@ final class OrderGate implements ApplyGate {
     private record Intent(long order, String pod) {}
 
     private Optional<Intent> intent(Approval approval) {
-        if (!(new Scenery(ports).of(sight.change()) instanceof Scenery.Found.Set(var scene))) {
+        if (!(new ChangeContextLoader(ports).of(sight.change()) instanceof ChangeContextLoader.Found.Set(var scene))) {
             return Optional.empty();
         }
         return scene.history()
@@ -293,7 +293,7 @@ final class OrderGate implements ApplyGate {
                 .write(
                         held,
                         subject.podUid(),
-                        new StateCustody.NewState(
+                        new StateStore.NewState(
                                 state,
                                 head.get().lineage(),
                                 head.get().serial(),

@@ -8,7 +8,7 @@ import dev.holdpoint.api.OutcomeStatus;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.app.port.Unavailable;
 import dev.holdpoint.app.reconcile.Changes;
-import dev.holdpoint.app.reconcile.Reporter;
+import dev.holdpoint.app.reconcile.StatusWriter;
 import dev.holdpoint.core.apply.ApplyOutcome;
 import dev.holdpoint.core.flow.Actor;
 import dev.holdpoint.core.text.Excerpt;
@@ -29,9 +29,9 @@ final class OutcomeReporter {
     private static final int MAX_ADDRESS = 512;
 
     private final Changes changes;
-    private final Reporter reporter;
+    private final StatusWriter reporter;
 
-    OutcomeReporter(Changes changes, Reporter reporter) {
+    OutcomeReporter(Changes changes, StatusWriter reporter) {
         this.changes = changes;
         this.reporter = reporter;
     }

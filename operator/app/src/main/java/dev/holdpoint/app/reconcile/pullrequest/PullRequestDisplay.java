@@ -5,9 +5,9 @@ import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.PlanStatus;
 import dev.holdpoint.app.derive.RoundDerivation;
 import dev.holdpoint.app.port.Forge;
+import dev.holdpoint.app.reconcile.BoundedCache;
 import dev.holdpoint.app.reconcile.Phases;
-import dev.holdpoint.app.reconcile.Remembered;
-import dev.holdpoint.app.reconcile.scene.Scene;
+import dev.holdpoint.app.reconcile.scene.ChangeContext;
 import dev.holdpoint.app.review.PullRequestText;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -17,14 +17,14 @@ import java.util.Optional;
 /** Shows a change's status on its pull request: the comment, the label and the commit status. Writes only what differs. */
 final class PullRequestDisplay {
     /** By UID, the commit status that was set last. After a restart it is set once more, which is harmless. */
-    private final Remembered<List<Object>> statuses = new Remembered<>();
+    private final BoundedCache<List<Object>> statuses = new BoundedCache<>();
 
     /**
      * Returns the id of the comment.
      *
      * @param note a sentence for the comment; may be empty
      */
-    long show(Scene scene, Forge forge, Forge.PullRequest pull, String note) {
+    long show(ChangeContext scene, Forge forge, Forge.PullRequest pull, String note) {
         PullRequestText text = new PullRequestText(scene.change());
         long comment = comment(scene, forge, pull.number(), text, note);
         forge.setLabel(pull, label(scene.change().getStatus()));
@@ -40,7 +40,7 @@ final class PullRequestDisplay {
     }
 
     /** Anyone who can write to the repository can edit our comment, so it is compared with the forge's copy each time. */
-    private static long comment(Scene scene, Forge forge, long number, PullRequestText text, String note) {
+    private static long comment(ChangeContext scene, Forge forge, long number, PullRequestText text, String note) {
         ChangeStatus status = scene.change().getStatus();
         Optional<Forge.Comment> existing = Optional.ofNullable(status.pullRequest.comment)
                 .flatMap(id -> forge.comment(number, Optional.of(id), text.marker()))

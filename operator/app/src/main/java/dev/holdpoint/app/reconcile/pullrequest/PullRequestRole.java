@@ -12,15 +12,15 @@ import dev.holdpoint.app.port.PushResult;
 import dev.holdpoint.app.port.RefMove;
 import dev.holdpoint.app.port.Stalled;
 import dev.holdpoint.app.reconcile.Alarms;
-import dev.holdpoint.app.reconcile.Cadence;
 import dev.holdpoint.app.reconcile.Phases;
 import dev.holdpoint.app.reconcile.Ports;
+import dev.holdpoint.app.reconcile.RequeueIntervals;
 import dev.holdpoint.app.reconcile.Role;
-import dev.holdpoint.app.reconcile.RoleParts;
+import dev.holdpoint.app.reconcile.RoleDependencies;
+import dev.holdpoint.app.reconcile.scene.ChangeContext;
+import dev.holdpoint.app.reconcile.scene.ChangeContextLoader;
 import dev.holdpoint.app.reconcile.scene.OnBase;
 import dev.holdpoint.app.reconcile.scene.PlaceholderCommit;
-import dev.holdpoint.app.reconcile.scene.Scene;
-import dev.holdpoint.app.reconcile.scene.Scenery;
 import dev.holdpoint.app.reconcile.watch.ForgePoller;
 import dev.holdpoint.app.review.PullRequestText;
 import dev.holdpoint.core.approval.SshSigner;
@@ -49,7 +49,7 @@ public final class PullRequestRole implements Role {
     private final Alarms alarms;
 
     /** @param ports with the settings as the controller reads them */
-    public PullRequestRole(RoleParts parts, Ports ports, SshSigner operator, ForgePoller poller) {
+    public PullRequestRole(RoleDependencies parts, Ports ports, SshSigner operator, ForgePoller poller) {
         this.ports = ports;
         this.forges = parts.forges();
         this.operator = operator;
@@ -68,7 +68,7 @@ public final class PullRequestRole implements Role {
     public Duration pass(InfrastructureChange change) {
         ChangeStatus status = change.getStatus();
         if (status == null || status.phase == null) {
-            return Cadence.IDLE;
+            return RequeueIntervals.IDLE;
         }
         Optional<PullRequestStatus> known =
                 Optional.ofNullable(status.pullRequest).filter(pull -> pull.number != null);
@@ -79,11 +79,11 @@ public final class PullRequestRole implements Role {
                                 .isEmpty())) {
             poller.forget(change);
             writer.write(change, PullRequestRole::resolved);
-            return ended ? Cadence.OVER : Cadence.IDLE;
+            return ended ? RequeueIntervals.OVER : RequeueIntervals.IDLE;
         }
-        if (!(new Scenery(ports).of(change) instanceof Scenery.Found.Set(var scene))
+        if (!(new ChangeContextLoader(ports).of(change) instanceof ChangeContextLoader.Found.Set(var scene))
                 || !scene.settings().hasForge()) {
-            return Cadence.IDLE;
+            return RequeueIntervals.IDLE;
         }
         Forge forge = forges.of(scene.settings().repository());
         if (known.isEmpty()) {
@@ -103,19 +103,19 @@ public final class PullRequestRole implements Role {
                 .isPresent();
     }
 
-    private Duration open(Scene scene, Forge forge) {
+    private Duration open(ChangeContext scene, Forge forge) {
         ChangeStatus status = scene.change().getStatus();
         boolean refused = status.phase == Phase.Refused;
         if (status.phase == Phase.Pending
                 || (refused
                         && status.findings != null
                         && status.findings.stream().anyMatch(it -> NOT_A_REQUESTER.contains(it.rule)))) {
-            return Cadence.IDLE;
+            return RequeueIntervals.IDLE;
         }
         if (scene.refs().at(scene.branchRef()).isEmpty()) {
             return refused && moveBranch(scene, PlaceholderCommit.write(scene, operator))
-                    ? Cadence.AT_ONCE
-                    : Cadence.QUEUED;
+                    ? RequeueIntervals.AT_ONCE
+                    : RequeueIntervals.QUEUED;
         }
         PullRequestText text = new PullRequestText(scene.change());
         Forge.PullRequest pull = forge.open(
@@ -126,7 +126,7 @@ public final class PullRequestRole implements Role {
         if (!pull.own() || !pull.body().startsWith(text.marker().strip())) {
             // Somebody else opened it from our branch, or it belongs to a deleted change of the same name.
             forge.close(pull.number());
-            return Cadence.AGAIN;
+            return RequeueIntervals.AGAIN;
         }
         writer.write(scene.change(), it -> {
             resolved(it);
@@ -134,10 +134,10 @@ public final class PullRequestRole implements Role {
             it.url = pull.url();
             it.state = PullRequestState.Open;
         });
-        return Cadence.AT_ONCE;
+        return RequeueIntervals.AT_ONCE;
     }
 
-    private Duration update(Scene scene, Forge forge, Optional<Forge.PullRequest> found) {
+    private Duration update(ChangeContext scene, Forge forge, Optional<Forge.PullRequest> found) {
         Optional<Forge.PullRequest> open = found.filter(pull -> pull.state() == PullRequestState.Open);
         if (open.isEmpty()) {
             String reason = found.flatMap(pull -> mergedByHand(scene, pull)).orElse("the pull request was closed");
@@ -150,7 +150,7 @@ public final class PullRequestRole implements Role {
                 resolved(it);
                 it.withdrawal = it.withdrawal != null || goesOn ? it.withdrawal : reason;
             });
-            return Cadence.IDLE;
+            return RequeueIntervals.IDLE;
         }
         long comment = display.show(scene, forge, open.get(), "");
         Optional<Integer> requested =
@@ -160,11 +160,11 @@ public final class PullRequestRole implements Role {
             it.comment = comment;
             requested.ifPresent(round -> it.reviewersRound = round);
         });
-        return Cadence.IDLE;
+        return RequeueIntervals.IDLE;
     }
 
     /** Raises the alarm, and returns the reason to withdraw, if the pull request was merged while its plan was not applied. */
-    private Optional<String> mergedByHand(Scene scene, Forge.PullRequest pull) {
+    private Optional<String> mergedByHand(ChangeContext scene, Forge.PullRequest pull) {
         if (pull.state() != PullRequestState.Merged) {
             return Optional.empty();
         }
@@ -190,7 +190,7 @@ public final class PullRequestRole implements Role {
         return Optional.of(reason);
     }
 
-    private Duration finish(Scene scene, Forge forge, Optional<Forge.PullRequest> found) {
+    private Duration finish(ChangeContext scene, Forge forge, Optional<Forge.PullRequest> found) {
         if (found.isEmpty()) {
             return finished(scene, PullRequestState.Closed, Optional.empty());
         }
@@ -210,11 +210,11 @@ public final class PullRequestRole implements Role {
                     .filter(head -> !head.equals(edits))
                     .isPresent()) {
                 display.show(scene, forge, pull, "");
-                return moveBranch(scene, edits) ? Cadence.AT_ONCE : Cadence.AGAIN;
+                return moveBranch(scene, edits) ? RequeueIntervals.AT_ONCE : RequeueIntervals.AGAIN;
             }
             long comment = display.show(scene, forge, pull, "");
             if (merge.isEmpty()) {
-                return Cadence.IDLE;
+                return RequeueIntervals.IDLE;
             }
             Optional<String> refusal = forge.markMerged(pull.number(), merge.get());
             if (refusal.isEmpty()) {
@@ -227,18 +227,18 @@ public final class PullRequestRole implements Role {
         return finished(scene, PullRequestState.Closed, Optional.of(comment));
     }
 
-    private Duration finished(Scene scene, PullRequestState state, Optional<Long> comment) {
+    private Duration finished(ChangeContext scene, PullRequestState state, Optional<Long> comment) {
         poller.forget(scene.change());
         writer.write(scene.change(), it -> {
             resolved(it);
             it.state = state;
             comment.ifPresent(id -> it.comment = id);
         });
-        return Cadence.OVER;
+        return RequeueIntervals.OVER;
     }
 
     /** Returns false if somebody else moved the branch first. */
-    private static boolean moveBranch(Scene scene, String commit) {
+    private static boolean moveBranch(ChangeContext scene, String commit) {
         RefMove move = new RefMove(scene.branchRef(), scene.refs().at(scene.branchRef()), Optional.of(commit));
         return switch (scene.repository().push(List.of(move))) {
             case PushResult.Done done -> true;

@@ -3,7 +3,7 @@ package dev.holdpoint.app.reconcile.pullrequest;
 import dev.holdpoint.api.ChangeStatus;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.app.port.Forge;
-import dev.holdpoint.app.reconcile.scene.Scene;
+import dev.holdpoint.app.reconcile.scene.ChangeContext;
 import dev.holdpoint.core.approval.ForgeAccount;
 import dev.holdpoint.core.approval.ForgeReview;
 import dev.holdpoint.core.approval.Person;
@@ -22,7 +22,7 @@ final class ReviewerRequests {
     private ReviewerRequests() {}
 
     /** Returns the round if reviews were requested for it now. */
-    static Optional<Integer> request(Scene scene, Forge forge, long number) {
+    static Optional<Integer> request(ChangeContext scene, Forge forge, long number) {
         ChangeStatus status = scene.change().getStatus();
         if (status.phase != Phase.AwaitingApproval || status.round.equals(status.pullRequest.reviewersRound)) {
             return Optional.empty();

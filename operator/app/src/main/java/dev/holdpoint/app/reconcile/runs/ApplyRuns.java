@@ -3,12 +3,12 @@ package dev.holdpoint.app.reconcile.runs;
 import dev.holdpoint.api.LockStatus;
 import dev.holdpoint.app.port.RunKind;
 import dev.holdpoint.app.port.Runs;
-import dev.holdpoint.app.reconcile.scene.Scene;
+import dev.holdpoint.app.reconcile.scene.ChangeContext;
 import dev.holdpoint.app.reconcile.scene.StateView;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.flow.ApplyRun;
 import dev.holdpoint.core.flow.ApplyRun.Gone.Claim;
-import dev.holdpoint.core.flow.Stage;
+import dev.holdpoint.core.flow.FlowPhase;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -44,7 +44,7 @@ public final class ApplyRuns {
     }
 
     /** How the apply of this round stands. */
-    public ApplyRun of(Scene scene, Stage stage, int round) {
+    public ApplyRun of(ChangeContext scene, FlowPhase stage, int round) {
         StackTimes times = StackTimes.of(scene.settings().stack().getSpec());
         Optional<Runs.Sight> sight = runs.find(RunKind.APPLY, RunRoles.OPERATOR, scene.uid(), round);
         Optional<LockStatus> lock = lock(scene);
@@ -75,7 +75,7 @@ public final class ApplyRuns {
      * @param vanished whether the ledger names a pod for it and its Job, which stays until the change has ended, is not there:
      *     this cluster was put back to a time before
      */
-    private static Claim claim(Scene scene, Optional<LockStatus> lock, Optional<Long> order, boolean vanished) {
+    private static Claim claim(ChangeContext scene, Optional<LockStatus> lock, Optional<Long> order, boolean vanished) {
         if (lock.isPresent()) {
             return Claim.HELD;
         }
@@ -86,9 +86,9 @@ public final class ApplyRuns {
         return vanished ? Claim.FORGOTTEN : Claim.NONE;
     }
 
-    private ApplyRun withoutPod(Optional<Runs.Sight> sight, Stage stage, Claim claim, StackTimes times) {
+    private ApplyRun withoutPod(Optional<Runs.Sight> sight, FlowPhase stage, Claim claim, StackTimes times) {
         if (sight.isEmpty()) {
-            return stage == Stage.APPLYING ? new ApplyRun.Gone("", claim) : new ApplyRun.NotStarted();
+            return stage == FlowPhase.APPLYING ? new ApplyRun.Gone("", claim) : new ApplyRun.NotStarted();
         }
         if (sight.get().ended().isPresent()) {
             return new ApplyRun.Gone("", claim);
@@ -127,13 +127,13 @@ public final class ApplyRuns {
     }
 
     /** The stack's lock, if it is held for this change. */
-    private static Optional<LockStatus> lock(Scene scene) {
+    private static Optional<LockStatus> lock(ChangeContext scene) {
         String name = scene.change().getMetadata().getNamespace() + "/"
                 + scene.change().getMetadata().getName();
         return new StateView(scene.state()).lock().filter(l -> name.equals(l.change));
     }
 
-    private static Sha256 planDigest(Scene scene) {
+    private static Sha256 planDigest(ChangeContext scene) {
         return Sha256.parse(scene.change().getStatus().plan.digest);
     }
 }

@@ -6,11 +6,11 @@ import dev.holdpoint.app.derive.StackEngine;
 import dev.holdpoint.app.derive.StackLock;
 import dev.holdpoint.app.derive.StackVariables;
 import dev.holdpoint.app.port.PlanBundle;
-import dev.holdpoint.app.port.RunDesk.Assignment;
+import dev.holdpoint.app.port.RunApi.Assignment;
 import dev.holdpoint.app.port.RunKind;
 import dev.holdpoint.app.port.SecretValues;
 import dev.holdpoint.app.reconcile.scene.ChangeBranch;
-import dev.holdpoint.app.reconcile.scene.Scene;
+import dev.holdpoint.app.reconcile.scene.ChangeContext;
 import dev.holdpoint.core.change.Tree;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -21,25 +21,26 @@ public final class Assignments {
     private Assignments() {}
 
     /** A plan run sees the tree and the state, and starts from the dependency lock that the stack's settings stand for. */
-    public static Assignment plan(Scene scene, ChangeBranch.Standing standing, Optional<byte[]> state) {
+    public static Assignment plan(ChangeContext scene, ChangeBranch.Standing standing, Optional<byte[]> state) {
         String lock =
                 StackLock.of(scene.stack(), scene.settings().stack().getSpec()).text();
         return withTree(scene, standing, RunKind.PLAN, new Product(lock, state, Optional.empty()));
     }
 
     /** A render run sees the plan file alone, without the files and secrets that are stored with it. */
-    public static Assignment render(Scene scene, byte[] plan, String lock) {
+    public static Assignment render(ChangeContext scene, byte[] plan, String lock) {
         byte[] planFile = PlanBundle.read(plan).map(PlanBundle::planFile).orElse(plan);
         return of(scene, Map.of(), "", new Product(lock, Optional.empty(), Optional.of(planFile)));
     }
 
     /** An apply run sees the same tree in the same place, since the plan may read files of it. */
     public static Assignment apply(
-            Scene scene, ChangeBranch.Standing standing, byte[] plan, String lock, Optional<byte[]> state) {
+            ChangeContext scene, ChangeBranch.Standing standing, byte[] plan, String lock, Optional<byte[]> state) {
         return withTree(scene, standing, RunKind.APPLY, new Product(lock, state, Optional.of(plan)));
     }
 
-    private static Assignment withTree(Scene scene, ChangeBranch.Standing standing, RunKind kind, Product product) {
+    private static Assignment withTree(
+            ChangeContext scene, ChangeBranch.Standing standing, RunKind kind, Product product) {
         StackSpec stack = scene.settings().stack().getSpec();
         Tree tree = StackVariables.tree(standing.tree(), stack);
         return of(scene, files(tree), tree.digest().hex(), product)
@@ -55,7 +56,7 @@ public final class Assignments {
         return files;
     }
 
-    private static Assignment of(Scene scene, Map<String, byte[]> files, String manifest, Product product) {
+    private static Assignment of(ChangeContext scene, Map<String, byte[]> files, String manifest, Product product) {
         StackSpec stack = scene.settings().stack().getSpec();
         StackEngine engine = StackEngine.of(stack);
         StackTimes times = StackTimes.of(stack);

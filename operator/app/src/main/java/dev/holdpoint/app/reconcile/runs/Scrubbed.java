@@ -1,7 +1,7 @@
 package dev.holdpoint.app.reconcile.runs;
 
-import dev.holdpoint.app.port.RunDesk.Delivery;
-import dev.holdpoint.app.port.RunDesk.Diagnostic;
+import dev.holdpoint.app.port.RunApi.Delivery;
+import dev.holdpoint.app.port.RunApi.Diagnostic;
 import dev.holdpoint.core.apply.ApplyOutcome;
 import java.util.List;
 import java.util.function.UnaryOperator;

@@ -21,7 +21,7 @@ final class BaseTrees {
     private record Key(String stack, String settings, String commit) {}
 
     /** The tree as it was read before, or is read now. One that cannot be read is tried anew each time. */
-    StackInputs of(Scene scene, String commit, Supplier<StackInputs> read) {
+    StackInputs of(ChangeContext scene, String commit, Supplier<StackInputs> read) {
         if (scene.settings().stack().getSpec().modules != null) {
             // Whether a branch still holds the commits of shared modules is looked at each time.
             return read.get();

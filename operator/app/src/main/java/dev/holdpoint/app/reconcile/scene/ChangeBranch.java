@@ -7,12 +7,12 @@ import dev.holdpoint.app.port.Stalled;
 import dev.holdpoint.app.reconcile.CommitSignatures;
 import dev.holdpoint.app.reconcile.Ports;
 import dev.holdpoint.app.scan.StaticScan;
-import dev.holdpoint.core.approval.SignedRule;
+import dev.holdpoint.core.approval.SignedAutoApprovalRule;
 import dev.holdpoint.core.change.EditFinding;
 import dev.holdpoint.core.change.RepoPath;
 import dev.holdpoint.core.change.Tree;
 import dev.holdpoint.core.flow.Objection;
-import dev.holdpoint.core.flow.Source;
+import dev.holdpoint.core.flow.SourceStatus;
 import dev.holdpoint.core.scan.ScanFinding;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -41,9 +41,9 @@ public final class ChangeBranch {
     }
 
     /** What was found: how it stands, and the commit when it stands. */
-    public record Found(Source source, Optional<Standing> standing) {
+    public record Found(SourceStatus source, Optional<Standing> standing) {
         /** Where there is no branch to work with. */
-        public static Found only(Source source) {
+        public static Found only(SourceStatus source) {
             return new Found(source, Optional.empty());
         }
     }
@@ -79,7 +79,7 @@ public final class ChangeBranch {
         }
 
         /** The remarks of the review: on other stacks, and on the roster. */
-        public List<String> remarks(Scene scene, InfrastructurePlan plan) {
+        public List<String> remarks(ChangeContext scene, InfrastructurePlan plan) {
             List<String> remarks = new ArrayList<>(shared.remarks(scene, plan));
             if (!remarks.isEmpty() && !scene.standing(plan).isEmpty()) {
                 remarks.add(
@@ -90,35 +90,35 @@ public final class ChangeBranch {
         }
 
         /** The auto-approval rules that may cover the plan. A rule judges the plan alone, so none covers effects outside it. */
-        public List<SignedRule> rules(Scene scene, InfrastructurePlan plan) {
-            List<SignedRule> rules = scene.standing(plan);
+        public List<SignedAutoApprovalRule> rules(ChangeContext scene, InfrastructurePlan plan) {
+            List<SignedAutoApprovalRule> rules = scene.standing(plan);
             return rules.isEmpty() || shared.remarks(scene, plan).isEmpty() ? rules : List.of();
         }
     }
 
     /** What a new branch would hold, on the base branch as it is now. */
-    public EditsOfChange.Building fresh(Scene scene) {
+    public EditsOfChange.Building fresh(ChangeContext scene) {
         return edits.build(scene, baseHead(scene));
     }
 
     /** How the branch of the change stands, as it is now. */
-    public Found of(Scene scene) {
+    public Found of(ChangeContext scene) {
         List<Objection> refused = RequesterChecks.mayAsk(scene);
         if (!refused.isEmpty()) {
-            return Found.only(new Source.Refused(refused));
+            return Found.only(new SourceStatus.Refused(refused));
         }
         Optional<String> head =
                 scene.refs().at(scene.branchRef()).filter(commit -> !PlaceholderCommit.is(scene, commit));
         return head.isEmpty() ? unbuilt(scene) : built(scene, head.get());
     }
 
-    private Found unbuilt(Scene scene) {
+    private Found unbuilt(ChangeContext scene) {
         List<Objection> findings = against(scene, fresh(scene));
-        return Found.only(findings.isEmpty() ? new Source.Unbuilt() : new Source.Refused(findings));
+        return Found.only(findings.isEmpty() ? new SourceStatus.Unbuilt() : new SourceStatus.Refused(findings));
     }
 
     /** Why what was built may not become a branch; empty when it may. */
-    public List<Objection> against(Scene scene, EditsOfChange.Building building) {
+    public List<Objection> against(ChangeContext scene, EditsOfChange.Building building) {
         return switch (building) {
             case EditsOfChange.Building.Refused refused -> objections(refused.findings());
             case EditsOfChange.Building.Ready ready ->
@@ -131,7 +131,7 @@ public final class ChangeBranch {
         };
     }
 
-    private Found built(Scene scene, String head) {
+    private Found built(ChangeContext scene, String head) {
         for (String commit : candidates(scene, head)) {
             Optional<String> base = CommitText.parents(scene.repository().commit(commit)).stream()
                     .findFirst();
@@ -140,7 +140,7 @@ public final class ChangeBranch {
             }
             switch (edits.build(scene, base.get())) {
                 case EditsOfChange.Building.Refused refused -> {
-                    return Found.only(new Source.Refused(objections(refused.findings())));
+                    return Found.only(new SourceStatus.Refused(objections(refused.findings())));
                 }
                 case EditsOfChange.Building.Ready ready -> {
                     if (holds(scene, commit, ready)) {
@@ -149,13 +149,13 @@ public final class ChangeBranch {
                 }
             }
         }
-        return Found.only(new Source.Moved(
+        return Found.only(new SourceStatus.Moved(
                 isRewritten(scene)
                         ? "the base branch was rewritten and no longer holds the commit that this change was made on"
                         : MOVED + scene.branchRef() + ", or the edits are other ones now"));
     }
 
-    private static boolean isRewritten(Scene scene) {
+    private static boolean isRewritten(ChangeContext scene) {
         return Optional.ofNullable(scene.change().getStatus())
                 .map(status -> status.branch)
                 .map(branch -> branch.base)
@@ -164,7 +164,7 @@ public final class ChangeBranch {
     }
 
     /** The commit is what is built from the change again, byte for byte but for the operator's signature on it. */
-    private boolean holds(Scene scene, String commit, EditsOfChange.Building.Ready ready) {
+    private boolean holds(ChangeContext scene, String commit, EditsOfChange.Building.Ready ready) {
         byte[] raw = scene.repository().commit(commit);
         byte[] again = scene.repository().commit(scene.repository().write(ready.draft()));
         return Arrays.equals(CommitText.withoutSignature(raw), again)
@@ -173,21 +173,22 @@ public final class ChangeBranch {
 
     private record Commits(String change, String base, String head) {}
 
-    private Found standing(Scene scene, EditsOfChange.Building.Ready ready, Commits commits) {
+    private Found standing(ChangeContext scene, EditsOfChange.Building.Ready ready, Commits commits) {
         ChangeDiff diff = diff(scene, commits.base(), commits.change());
         if (inputsMoved(scene, diff)) {
-            return Found.only(new Source.Moved("the base branch changed files of the stack since the change was made"));
+            return Found.only(
+                    new SourceStatus.Moved("the base branch changed files of the stack since the change was made"));
         }
         List<Objection> findings = new ArrayList<>(judge(scene, diff));
         findings.addAll(RequesterChecks.strangers(scene, ready.emails()));
         if (!findings.isEmpty()) {
-            return Found.only(new Source.Refused(findings));
+            return Found.only(new SourceStatus.Refused(findings));
         }
         return switch (diff.after().tree()) {
-            case Tree.Reading.Refused refused -> Found.only(new Source.Refused(objections(refused.findings())));
+            case Tree.Reading.Refused refused -> Found.only(new SourceStatus.Refused(objections(refused.findings())));
             case Tree.Reading.Sound sound ->
                 new Found(
-                        new Source.Built(commits.change()),
+                        new SourceStatus.Built(commits.change()),
                         Optional.of(new Standing(
                                 commits.change(),
                                 commits.base(),
@@ -201,7 +202,7 @@ public final class ChangeBranch {
     }
 
     /** The change commit is the head itself, or the parent of the preview commit on top of it. */
-    private static List<String> candidates(Scene scene, String head) {
+    private static List<String> candidates(ChangeContext scene, String head) {
         List<String> all = new ArrayList<>(List.of(head));
         all.addAll(CommitText.parents(scene.repository().commit(head)).stream()
                 .limit(1)
@@ -210,7 +211,7 @@ public final class ChangeBranch {
     }
 
     /** Whether the base branch has since changed an input of the stack, which outdates the plan, or an edited file, which would not merge. */
-    private boolean inputsMoved(Scene scene, ChangeDiff diff) {
+    private boolean inputsMoved(ChangeContext scene, ChangeDiff diff) {
         String now = baseHead(scene);
         if (now.equals(diff.base())) {
             return false;
@@ -227,7 +228,7 @@ public final class ChangeBranch {
     }
 
     /** Why a change is refused before any of its code runs. */
-    private List<Objection> judge(Scene scene, ChangeDiff diff) {
+    private List<Objection> judge(ChangeContext scene, ChangeDiff diff) {
         List<Objection> findings = new ArrayList<>(others.objections(scene, diff, baseHead(scene)));
         findings.addAll(
                 switch (diff.after().tree()) {
@@ -237,7 +238,7 @@ public final class ChangeBranch {
         return findings;
     }
 
-    private List<Objection> scan(Scene scene, ChangeDiff diff, Tree tree) {
+    private List<Objection> scan(ChangeContext scene, ChangeDiff diff, Tree tree) {
         StackSpec stack = scene.settings().stack().getSpec();
         List<ScanFinding> refused = ports.rounds().scan(tree, stack);
         return (refused.isEmpty() ? StaticScan.secretChanges(diff.baseTree(), Optional.of(tree), stack) : refused)
@@ -246,7 +247,7 @@ public final class ChangeBranch {
                         .toList();
     }
 
-    private ChangeDiff diff(Scene scene, String base, String commit) {
+    private ChangeDiff diff(ChangeContext scene, String base, String commit) {
         StackSpec stack = scene.settings().stack().getSpec();
         return new ChangeDiff(
                 base,
@@ -256,7 +257,7 @@ public final class ChangeBranch {
                 ChangeDiff.inputs(scene, stack, commit));
     }
 
-    private static String baseHead(Scene scene) {
+    private static String baseHead(ChangeContext scene) {
         return scene.refs()
                 .at(scene.baseRef())
                 .orElseThrow(() -> new Stalled("the repository "

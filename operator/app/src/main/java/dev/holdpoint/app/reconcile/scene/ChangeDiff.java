@@ -29,7 +29,7 @@ record ChangeDiff(String base, String commit, List<String> edited, StackInputs b
     }
 
     /** A stack's inputs at a commit, with the modules of other repositories that it lists. */
-    static StackInputs inputs(Scene scene, StackSpec stack, String commit) {
+    static StackInputs inputs(ChangeContext scene, StackSpec stack, String commit) {
         StackInputs own = StaticScan.inputs(path -> scene.repository().tree(commit, path), stack);
         return files(own)
                 .map(tree -> new StackInputs(

@@ -9,7 +9,7 @@ import dev.holdpoint.app.port.StateHead;
 import dev.holdpoint.app.reconcile.Ports;
 import dev.holdpoint.core.flow.Objection;
 import dev.holdpoint.core.plan.Address;
-import dev.holdpoint.core.plan.Thing;
+import dev.holdpoint.core.plan.ResourceIdentity;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -35,8 +35,8 @@ public final class HeldElsewhere {
      *
      * @throws Stalled when another stack's state cannot be read, since it may contain the resource
      */
-    public List<Objection> of(Scene scene, Preview preview) {
-        Map<String, Thing> imported = preview.derived().imported();
+    public List<Objection> of(ChangeContext scene, Preview preview) {
+        Map<String, ResourceIdentity> imported = preview.derived().imported();
         if (imported.isEmpty()) {
             return List.of();
         }
@@ -50,13 +50,13 @@ public final class HeldElsewhere {
     }
 
     /** @param lineage of the uploaded state; empty for {@code import} blocks */
-    private Stream<Objection> in(StackState other, Map<String, Thing> imported, Optional<String> lineage) {
+    private Stream<Objection> in(StackState other, Map<String, ResourceIdentity> imported, Optional<String> lineage) {
         Optional<StateVersion> version = new StateView(other).current();
         if (version.isEmpty()) {
             return Stream.empty();
         }
         String stack = other.getSpec().stack;
-        Map<String, Thing> theirs = ports.rounds()
+        Map<String, ResourceIdentity> theirs = ports.rounds()
                 .things(ports.custody().bytes(version.get()))
                 .orElseThrow(
                         () -> new Stalled(

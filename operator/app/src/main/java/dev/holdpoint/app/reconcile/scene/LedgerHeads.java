@@ -4,7 +4,7 @@ import dev.holdpoint.api.InfrastructureStack;
 import dev.holdpoint.api.StackState;
 import dev.holdpoint.app.port.LedgerReader;
 import dev.holdpoint.app.port.Stalled;
-import dev.holdpoint.app.port.StateCustody;
+import dev.holdpoint.app.port.StateStore;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.record.History;
 import java.util.List;
@@ -28,7 +28,7 @@ public final class LedgerHeads {
     }
 
     /** What each of some stacks, all of one repository, has seen last, by stack; without those that have seen nothing. */
-    public static SortedMap<String, Sha256> of(StateCustody custody, List<InfrastructureStack> stacks) {
+    public static SortedMap<String, Sha256> of(StateStore custody, List<InfrastructureStack> stacks) {
         SortedMap<String, Sha256> seen = new TreeMap<>();
         for (InfrastructureStack stack : stacks) {
             String name = stack.getMetadata().getName();

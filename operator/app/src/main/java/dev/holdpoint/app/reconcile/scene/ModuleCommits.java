@@ -18,7 +18,7 @@ final class ModuleCommits {
     private ModuleCommits() {}
 
     /** @throws Stalled when no branch holds the commit: a role that starts tomorrow would not find it */
-    static List<TreeEntry> files(Scene scene, ModuleSpec module) {
+    static List<TreeEntry> files(ChangeContext scene, ModuleSpec module) {
         Repository repository = scene.repository();
         Set<String> heads = Stream.concat(Stream.of(scene.baseRef()), scene.refs().below(Repository.MODULES).stream())
                 .flatMap(ref -> scene.refs().at(ref).stream())

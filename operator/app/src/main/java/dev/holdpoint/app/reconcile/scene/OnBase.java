@@ -17,17 +17,17 @@ public final class OnBase {
     private OnBase() {}
 
     /** @param changeCommit that is in no fetched history is on no branch */
-    public static boolean holds(Scene scene, String changeCommit) {
+    public static boolean holds(ChangeContext scene, String changeCommit) {
         return since(scene, changeCommit, false).isPresent();
     }
 
     /** Where they reached it: of the base branch's own line of commits the first that holds them; empty when none does. */
-    public static Optional<String> since(Scene scene, String changeCommit) {
+    public static Optional<String> since(ChangeContext scene, String changeCommit) {
         return since(scene, changeCommit, true);
     }
 
     /** The commits with edits that were approved in this round, in the ledger's words. */
-    public static Stream<String> approved(Scene scene, int round) {
+    public static Stream<String> approved(ChangeContext scene, int round) {
         return scene.history().proven().stream()
                 .map(Proven::fact)
                 .filter(PlanApproved.class::isInstance)
@@ -38,7 +38,7 @@ public final class OnBase {
     }
 
     /** Where the edits of a change reached the base branch, in the ledger's words. */
-    public static Optional<String> mergedAs(Scene scene) {
+    public static Optional<String> mergedAs(ChangeContext scene) {
         return scene.history().proven().stream()
                 .map(Proven::fact)
                 .filter(ChangeEnded.class::isInstance)
@@ -48,7 +48,7 @@ public final class OnBase {
                 .flatMap(ChangeEnded::mergeCommit);
     }
 
-    private static Optional<String> since(Scene scene, String changeCommit, boolean toTheFirst) {
+    private static Optional<String> since(ChangeContext scene, String changeCommit, boolean toTheFirst) {
         Repository repository = scene.repository();
         Optional<String> head = scene.refs().at(scene.baseRef());
         Predicate<String> holds =

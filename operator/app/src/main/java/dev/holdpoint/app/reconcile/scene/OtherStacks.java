@@ -2,7 +2,7 @@ package dev.holdpoint.app.reconcile.scene;
 
 import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.app.port.SettingsSource;
-import dev.holdpoint.app.reconcile.Remembered;
+import dev.holdpoint.app.reconcile.BoundedCache;
 import dev.holdpoint.app.scan.StaticScan;
 import dev.holdpoint.app.settings.RecordedStack;
 import dev.holdpoint.core.change.EditRules;
@@ -20,22 +20,22 @@ import java.util.Set;
 /** Finds the other stacks of a repository that a change's edits affect. Stacks come from the ledger, so only signed versions count. */
 final class OtherStacks {
     private final SettingsSource settings;
-    private final Remembered<InputPaths> used = new Remembered<>();
-    private final Remembered<List<Objection>> secretChanges = new Remembered<>();
+    private final BoundedCache<InputPaths> used = new BoundedCache<>();
+    private final BoundedCache<List<Objection>> secretChanges = new BoundedCache<>();
 
     OtherStacks(SettingsSource settings) {
         this.settings = settings;
     }
 
     /** Those of the edited files that a stack uses at a commit. */
-    List<String> usedBy(Scene scene, RecordedStack stack, String commit, Collection<String> edited) {
+    List<String> usedBy(ChangeContext scene, RecordedStack stack, String commit, Collection<String> edited) {
         if (edited.isEmpty()) {
             return List.of();
         }
         return edited.stream().filter(paths(scene, stack, commit)::contains).toList();
     }
 
-    private InputPaths paths(Scene scene, RecordedStack stack, String commit) {
+    private InputPaths paths(ChangeContext scene, RecordedStack stack, String commit) {
         String key = key(stack, commit);
         InputPaths paths = used.get(key)
                 .orElseGet(() -> StaticScan.inputs(path -> scene.repository().tree(commit, path), stack.spec())
@@ -48,7 +48,7 @@ final class OtherStacks {
      * Whether the base branch has outdated what was found on the change's base: another stack began to use an edited file, or a stack
      * with secrets that uses one changed.
      */
-    boolean isOutdated(Scene scene, ChangeDiff diff, String baseHead, Set<String> touched) {
+    boolean isOutdated(ChangeContext scene, ChangeDiff diff, String baseHead, Set<String> touched) {
         return RecordedStack.besides(scene.stack(), scene.history().proven()).stream()
                 .anyMatch(other -> {
                     List<String> now = usedBy(scene, other, baseHead, diff.edited());
@@ -61,7 +61,7 @@ final class OtherStacks {
     }
 
     /** Why the edits are not allowed, judged by today's stacks on today's base branch. Deleted stacks do not count. */
-    List<Objection> objections(Scene scene, ChangeDiff diff, String baseHead) {
+    List<Objection> objections(ChangeContext scene, ChangeDiff diff, String baseHead) {
         List<Objection> all = new ArrayList<>();
         for (RecordedStack other :
                 RecordedStack.besides(scene.stack(), scene.history().proven())) {
@@ -79,7 +79,7 @@ final class OtherStacks {
                 .isPresent();
     }
 
-    private List<Objection> objections(Scene scene, ChangeDiff diff, String baseHead, RecordedStack other) {
+    private List<Objection> objections(ChangeContext scene, ChangeDiff diff, String baseHead, RecordedStack other) {
         EditScope scope = IntakeEdits.scope(scene);
         String root = Objects.requireNonNullElse(other.spec().path, "");
         List<Objection> foreign = diff.edited().stream()
@@ -112,14 +112,14 @@ final class OtherStacks {
     }
 
     /** Once merged, an edit is part of the other stack's base, and its next plan runs it with its secrets. */
-    private List<Objection> secrets(Scene scene, ChangeDiff diff, RecordedStack other) {
+    private List<Objection> secrets(ChangeContext scene, ChangeDiff diff, RecordedStack other) {
         String key = key(other, diff.commit());
         List<Objection> found = secretChanges.get(key).orElseGet(() -> compare(scene, diff, other));
         secretChanges.put(key, found);
         return found;
     }
 
-    private static List<Objection> compare(Scene scene, ChangeDiff diff, RecordedStack other) {
+    private static List<Objection> compare(ChangeContext scene, ChangeDiff diff, RecordedStack other) {
         Optional<Tree> after = ChangeDiff.files(ChangeDiff.inputs(scene, other.spec(), diff.commit()));
         Optional<Tree> before = ChangeDiff.files(ChangeDiff.inputs(scene, other.spec(), diff.base()));
         return StaticScan.secretChanges(before, after, other.spec()).stream()

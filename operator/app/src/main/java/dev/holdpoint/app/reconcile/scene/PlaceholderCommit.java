@@ -19,7 +19,7 @@ public final class PlaceholderCommit {
     private PlaceholderCommit() {}
 
     /** Writes the commit to the local object database. */
-    public static String write(Scene scene, SshSigner operator) {
+    public static String write(ChangeContext scene, SshSigner operator) {
         String base = scene.refs()
                 .at(scene.baseRef())
                 .orElseThrow(() -> new Stalled("the repository has no branch " + scene.baseRef()
@@ -37,7 +37,7 @@ public final class PlaceholderCommit {
     }
 
     /** Whether this commit stands for "no branch". The requester's words in our other commits are quoted, so none matches. */
-    static boolean is(Scene scene, String commit) {
+    static boolean is(ChangeContext scene, String commit) {
         return new String(scene.repository().commit(commit), StandardCharsets.ISO_8859_1).contains(TRAILER);
     }
 }

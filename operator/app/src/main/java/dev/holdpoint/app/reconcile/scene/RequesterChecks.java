@@ -19,7 +19,7 @@ final class RequesterChecks {
     private RequesterChecks() {}
 
     /** Who may ask at all: listed for the stack, and answered for by somebody on the roster. */
-    static List<Objection> mayAsk(Scene scene) {
+    static List<Objection> mayAsk(ChangeContext scene) {
         ChangeSpec spec = scene.change().getSpec();
         List<Objection> findings = new ArrayList<>(StateImports.objections(scene));
         if (!OtherStacks.allows(scene.settings().stack().getSpec(), spec.requester)) {
@@ -47,7 +47,7 @@ final class RequesterChecks {
     }
 
     /** Nobody could be barred from voting for what an unknown author wrote, so such commits are refused. */
-    static List<Objection> strangers(Scene scene, Set<String> emails) {
+    static List<Objection> strangers(ChangeContext scene, Set<String> emails) {
         if (emails.size() >= MAX_AUTHORS) {
             return List.of(new Objection(
                     AUTHOR_UNKNOWN, "", "the pushed commits have more authors than can be looked up.", "Squash them."));

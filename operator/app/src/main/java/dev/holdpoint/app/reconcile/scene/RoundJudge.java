@@ -8,16 +8,16 @@ import dev.holdpoint.app.derive.VoteCount;
 import dev.holdpoint.app.port.Refs;
 import dev.holdpoint.app.port.Stalled;
 import dev.holdpoint.app.reconcile.CommitSignatures;
-import dev.holdpoint.core.approval.Cover;
+import dev.holdpoint.core.approval.ApprovalStatement;
+import dev.holdpoint.core.approval.AutoApproval;
 import dev.holdpoint.core.approval.Origin;
-import dev.holdpoint.core.approval.Poll;
 import dev.holdpoint.core.approval.Recorded;
 import dev.holdpoint.core.approval.ReviewVerifier;
 import dev.holdpoint.core.approval.RoundFacts;
 import dev.holdpoint.core.approval.SignedTag;
-import dev.holdpoint.core.approval.Template;
+import dev.holdpoint.core.approval.VoteContext;
 import dev.holdpoint.core.digest.Sha256;
-import dev.holdpoint.core.flow.Derived;
+import dev.holdpoint.core.flow.PreviewCheck;
 import dev.holdpoint.core.record.Fact;
 import dev.holdpoint.core.record.PlanApproved;
 import dev.holdpoint.core.record.ReviewWitnessed;
@@ -44,9 +44,10 @@ public final class RoundJudge {
     }
 
     /** Whether the branch shows the reviewers exactly what follows from the sources. */
-    public Derived compare(Scene scene, ChangeBranch.Standing standing, InfrastructurePlan plan, Preview preview) {
+    public PreviewCheck compare(
+            ChangeContext scene, ChangeBranch.Standing standing, InfrastructurePlan plan, Preview preview) {
         if (preview.derived().verdict() instanceof Verdict.Refused refused) {
-            return new Derived.Differs("the verdict refuses this plan ("
+            return new PreviewCheck.Differs("the verdict refuses this plan ("
                     + refused.findings().getFirst().rule() + "), and it was put before the reviewers all the same");
         }
         Optional<String> lock = StackLock.problem(
@@ -54,28 +55,28 @@ public final class RoundJudge {
                 scene.settings().stack().getSpec(),
                 Objects.requireNonNullElse(plan.getSpec().lockFile, ""));
         if (lock.isPresent()) {
-            return new Derived.Differs(lock.get());
+            return new PreviewCheck.Differs(lock.get());
         }
         byte[] raw = scene.repository().commit(standing.head());
         if (!CommitText.parents(raw).equals(List.of(standing.changeCommit()))) {
-            return new Derived.Differs("the branch's head is no preview of the change commit");
+            return new PreviewCheck.Differs("the branch's head is no preview of the change commit");
         }
         if (!signatures.good(raw, scene.settings().repository().getSpec().operatorKey)) {
-            return new Derived.Differs("the preview commit is not signed by the operator");
+            return new PreviewCheck.Differs("the preview commit is not signed by the operator");
         }
         var touched = scene.repository()
                 .touched(standing.changeCommit(), standing.head())
                 .keySet();
         if (!touched.equals(preview.files().keySet())) {
-            return new Derived.Differs("the preview commit touches other files than review, plan and template");
+            return new PreviewCheck.Differs("the preview commit touches other files than review, plan and template");
         }
         for (Map.Entry<String, byte[]> file : preview.files().entrySet()) {
             Optional<byte[]> published = scene.repository().file(standing.head(), file.getKey());
             if (published.isEmpty() || !Arrays.equals(published.get(), file.getValue())) {
-                return new Derived.Differs(file.getKey() + " is not what follows from the plan");
+                return new PreviewCheck.Differs(file.getKey() + " is not what follows from the plan");
             }
         }
-        return new Derived.Same();
+        return new PreviewCheck.Same();
     }
 
     /**
@@ -83,7 +84,7 @@ public final class RoundJudge {
      *
      * @param reviews the entries about forge reviews that the ledger lacks
      */
-    public record Counted(Poll poll, List<SignedTag> tags, VoteCount votes, List<ReviewWitnessed> reviews) {
+    public record Counted(VoteContext poll, List<SignedTag> tags, VoteCount votes, List<ReviewWitnessed> reviews) {
         /** All that the attestor must append to the ledger before the count is final. */
         public List<Fact> unrecorded(Recorded recorded) {
             return Stream.<Fact>concat(votes.toRecord(poll, tags, recorded).stream(), reviews.stream())
@@ -107,20 +108,20 @@ public final class RoundJudge {
 
     /** Verifies and counts all tags of the round, and the forge reviews that the ledger records. */
     public Counted count(
-            Scene scene, ChangeBranch.Standing standing, RoundSources sources, Preview preview, Instant now) {
+            ChangeContext scene, ChangeBranch.Standing standing, RoundSources sources, Preview preview, Instant now) {
         return count(scene, standing, sources, preview, RoundReviews.recorded(scene, sources.plan()), now);
     }
 
     /** Verifies and counts all tags of the round, and these forge reviews. */
     public Counted count(
-            Scene scene,
+            ChangeContext scene,
             ChangeBranch.Standing standing,
             RoundSources sources,
             Preview preview,
             RoundReviews reviews,
             Instant now) {
         InfrastructurePlan plan = sources.plan();
-        Poll poll = new Poll(
+        VoteContext poll = new VoteContext(
                 preview.template(),
                 standing.head(),
                 scene.stack(),
@@ -148,8 +149,8 @@ public final class RoundJudge {
     }
 
     private static Counted counted(
-            Scene scene,
-            Poll poll,
+            ChangeContext scene,
+            VoteContext poll,
             List<SignedTag> tags,
             RoundReviews reviews,
             VoteCount.Standing standing,
@@ -163,11 +164,11 @@ public final class RoundJudge {
      * Votes that came after the approval, by what was approved. A reject that was seen once holds even when its tag is
      * deleted, and an order may wait long behind others: so it has to come into the ledger before its pod looks.
      */
-    public Counted late(Scene scene, PlanApproved approved, RoundReviews reviews, Instant now) {
-        Template template = approved.template();
-        Poll poll = new Poll(template, approved.previewCommit(), scene.stack(), origin(scene, template));
+    public Counted late(ChangeContext scene, PlanApproved approved, RoundReviews reviews, Instant now) {
+        ApprovalStatement template = approved.template();
+        VoteContext poll = new VoteContext(template, approved.previewCommit(), scene.stack(), origin(scene, template));
         List<SignedTag> tags = scene.repository().tags(scene.refs(), template.tagPrefix());
-        Template.Pins pins = template.pins();
+        ApprovalStatement.Pins pins = template.pins();
         return counted(
                 scene,
                 poll,
@@ -182,13 +183,13 @@ public final class RoundJudge {
     }
 
     /** From the votes before: the branch may be unreadable by now, and an order has to come to its end all the same. */
-    private static Origin origin(Scene scene, Template template) {
+    private static Origin origin(ChangeContext scene, ApprovalStatement template) {
         return scene.history().proven().stream()
                 .flatMap(entry -> entry.fact() instanceof VoteRecorded vote
                         ? Stream.of(vote.poll())
                         : entry.fact() instanceof ReviewWitnessed review ? Stream.of(review.poll()) : Stream.empty())
                 .filter(poll -> poll.template().equals(template))
-                .map(Poll::origin)
+                .map(VoteContext::origin)
                 .findFirst()
                 .orElseGet(() -> new Origin(scene.change().getSpec().requester, Set.of()));
     }
@@ -197,8 +198,8 @@ public final class RoundJudge {
      * The standing rule that covers the plan, if it holds now: as a vote is, it is judged on each look, by the ledger and our
      * own clock. No vote tells whether the round still stands, so that is asked here.
      */
-    private static Optional<Cover> cover(Scene scene, Preview preview, RoundFacts facts, Instant now) {
-        Template template = preview.template();
+    private static Optional<AutoApproval> cover(ChangeContext scene, Preview preview, RoundFacts facts, Instant now) {
+        ApprovalStatement template = preview.template();
         return preview.derived()
                 .cover()
                 .filter(cover -> facts.fit(template) && now.isBefore(template.expires()))

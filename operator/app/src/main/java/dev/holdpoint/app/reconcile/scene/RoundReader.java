@@ -5,7 +5,7 @@ import dev.holdpoint.api.StateVersion;
 import dev.holdpoint.app.derive.Preview;
 import dev.holdpoint.app.derive.RoundDerivation;
 import dev.holdpoint.app.derive.RoundSources;
-import dev.holdpoint.app.reconcile.Headroom;
+import dev.holdpoint.app.reconcile.MemoryBudget;
 import dev.holdpoint.app.reconcile.Ports;
 import dev.holdpoint.core.digest.Sha256;
 import java.util.LinkedHashMap;
@@ -29,7 +29,7 @@ public final class RoundReader {
 
     private final Ports ports;
     private final RenderCache renders;
-    private final Headroom headroom = new Headroom();
+    private final MemoryBudget headroom = new MemoryBudget();
     private final Map<String, Preview> previews = new LinkedHashMap<>();
 
     public RoundReader(Ports ports, RenderCache renders) {
@@ -38,12 +38,13 @@ public final class RoundReader {
     }
 
     /** What passes hold of sources; each gives it back at its end. */
-    public Headroom headroom() {
+    public MemoryBudget headroom() {
         return headroom;
     }
 
     /** A round's sources, when its plan is rendered and its state is still the registered one. */
-    public Optional<RoundSources> sources(Scene scene, ChangeBranch.Standing standing, InfrastructurePlan plan) {
+    public Optional<RoundSources> sources(
+            ChangeContext scene, ChangeBranch.Standing standing, InfrastructurePlan plan) {
         Optional<Integer> length = renders.length(scene.uid(), plan.getSpec().round, plan.getSpec().digest);
         if (length.isEmpty()) {
             return Optional.empty();
@@ -75,7 +76,7 @@ public final class RoundReader {
     }
 
     /** What is put before the reviewers, derived from these sources. */
-    public Preview preview(Scene scene, RoundSources sources) {
+    public Preview preview(ChangeContext scene, RoundSources sources) {
         String key = sources.plan().getMetadata().getUid() + "/"
                 + Sha256.of(sources.planJson()).hex() + "/"
                 + scene.settings().digest().hex()
@@ -106,7 +107,7 @@ public final class RoundReader {
     }
 
     /** Digest of what the plan of this round is made from, as this role reads it. */
-    public static Sha256 inputs(Scene scene, ChangeBranch.Standing standing, InfrastructurePlan plan) {
+    public static Sha256 inputs(ChangeContext scene, ChangeBranch.Standing standing, InfrastructurePlan plan) {
         String lock = plan.getSpec().lockFile;
         return RoundDerivation.inputs(scene.change(), scene.settings(), standing.tree(), lock == null ? "" : lock);
     }

@@ -3,9 +3,9 @@ package dev.holdpoint.app.reconcile.scene;
 import dev.holdpoint.api.InfrastructurePlan;
 import dev.holdpoint.core.approval.Decision;
 import dev.holdpoint.core.approval.ForgeReview;
-import dev.holdpoint.core.approval.Poll;
 import dev.holdpoint.core.approval.ReviewVerifier;
 import dev.holdpoint.core.approval.RoundFacts;
+import dev.holdpoint.core.approval.VoteContext;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.record.ReviewWitnessed;
 import java.time.Instant;
@@ -30,7 +30,7 @@ public record RoundReviews(List<ForgeReview> latest, Instant published) {
     }
 
     /** From the ledger. */
-    public static RoundReviews recorded(Scene scene, InfrastructurePlan plan) {
+    public static RoundReviews recorded(ChangeContext scene, InfrastructurePlan plan) {
         return live(
                 scene.history().reviews(scene.uid(), plan.getSpec().round).stream()
                         .map(ReviewWitnessed::review)
@@ -43,7 +43,7 @@ public record RoundReviews(List<ForgeReview> latest, Instant published) {
     }
 
     /** Verifies each review; there are none unless the signed stack opts in. */
-    List<ReviewVerifier.Result> verify(Scene scene, Poll poll, RoundFacts facts, Instant now) {
+    List<ReviewVerifier.Result> verify(ChangeContext scene, VoteContext poll, RoundFacts facts, Instant now) {
         if (!scene.settings().countsReviews()) {
             return List.of();
         }
@@ -57,7 +57,7 @@ public record RoundReviews(List<ForgeReview> latest, Instant published) {
      * The ledger entries that are missing. New reviews come before dismissals, so that a person who approves twice is never
      * without an approval in the ledger.
      */
-    List<ReviewWitnessed> unrecorded(Scene scene, Poll poll, List<ReviewVerifier.Result> verified) {
+    List<ReviewWitnessed> unrecorded(ChangeContext scene, VoteContext poll, List<ReviewVerifier.Result> verified) {
         List<ReviewWitnessed> recorded =
                 scene.history().reviews(scene.uid(), poll.template().round());
         Set<Sha256> known =

@@ -1,8 +1,8 @@
 package dev.holdpoint.app.reconcile.scene;
 
 import dev.holdpoint.api.InfrastructurePlan;
+import dev.holdpoint.app.settings.AutoApprovalHistory;
 import dev.holdpoint.app.settings.RecordedStack;
-import dev.holdpoint.app.settings.StandingHistory;
 import dev.holdpoint.core.change.EditRules;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.record.Proven;
@@ -34,8 +34,8 @@ record SharedEditRemarks(OtherStacks others, String base, List<String> edited, L
     }
 
     @Override
-    public List<String> remarks(Scene scene, InfrastructurePlan plan) {
-        List<Proven> ledger = StandingHistory.upTo(
+    public List<String> remarks(ChangeContext scene, InfrastructurePlan plan) {
+        List<Proven> ledger = AutoApprovalHistory.upTo(
                 scene.history().proven(),
                 Optional.ofNullable(plan.getSpec().ledger).flatMap(Sha256::tryParse));
         Map<List<String>, List<String>> stacksByFiles = new LinkedHashMap<>();

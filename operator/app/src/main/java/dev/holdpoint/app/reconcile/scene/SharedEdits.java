@@ -13,5 +13,5 @@ public interface SharedEdits {
      * Sentences for the review. They depend only on the change's commits and on the ledger as it was when the plan was made, so every role
      * derives the same ones, whatever happens to other stacks during the round.
      */
-    List<String> remarks(Scene scene, InfrastructurePlan plan);
+    List<String> remarks(ChangeContext scene, InfrastructurePlan plan);
 }

@@ -2,7 +2,7 @@ package dev.holdpoint.app.reconcile.scene;
 
 import dev.holdpoint.api.StateSource;
 import dev.holdpoint.app.derive.ImportDerivation;
-import dev.holdpoint.app.port.StateCustody;
+import dev.holdpoint.app.port.StateStore;
 import dev.holdpoint.core.flow.Objection;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,26 +16,26 @@ public final class StateImports {
     private StateImports() {}
 
     /** The upload that the change asks to import; empty for an ordinary change. */
-    public static Optional<StateSource> source(Scene scene) {
+    public static Optional<StateSource> source(ChangeContext scene) {
         return Optional.ofNullable(scene.change().getSpec().source.state);
     }
 
     /** The state that the change is planned against: the upload of an import, otherwise the stack's current state. */
-    public static Optional<byte[]> plannedState(Scene scene, StateCustody custody) {
+    public static Optional<byte[]> plannedState(ChangeContext scene, StateStore custody) {
         return source(scene)
                 .map(upload -> custody.uploaded(scene.stack(), upload))
                 .or(() -> new StateView(scene.state()).current().map(custody::bytes));
     }
 
     /** The digest of {@link #plannedState}, for a role that cannot read Secrets. */
-    public static Optional<String> plannedDigest(Scene scene) {
+    public static Optional<String> plannedDigest(ChangeContext scene) {
         return source(scene)
                 .map(upload -> upload.digest)
                 .or(() -> new StateView(scene.state()).current().map(version -> version.digest));
     }
 
     /** Why this requester may not import into this stack now; empty for an ordinary change. */
-    public static List<Objection> objections(Scene scene) {
+    public static List<Objection> objections(ChangeContext scene) {
         if (source(scene).isEmpty()) {
             return List.of();
         }

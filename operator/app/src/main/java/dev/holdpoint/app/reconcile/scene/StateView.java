@@ -9,7 +9,7 @@ import dev.holdpoint.api.StackState;
 import dev.holdpoint.api.StackStateStatus;
 import dev.holdpoint.api.StateVersion;
 import dev.holdpoint.app.derive.SettingsInForce;
-import dev.holdpoint.core.approval.Template;
+import dev.holdpoint.core.approval.ApprovalStatement;
 import dev.holdpoint.core.flow.Basis;
 import java.util.Objects;
 import java.util.Optional;
@@ -59,10 +59,10 @@ public final class StateView {
         return YES.equals(status.established);
     }
 
-    Template.State templateState() {
+    ApprovalStatement.State templateState() {
         return current()
-                .<Template.State>map(v -> new Template.State.At(v.lineage, v.serial))
-                .orElseGet(Template.State.None::new);
+                .<ApprovalStatement.State>map(v -> new ApprovalStatement.State.At(v.lineage, v.serial))
+                .orElseGet(ApprovalStatement.State.None::new);
     }
 
     /** Whether a plan still stands on the state and the settings that it was made from. */

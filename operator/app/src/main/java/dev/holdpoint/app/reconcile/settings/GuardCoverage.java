@@ -4,8 +4,8 @@ import dev.holdpoint.api.ChangePolicy;
 import dev.holdpoint.api.DeletionGuard;
 import dev.holdpoint.api.GuardSpec;
 import dev.holdpoint.api.StateVersion;
+import dev.holdpoint.app.derive.EffectivePolicies;
 import dev.holdpoint.app.derive.Lift;
-import dev.holdpoint.app.derive.SettingsTerms;
 import dev.holdpoint.app.reconcile.Ports;
 import dev.holdpoint.app.reconcile.scene.StateView;
 import dev.holdpoint.core.plan.Address;
@@ -53,7 +53,7 @@ final class GuardCoverage {
      * @param lifts of this guard, as the ledger has them
      */
     Optional<Cover> of(DeletionGuard object, List<Lift> lifts) {
-        Guard guard = SettingsTerms.guard(object.getMetadata().getName(), object.getSpec());
+        Guard guard = EffectivePolicies.guard(object.getMetadata().getName(), object.getSpec());
         List<ChangePolicy> policies = policies(object.getSpec().stack);
         Instant now = ports.clock().instant();
         List<String> lifted = lifts.stream()
@@ -125,7 +125,7 @@ final class GuardCoverage {
                 ? Stream.empty()
                 : spec.holds.stream()
                         .filter(kind ->
-                                covered(SettingsTerms.guard(kind), things).isEmpty())
+                                covered(EffectivePolicies.guard(kind), things).isEmpty())
                         .map(Enum::name);
         Stream<String> lifts = spec.lifts == null
                 ? Stream.empty()

@@ -5,12 +5,12 @@ import dev.holdpoint.api.ChangeRepository;
 import dev.holdpoint.api.InfrastructureStack;
 import dev.holdpoint.app.port.LedgerReader;
 import dev.holdpoint.app.port.Stalled;
-import dev.holdpoint.app.port.StateCustody;
+import dev.holdpoint.app.port.StateStore;
 import dev.holdpoint.app.port.Unavailable;
 import dev.holdpoint.app.reconcile.scene.LedgerHeads;
 import dev.holdpoint.app.settings.RosterFloor;
 import dev.holdpoint.core.approval.SettingsDocument;
-import dev.holdpoint.core.approval.SettingsLaw;
+import dev.holdpoint.core.approval.SignaturePolicy;
 import dev.holdpoint.core.record.History;
 import dev.holdpoint.core.record.Proven;
 import dev.holdpoint.core.record.SettingsRecorded;
@@ -24,13 +24,13 @@ final class RosterElsewhere {
     private static final Logger LOG = LoggerFactory.getLogger(RosterElsewhere.class);
 
     private final Function<ChangeRepository, ? extends LedgerReader> ledgers;
-    private final StateCustody custody;
+    private final StateStore custody;
     private final List<ChangeRepository> repositories;
     private final List<InfrastructureStack> stacks;
 
     RosterElsewhere(
             Function<ChangeRepository, ? extends LedgerReader> ledgers,
-            StateCustody custody,
+            StateStore custody,
             List<ChangeRepository> repositories,
             List<InfrastructureStack> stacks) {
         this.ledgers = ledgers;
@@ -93,7 +93,7 @@ final class RosterElsewhere {
                 .map(Proven::fact)
                 .filter(SettingsRecorded.class::isInstance)
                 .map(fact -> ((SettingsRecorded) fact).document())
-                .filter(document -> document.id().kind().equals(SettingsLaw.ROSTER)
+                .filter(document -> document.id().kind().equals(SignaturePolicy.ROSTER)
                         && document.id().name().equals(name))
                 .toList();
     }

@@ -10,9 +10,9 @@ import dev.holdpoint.app.port.Unavailable;
 import dev.holdpoint.app.reconcile.Alarms;
 import dev.holdpoint.app.reconcile.Ports;
 import dev.holdpoint.app.reconcile.scene.LedgerHeads;
+import dev.holdpoint.app.settings.PendingSettings;
 import dev.holdpoint.app.settings.RosterFloor;
-import dev.holdpoint.app.settings.SettingsDocket;
-import dev.holdpoint.core.approval.SettingsLaw;
+import dev.holdpoint.core.approval.SignaturePolicy;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.record.History;
 import dev.holdpoint.core.record.SettingsRecorded;
@@ -34,11 +34,11 @@ public final class SettingsRecorder {
     private final KubernetesClient client;
     private final Ports ports;
     private final Function<ChangeRepository, Ledger> ledgers;
-    private final SettingsDocket docket;
+    private final PendingSettings docket;
     private final LedgerAlarm alarm;
 
     public SettingsRecorder(
-            KubernetesClient client, Ports ports, Function<ChangeRepository, Ledger> ledgers, SettingsDocket docket) {
+            KubernetesClient client, Ports ports, Function<ChangeRepository, Ledger> ledgers, PendingSettings docket) {
         this.client = client;
         this.ports = ports;
         this.ledgers = ledgers;
@@ -82,7 +82,7 @@ public final class SettingsRecorder {
         Map<String, Sha256> seen = LedgerHeads.of(ports.custody(), here);
         History history = alarm.read(repository, () -> LedgerHeads.read(ledger, seen));
         String people = roster.getMetadata().getName();
-        RosterFloor elsewhere = history.settings(SettingsLaw.ROSTER, people).isPresent()
+        RosterFloor elsewhere = history.settings(SignaturePolicy.ROSTER, people).isPresent()
                 ? RosterFloor.NONE
                 : others.floor(roster, repository);
         for (SettingsRecorded due : docket.due(roster, repository, others(here), elsewhere, history)) {

@@ -9,15 +9,15 @@ import dev.holdpoint.api.InfrastructureStack;
 import dev.holdpoint.api.SettingsStatus;
 import dev.holdpoint.app.port.Stalled;
 import dev.holdpoint.app.port.Unavailable;
-import dev.holdpoint.app.reconcile.Conditions;
+import dev.holdpoint.app.reconcile.ChangeConditions;
 import dev.holdpoint.app.reconcile.Ports;
-import dev.holdpoint.app.settings.Footing;
+import dev.holdpoint.app.settings.ApplyPreconditions;
 import dev.holdpoint.app.settings.LiftHistory;
 import dev.holdpoint.app.settings.RosterFloor;
-import dev.holdpoint.app.settings.SettingsCourt;
+import dev.holdpoint.app.settings.SettingsVerifier;
 import dev.holdpoint.core.approval.Roster;
 import dev.holdpoint.core.approval.SettingsDocument;
-import dev.holdpoint.core.approval.SettingsLaw;
+import dev.holdpoint.core.approval.SignaturePolicy;
 import dev.holdpoint.core.approval.Standing;
 import dev.holdpoint.core.record.History;
 import dev.holdpoint.core.text.Excerpt;
@@ -60,8 +60,8 @@ public final class SettingsReporter {
     public void report() {
         List<InfrastructureStack> stacks =
                 client.resources(InfrastructureStack.class).list().getItems();
-        Conditions.Said custody = CustodyReadable.of(ports.vigil());
-        Footing footing = Footing.seen(ports.vigil());
+        ChangeConditions.Said custody = StorageReadable.of(ports.vigil());
+        ApplyPreconditions footing = ApplyPreconditions.seen(ports.vigil());
         // Before any ledger is read: Git may be away while a rule is off, and whoever looks at a stack must see that.
         stacks.forEach(stack -> footing.problem(policies(stack))
                 .ifPresent(why -> write(
@@ -75,25 +75,25 @@ public final class SettingsReporter {
         Optional<String> outdated = rosters.stream()
                 .flatMap(roster -> ports.court().problem(roster, floor).stream())
                 .findFirst();
-        Optional<SettingsCourt.Finding<Roster>> roster = Optional.empty();
+        Optional<SettingsVerifier.Finding<Roster>> roster = Optional.empty();
         for (Map.Entry<ChangeRepository, History> ledger : histories.entrySet()) {
-            SettingsCourt.Finding<Roster> here = finding(ledger.getValue(), outdated);
+            SettingsVerifier.Finding<Roster> here = finding(ledger.getValue(), outdated);
             switch (here) {
-                case SettingsCourt.Finding.InForce<Roster>(var judges) ->
+                case SettingsVerifier.Finding.InForce<Roster>(var judges) ->
                     judge(ledger.getKey(), stacks, new Ground(judges, ledger.getValue(), custody, footing));
-                case SettingsCourt.Finding.Missing<Roster>(var why)
+                case SettingsVerifier.Finding.Missing<Roster>(var why)
                 when isUnopened(ledger.getValue()) ->
                     write(
                             ledger.getKey(),
                             SettingsStatus::new,
                             Word.notInForce(Optional.empty(), "its ledger is not opened: " + why));
-                case SettingsCourt.Finding.Missing<Roster> missing -> {}
+                case SettingsVerifier.Finding.Missing<Roster> missing -> {}
             }
             // A new repository's ledger does not know the roster yet; that takes nothing from it.
-            roster = roster.filter(SettingsCourt.Finding.InForce.class::isInstance)
+            roster = roster.filter(SettingsVerifier.Finding.InForce.class::isInstance)
                     .or(() -> Optional.of(here));
         }
-        roster.map(it -> outdated.<SettingsCourt.Finding<Roster>>map(SettingsCourt.Finding.Missing::new)
+        roster.map(it -> outdated.<SettingsVerifier.Finding<Roster>>map(SettingsVerifier.Finding.Missing::new)
                         .orElse(it))
                 .ifPresent(it -> rosters.forEach(object -> write(object, it, floor)));
     }
@@ -124,27 +124,27 @@ public final class SettingsReporter {
     }
 
     /** An empty ledger would take the first roster again, or any with its forebears: what others know counts for it. */
-    private SettingsCourt.Finding<Roster> finding(History history, Optional<String> outdated) {
+    private SettingsVerifier.Finding<Roster> finding(History history, Optional<String> outdated) {
         return outdated.filter(why -> isUnopened(history))
-                .<SettingsCourt.Finding<Roster>>map(SettingsCourt.Finding.Missing::new)
+                .<SettingsVerifier.Finding<Roster>>map(SettingsVerifier.Finding.Missing::new)
                 .orElseGet(() -> ports.court().roster(history::settings));
     }
 
     private boolean isUnopened(History history) {
         return ports.settings().rosters().stream()
                 .noneMatch(roster -> history.settings(
-                                SettingsLaw.ROSTER, roster.getMetadata().getName())
+                                SignaturePolicy.ROSTER, roster.getMetadata().getName())
                         .isPresent());
     }
 
-    private void write(ApproverRoster object, SettingsCourt.Finding<Roster> finding, RosterFloor floor) {
+    private void write(ApproverRoster object, SettingsVerifier.Finding<Roster> finding, RosterFloor floor) {
         switch (finding) {
-            case SettingsCourt.Finding.Missing<Roster>(var why) ->
+            case SettingsVerifier.Finding.Missing<Roster>(var why) ->
                 write(
                         object,
                         SettingsStatus::new,
                         Word.notInForce(Optional.of(floor.version()).filter(version -> version > 0), why));
-            case SettingsCourt.Finding.InForce<Roster>(var roster) ->
+            case SettingsVerifier.Finding.InForce<Roster>(var roster) ->
                 write(
                         object,
                         SettingsStatus::new,
@@ -153,11 +153,11 @@ public final class SettingsReporter {
     }
 
     /** Whether votes can show that a human was there at all; see docs/security-model.md. */
-    private static List<Conditions.Said> humansUnproven(Roster roster) {
+    private static List<ChangeConditions.Said> humansUnproven(Roster roster) {
         return List.of(
                 roster.humansUnproven()
-                        ? new Conditions.Said(HUMANS_UNPROVEN, "True", "NoKeyOnADevice", Roster.HUMANS_UNPROVEN)
-                        : new Conditions.Said(HUMANS_UNPROVEN, "False", "KeysOnDevices", ""));
+                        ? new ChangeConditions.Said(HUMANS_UNPROVEN, "True", "NoKeyOnADevice", Roster.HUMANS_UNPROVEN)
+                        : new ChangeConditions.Said(HUMANS_UNPROVEN, "False", "KeysOnDevices", ""));
     }
 
     private static String remarks(Roster roster) {
@@ -174,7 +174,7 @@ public final class SettingsReporter {
      * @param custody who reads Secrets; said on each stack
      * @param footing where it is bad, stacks have been told
      */
-    private record Ground(Roster roster, History history, Conditions.Said custody, Footing footing) {}
+    private record Ground(Roster roster, History history, ChangeConditions.Said custody, ApplyPreconditions footing) {}
 
     private List<ChangePolicy> policies(InfrastructureStack stack) {
         return stack.getSpec().policies.stream()
@@ -229,7 +229,7 @@ public final class SettingsReporter {
                 .orElseGet(() -> new Word(
                         true,
                         Optional.of(version(object)),
-                        StandingLook.inForce(object, ground.history(), ports),
+                        AutoApprovalStatus.inForce(object, ground.history(), ports),
                         List.of()));
     }
 
@@ -249,12 +249,12 @@ public final class SettingsReporter {
      * @param inForce whether what is written there now counts
      * @param version the one that counts, if any ever did
      */
-    private record Word(boolean inForce, Optional<Long> version, String message, List<Conditions.Said> besides) {
+    private record Word(boolean inForce, Optional<Long> version, String message, List<ChangeConditions.Said> besides) {
         private static Word notInForce(Optional<Long> version, String message) {
             return new Word(false, version, message, List.of());
         }
 
-        private Word and(Conditions.Said more) {
+        private Word and(ChangeConditions.Said more) {
             return new Word(
                     inForce,
                     version,
@@ -262,13 +262,13 @@ public final class SettingsReporter {
                     Stream.concat(besides.stream(), Stream.of(more)).toList());
         }
 
-        private List<Conditions.Said> conditions(String message) {
+        private List<ChangeConditions.Said> conditions(String message) {
             String reason = inForce ? "InForce" : "NotInForce";
             return Stream.concat(
                             besides.stream(),
                             Stream.of(
-                                    new Conditions.Said("Ready", inForce ? "True" : "False", reason, message),
-                                    new Conditions.Said("Stalled", inForce ? "False" : "True", reason, message)))
+                                    new ChangeConditions.Said("Ready", inForce ? "True" : "False", reason, message),
+                                    new ChangeConditions.Said("Stalled", inForce ? "False" : "True", reason, message)))
                     .toList();
         }
     }

@@ -4,8 +4,8 @@ import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.app.port.Forge;
 import dev.holdpoint.app.port.Stalled;
 import dev.holdpoint.app.port.Unavailable;
-import dev.holdpoint.app.reconcile.Cadence;
-import dev.holdpoint.app.reconcile.Outlines;
+import dev.holdpoint.app.reconcile.PrunedItemStore;
+import dev.holdpoint.app.reconcile.RequeueIntervals;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -26,7 +26,7 @@ public final class ForgePoller implements Runnable {
     private static final Logger LOG = LoggerFactory.getLogger(ForgePoller.class);
 
     /** Every open change is reconciled more often than this, and then watched again; a deleted one drops out. */
-    private static final Duration WATCHED_FOR = Cadence.IDLE.multipliedBy(3);
+    private static final Duration WATCHED_FOR = RequeueIntervals.IDLE.multipliedBy(3);
 
     private final Consumer<InfrastructureChange> wake;
     private final Clock clock;
@@ -45,7 +45,11 @@ public final class ForgePoller implements Runnable {
     public void watch(InfrastructureChange change, Forge forge, long number) {
         watched.put(
                 change.getMetadata().getUid(),
-                new Watched(Outlines.of(change), forge, number, clock.instant().plus(WATCHED_FOR)));
+                new Watched(
+                        PrunedItemStore.of(change),
+                        forge,
+                        number,
+                        clock.instant().plus(WATCHED_FOR)));
     }
 
     /** Keeps watching a change; returns false if it is not watched. */

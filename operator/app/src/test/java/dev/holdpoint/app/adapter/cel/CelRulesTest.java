@@ -10,11 +10,11 @@ import dev.holdpoint.api.TierName;
 import dev.holdpoint.app.adapter.catalog.CatalogFiles;
 import dev.holdpoint.app.adapter.engine.PlanJson;
 import dev.holdpoint.core.plan.PlanReading;
-import dev.holdpoint.core.verdict.OwnFinding;
+import dev.holdpoint.core.verdict.CustomFinding;
 import dev.holdpoint.core.verdict.Verdict;
 import dev.holdpoint.core.verdict.check.Checks;
-import dev.holdpoint.core.verdict.evidence.Case;
-import dev.holdpoint.core.verdict.evidence.Terms;
+import dev.holdpoint.core.verdict.evidence.CheckInput;
+import dev.holdpoint.core.verdict.evidence.EffectivePolicy;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -30,7 +30,7 @@ class CelRulesTest {
             "{\"region\": \"eu-west-1\", \"size\": 3, \"share\": 0.5, \"off\": false, \"none\": null, \"blocks\": [{\"open\": false}],"
                     + " \"ports\": [80, 443], \"tags\": {\"team\": \"shop\"}}";
 
-    private static Case plan(String after, String unknown) {
+    private static CheckInput plan(String after, String unknown) {
         String json = """
             {"format_version": "1.2", "terraform_version": "1.11.4", "complete": true, "applyable": true, "errored": false,
              "resource_changes": [{"address": "aws_instance.a", "mode": "managed", "type": "aws_instance", "name": "a",
@@ -39,9 +39,14 @@ class CelRulesTest {
                "before_sensitive": false, "after_sensitive": {}}}]}
             """.formatted(after, unknown);
         if (PlanJson.read(json.getBytes(StandardCharsets.UTF_8)) instanceof PlanReading.Sound(var plan)) {
-            return Case.of(
+            return CheckInput.of(
                     plan,
-                    new Terms(true, List.of(), Terms.MassDestroy.DEFAULT, Terms.Permits.NONE, CatalogFiles.load()));
+                    new EffectivePolicy(
+                            true,
+                            List.of(),
+                            EffectivePolicy.MassDestroy.DEFAULT,
+                            EffectivePolicy.Permits.NONE,
+                            CatalogFiles.load()));
         }
         throw new AssertionError(PlanJson.read(json.getBytes(StandardCharsets.UTF_8)));
     }
@@ -58,7 +63,7 @@ class CelRulesTest {
         return policy;
     }
 
-    private static List<OwnFinding> judge(String when, String unknown) {
+    private static List<CustomFinding> judge(String when, String unknown) {
         return new CelRules().judge(List.of(policy(when)), plan(AFTER, unknown));
     }
 
@@ -107,7 +112,7 @@ class CelRulesTest {
                 "resource.after.exists(key, resource.after[key] == 'x') | {\"region\": true} | true",
             })
     void what_is_known_only_after_apply_may_be_anything(String when, String unknown, boolean fires) {
-        List<OwnFinding> found = judge(when, unknown);
+        List<CustomFinding> found = judge(when, unknown);
         assertThat(found).as(when).hasSize(fires ? 1 : 0);
         assertThat(found).allSatisfy(one -> assertThat(one.saw()).contains("only after apply"));
     }
@@ -132,7 +137,7 @@ class CelRulesTest {
         PolicySpec policy = policy("resource.after.region ==");
         assertThat(new CelRules().problem(policy))
                 .hasValueSatisfying(why -> assertThat(why).contains("house", "1:25"));
-        Case seen = plan(AFTER, "{}");
+        CheckInput seen = plan(AFTER, "{}");
         assertThat(Checks.judge(seen.ruled(new CelRules().judge(List.of(policy), seen))))
                 .isInstanceOf(Verdict.Refused.class);
         assertThat(new CelRules().problem(policy("1 + 1"))).isPresent();
@@ -161,7 +166,7 @@ class CelRulesTest {
         assertThat(rules.judge(
                         List.of(policy),
                         plan("{\"region\": \"us-east-1\", \"instance_type\": \"m7i.24xlarge\", \"tags\": {}}", "{}")))
-                .extracting(OwnFinding::rule)
+                .extracting(CustomFinding::rule)
                 .containsExactly("only-in-europe", "large-machines", "owner");
         assertThat(rules.judge(
                         List.of(policy),

@@ -3,7 +3,7 @@ package dev.holdpoint.app.adapter.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdpoint.core.plan.Effect;
-import dev.holdpoint.core.plan.Outline;
+import dev.holdpoint.core.plan.PlanOutline;
 import dev.holdpoint.core.plan.PlanReading;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -51,11 +51,11 @@ class PlanFileTest {
     @ParameterizedTest
     @ValueSource(strings = {"opentofu-1.11.14", "terraform-1.11.4"})
     void what_it_does_is_what_its_engine_renders(String engine) {
-        Outline outline = opened(resource(engine + ".tfplan")).outline();
+        PlanOutline outline = opened(resource(engine + ".tfplan")).outline();
         PlanReading rendering = PlanJson.read(resource(engine + ".json"));
 
         assertThat(outline.effects()).hasSize(5).containsEntry("terraform_data.database", List.of(Effect.CREATE));
-        assertThat(outline).isEqualTo(Outline.of(((PlanReading.Sound) rendering).plan()));
+        assertThat(outline).isEqualTo(PlanOutline.of(((PlanReading.Sound) rendering).plan()));
     }
 
     @Test

@@ -3,8 +3,8 @@ package dev.holdpoint.app.adapter.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdpoint.core.plan.RegisteredState;
+import dev.holdpoint.core.plan.ResourceIdentity;
 import dev.holdpoint.core.plan.StateReading;
-import dev.holdpoint.core.plan.Thing;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -30,8 +30,8 @@ class StateJsonTest {
                         {"index_key": 1, "attributes": {"id": "db-2"}},
                         {"index_key": 2, "attributes": {}}""").things())
                 .isEqualTo(Map.of(
-                        "aws_db_instance.main[0]", new Thing("aws_db_instance", "db-1", "arn:1"),
-                        "aws_db_instance.main[1]", new Thing("aws_db_instance", "db-2", "")));
+                        "aws_db_instance.main[0]", new ResourceIdentity("aws_db_instance", "db-1", "arn:1"),
+                        "aws_db_instance.main[1]", new ResourceIdentity("aws_db_instance", "db-2", "")));
     }
 
     @Test
@@ -39,6 +39,6 @@ class StateJsonTest {
         assertThat(read("""
                         {"attributes": {"id": "new"}},
                         {"deposed": "1a2b3c4d", "attributes": {"id": "old"}}""").things())
-                .isEqualTo(Map.of("aws_db_instance.main", new Thing("aws_db_instance", "new", "")));
+                .isEqualTo(Map.of("aws_db_instance.main", new ResourceIdentity("aws_db_instance", "new", "")));
     }
 }

@@ -3,14 +3,14 @@ package dev.holdpoint.app.adapter.handover;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.holdpoint.app.port.Desk;
 import dev.holdpoint.app.port.NotYet;
-import dev.holdpoint.app.port.RunDesk;
+import dev.holdpoint.app.port.RunApi;
+import dev.holdpoint.app.port.RunEndpoint;
 import dev.holdpoint.app.port.RunKind;
 import dev.holdpoint.app.port.Stalled;
 import dev.holdpoint.app.port.Unavailable;
 import dev.holdpoint.app.shop.InstantSleeper;
-import dev.holdpoint.app.shop.MemoryDesk;
+import dev.holdpoint.app.shop.MemoryRunApi;
 import dev.holdpoint.core.digest.Sha256;
 import java.io.IOException;
 import java.net.http.HttpClient;
@@ -45,10 +45,10 @@ class HandoverTest {
     Path folder;
 
     private final AtomicInteger notYet = new AtomicInteger(9);
-    private final MemoryDesk role = new MemoryDesk(this::tell);
+    private final MemoryRunApi role = new MemoryRunApi(this::tell);
     private final AtomicInteger outages = new AtomicInteger();
-    private HandoverServer server;
-    private Desk desk;
+    private RunApiServer server;
+    private RunEndpoint desk;
     private Path token;
 
     @BeforeEach
@@ -57,8 +57,8 @@ class HandoverTest {
     }
 
     private void serve(Duration patience, Duration turn) throws IOException {
-        server = new HandoverServer(0, Instant.parse("2030-01-01T00:00:00Z"), patience, turn);
-        desk = server.desk(Desk.OPERATOR, HOST);
+        server = new RunApiServer(0, Instant.parse("2030-01-01T00:00:00Z"), patience, turn);
+        desk = server.desk(RunEndpoint.OPERATOR, HOST);
         server.serve(this::prove, role);
         token = Files.writeString(folder.resolve("token"), "token-a\n");
     }
@@ -68,12 +68,12 @@ class HandoverTest {
         server.close();
     }
 
-    private Optional<RunDesk.RunPod> prove(String presented) {
+    private Optional<RunApi.RunPod> prove(String presented) {
         if (outages.getAndDecrement() > 0) {
             throw new Unavailable("the API server is away");
         }
         return presented.startsWith("token-")
-                ? Optional.of(new RunDesk.RunPod(
+                ? Optional.of(new RunApi.RunPod(
                         RunKind.PLAN,
                         "ns",
                         presented,
@@ -85,13 +85,13 @@ class HandoverTest {
                 : Optional.empty();
     }
 
-    private Optional<RunDesk.Assignment> tell(RunDesk.RunPod pod) {
+    private Optional<RunApi.Assignment> tell(RunApi.RunPod pod) {
         if (pod.pod().equals("token-early") && notYet.getAndDecrement() > 0) {
             throw new NotYet("its plan is being made");
         }
         return pod.pod().equals("token-idle")
                 ? Optional.empty()
-                : Optional.of(new RunDesk.Assignment(
+                : Optional.of(new RunApi.Assignment(
                         "OpenTofu",
                         "1.11.14",
                         "ab",
@@ -104,8 +104,8 @@ class HandoverTest {
                         60));
     }
 
-    private HandoverClient client() {
-        return new HandoverClient(desk.address(), desk.pin(), token, new InstantSleeper());
+    private RunApiClient client() {
+        return new RunApiClient(desk.address(), desk.pin(), token, new InstantSleeper());
     }
 
     /** More often than an answer that failed is asked for again. */
@@ -136,36 +136,36 @@ class HandoverTest {
         assertThatThrownBy(() -> client().assignment())
                 .isInstanceOf(Stalled.class)
                 .hasMessageContaining("being deleted");
-        assertThat(client().deliver(new RunDesk.Delivery.Failed("one"))).isEqualTo(RunDesk.Receipt.STORED);
+        assertThat(client().deliver(new RunApi.Delivery.Failed("one"))).isEqualTo(RunApi.Receipt.STORED);
     }
 
     @Test
     void the_first_product_is_stored_the_same_again_too_and_another_is_not() {
-        HandoverClient client = client();
-        assertThat(client.deliver(new RunDesk.Delivery.Failed("one"))).isEqualTo(RunDesk.Receipt.STORED);
-        assertThat(client.deliver(new RunDesk.Delivery.Failed("one"))).isEqualTo(RunDesk.Receipt.STORED_ALREADY);
-        assertThat(client.deliver(new RunDesk.Delivery.Failed("two"))).isEqualTo(RunDesk.Receipt.CONFLICT);
+        RunApiClient client = client();
+        assertThat(client.deliver(new RunApi.Delivery.Failed("one"))).isEqualTo(RunApi.Receipt.STORED);
+        assertThat(client.deliver(new RunApi.Delivery.Failed("one"))).isEqualTo(RunApi.Receipt.STORED_ALREADY);
+        assertThat(client.deliver(new RunApi.Delivery.Failed("two"))).isEqualTo(RunApi.Receipt.CONFLICT);
     }
 
     @Test
     void a_product_of_a_round_that_is_over_is_unwanted() throws IOException {
         Files.writeString(token, "token-over");
-        assertThat(client().deliver(new RunDesk.Delivery.Failed("late"))).isEqualTo(RunDesk.Receipt.UNWANTED);
+        assertThat(client().deliver(new RunApi.Delivery.Failed("late"))).isEqualTo(RunApi.Receipt.UNWANTED);
     }
 
     @Test
     void the_token_is_read_anew_for_each_call() throws IOException {
-        HandoverClient client = client();
-        client.deliver(new RunDesk.Delivery.Failed("one"));
+        RunApiClient client = client();
+        client.deliver(new RunApi.Delivery.Failed("one"));
         Files.writeString(token, "token-renewed");
-        client.deliver(new RunDesk.Delivery.Failed("one"));
-        assertThat(role.came()).extracting(RunDesk.RunPod::pod).containsExactly("token-a", "token-renewed");
+        client.deliver(new RunApi.Delivery.Failed("one"));
+        assertThat(role.came()).extracting(RunApi.RunPod::pod).containsExactly("token-a", "token-renewed");
     }
 
     @Test
     void a_token_goes_to_nobody_who_has_another_key() {
-        HandoverClient mistaken = new HandoverClient(desk.address(), Sha256.of(new byte[] {1}), token);
-        assertThatThrownBy(() -> mistaken.deliver(new RunDesk.Delivery.Failed("secret")))
+        RunApiClient mistaken = new RunApiClient(desk.address(), Sha256.of(new byte[] {1}), token);
+        assertThatThrownBy(() -> mistaken.deliver(new RunApi.Delivery.Failed("secret")))
                 .isInstanceOf(Unavailable.class);
         assertThat(role.kept()).isEmpty();
     }
@@ -174,7 +174,7 @@ class HandoverTest {
     void a_token_that_proves_nothing_gets_nothing() throws IOException {
         Files.writeString(token, "somebody else's");
         assertThatThrownBy(() -> client().assignment()).isInstanceOf(Stalled.class);
-        assertThatThrownBy(() -> client().deliver(new RunDesk.Delivery.Failed("forged")))
+        assertThatThrownBy(() -> client().deliver(new RunApi.Delivery.Failed("forged")))
                 .isInstanceOf(Stalled.class);
         assertThat(role.kept()).isEmpty();
     }
@@ -182,7 +182,7 @@ class HandoverTest {
     @Test
     void an_outage_that_passes_is_not_noticed() {
         outages.set(2);
-        assertThat(client().deliver(new RunDesk.Delivery.Failed("one"))).isEqualTo(RunDesk.Receipt.STORED);
+        assertThat(client().deliver(new RunApi.Delivery.Failed("one"))).isEqualTo(RunApi.Receipt.STORED);
     }
 
     @Test
@@ -206,9 +206,9 @@ class HandoverTest {
 
     @Test
     void the_largest_product_is_taken_and_one_byte_more_is_not_sent() {
-        assertThat(client().deliver(new RunDesk.Delivery.Rendered(new byte[Wire.MAX_BLOB])))
-                .isEqualTo(RunDesk.Receipt.STORED);
-        assertThatThrownBy(() -> client().deliver(new RunDesk.Delivery.Rendered(new byte[Wire.MAX_BLOB + 1])))
+        assertThat(client().deliver(new RunApi.Delivery.Rendered(new byte[Wire.MAX_BLOB])))
+                .isEqualTo(RunApi.Receipt.STORED);
+        assertThatThrownBy(() -> client().deliver(new RunApi.Delivery.Rendered(new byte[Wire.MAX_BLOB + 1])))
                 .isInstanceOf(Stalled.class)
                 .hasMessageContaining("split the stack");
     }
@@ -241,7 +241,7 @@ class HandoverTest {
             // failsWithin would take the time that is over for a failure, and go on for ever with what comes next.
             assertThat(one).completesExceptionallyWithin(Duration.ofSeconds(30));
         }
-        assertThat(client().deliver(new RunDesk.Delivery.Failed("one"))).isEqualTo(RunDesk.Receipt.STORED);
+        assertThat(client().deliver(new RunApi.Delivery.Failed("one"))).isEqualTo(RunApi.Receipt.STORED);
     }
 
     /** Four of them once filled the heap, and the role was started again. */
@@ -258,9 +258,9 @@ class HandoverTest {
         do {
             // Until the largest has come, there is room for this one.
             code = raw(put(HttpRequest.BodyPublishers.ofByteArray(new byte[] {1})));
-        } while (code != HandoverExchanges.TRY_AGAIN && System.nanoTime() < end);
+        } while (code != RunApiHandler.TRY_AGAIN && System.nanoTime() < end);
 
-        assertThat(code).isEqualTo(HandoverExchanges.TRY_AGAIN);
+        assertThat(code).isEqualTo(RunApiHandler.TRY_AGAIN);
         assertThat(largest).isNotDone();
     }
 

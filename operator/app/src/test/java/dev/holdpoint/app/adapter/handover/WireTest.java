@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.holdpoint.app.port.GitLogin;
-import dev.holdpoint.app.port.RunDesk.Assignment;
-import dev.holdpoint.app.port.RunDesk.Delivery;
-import dev.holdpoint.app.port.RunDesk.Diagnostic;
+import dev.holdpoint.app.port.RunApi.Assignment;
+import dev.holdpoint.app.port.RunApi.Delivery;
+import dev.holdpoint.app.port.RunApi.Diagnostic;
 import dev.holdpoint.app.port.RunInputs;
 import dev.holdpoint.app.port.SecretValues;
-import dev.holdpoint.app.port.StateCustody;
+import dev.holdpoint.app.port.StateStore;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -60,7 +60,7 @@ class WireTest {
         byte[] whole = bytes(ASSIGNMENT);
         for (int length = 0; length < whole.length; length++) {
             byte[] part = Arrays.copyOf(whole, length);
-            assertThatThrownBy(() -> Wire.readAssignment(in(part))).isInstanceOf(Malformed.class);
+            assertThatThrownBy(() -> Wire.readAssignment(in(part))).isInstanceOf(MalformedMessage.class);
         }
     }
 
@@ -68,7 +68,7 @@ class WireTest {
     void a_message_with_more_behind_it_is_refused() throws IOException {
         byte[] whole = bytes(ASSIGNMENT);
         assertThatThrownBy(() -> Wire.readAssignment(in(Arrays.copyOf(whole, whole.length + 1))))
-                .isInstanceOf(Malformed.class);
+                .isInstanceOf(MalformedMessage.class);
     }
 
     @Test
@@ -80,10 +80,10 @@ class WireTest {
 
     @Test
     void the_largest_state_goes_to_a_run_and_nothing_larger_than_the_largest_candidate() throws IOException {
-        Assignment with = assignment(Optional.of(new byte[StateCustody.MAX_STATE]));
+        Assignment with = assignment(Optional.of(new byte[StateStore.MAX_STATE]));
         assertThat(Wire.readAssignment(in(bytes(with))).state())
-                .hasValueSatisfying(state -> assertThat(state).hasSize(StateCustody.MAX_STATE));
-        byte[] over = bytes(assignment(Optional.of(new byte[StateCustody.MAX_CANDIDATE + 1])));
+                .hasValueSatisfying(state -> assertThat(state).hasSize(StateStore.MAX_STATE));
+        byte[] over = bytes(assignment(Optional.of(new byte[StateStore.MAX_CANDIDATE + 1])));
         assertThatThrownBy(() -> Wire.readAssignment(in(over))).isInstanceOf(BoundedStream.TooLarge.class);
     }
 
@@ -95,7 +95,7 @@ class WireTest {
     void a_text_that_is_not_utf_8_is_refused() throws IOException {
         byte[] message = bytes(new Delivery.Failed("x"));
         message[9] = (byte) 0xff;
-        assertThatThrownBy(() -> Wire.readDelivery(in(message))).isInstanceOf(Malformed.class);
+        assertThatThrownBy(() -> Wire.readDelivery(in(message))).isInstanceOf(MalformedMessage.class);
     }
 
     @Property(tries = 300)
@@ -127,7 +127,7 @@ class WireTest {
         }
         try {
             Wire.readDelivery(in(message));
-        } catch (Malformed | BoundedStream.TooLarge expected) {
+        } catch (MalformedMessage | BoundedStream.TooLarge expected) {
             assertThat(expected).hasMessageNotContaining("null");
         }
     }

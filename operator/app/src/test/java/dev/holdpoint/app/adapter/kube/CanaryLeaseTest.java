@@ -34,7 +34,7 @@ class CanaryLeaseTest {
     }
 
     private Optional<String> heard(Clock clock) {
-        return new KubeVigil(kube.client(), clock).trouble();
+        return new KubeAdmissionHealth(kube.client(), clock).trouble();
     }
 
     @Test
@@ -51,7 +51,7 @@ class CanaryLeaseTest {
     void whoever_takes_out_what_is_wrong_hears_that_and_then_nothing() {
         kube.whenCreated(object -> {
             if (object.at("/metadata/annotations") instanceof ObjectNode notes) {
-                notes.remove(KubeVigil.TROUBLE);
+                notes.remove(KubeAdmissionHealth.TROUBLE);
             }
             return object;
         });

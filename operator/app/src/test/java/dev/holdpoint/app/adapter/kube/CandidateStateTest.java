@@ -7,9 +7,9 @@ import dev.holdpoint.api.LockStatus;
 import dev.holdpoint.api.StackState;
 import dev.holdpoint.api.StackStateSpec;
 import dev.holdpoint.api.StackStateStatus;
-import dev.holdpoint.app.port.Seal;
+import dev.holdpoint.app.port.Cipher;
 import dev.holdpoint.app.port.Stalled;
-import dev.holdpoint.app.port.StateCustody;
+import dev.holdpoint.app.port.StateStore;
 import dev.holdpoint.app.shop.KubeServer;
 import io.fabric8.kubernetes.api.model.Secret;
 import java.io.ByteArrayInputStream;
@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 /** A state that the engine could not post is the only record of what it left in the cloud. */
 class CandidateStateTest {
     private final KubeServer kube = new KubeServer();
-    private final KubeStateCustody custody = new KubeStateCustody(kube.client(), Clock.systemUTC(), Seal.NONE);
+    private final KubeStateStore custody = new KubeStateStore(kube.client(), Clock.systemUTC(), Cipher.NONE);
 
     @AfterEach
     void close() {
@@ -39,7 +39,7 @@ class CandidateStateTest {
         return names.stream()
                 .map(name -> kube.client()
                         .secrets()
-                        .inNamespace(Places.STATE)
+                        .inNamespace(Namespaces.STATE)
                         .withName(name)
                         .get())
                 .toList();
@@ -63,10 +63,10 @@ class CandidateStateTest {
 
     @Test
     void more_than_fits_is_said_before_anything_is_kept() {
-        byte[] tooMuch = new byte[StateCustody.MAX_CANDIDATE + 1];
+        byte[] tooMuch = new byte[StateStore.MAX_CANDIDATE + 1];
         assertThatThrownBy(() -> custody.keepCandidate("shop", tooMuch))
                 .isInstanceOf(Stalled.class)
-                .hasMessageContaining("" + StateCustody.MAX_CANDIDATE);
+                .hasMessageContaining("" + StateStore.MAX_CANDIDATE);
         assertThat(kube.writes()).isEmpty();
     }
 
@@ -106,7 +106,7 @@ class CandidateStateTest {
     @Test
     void it_touches_neither_lock_nor_current_state() {
         StackState state = new StackState();
-        state.getMetadata().setNamespace(Places.STATE);
+        state.getMetadata().setNamespace(Namespaces.STATE);
         state.getMetadata().setName("shop");
         state.setSpec(new StackStateSpec());
         state.getSpec().stack = "shop";

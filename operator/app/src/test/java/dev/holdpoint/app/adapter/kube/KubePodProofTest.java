@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.holdpoint.app.port.NotYet;
-import dev.holdpoint.app.port.RunDesk;
+import dev.holdpoint.app.port.RunApi;
 import dev.holdpoint.app.port.RunKind;
 import dev.holdpoint.app.port.RunLabels;
 import dev.holdpoint.app.port.RunPaths;
@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 /** A token proves a run only when this very process started its Job; everything else about a Job can be copied. */
 class KubePodProofTest {
     private final KubeServer kube = new KubeServer();
-    private Standbys standbys;
+    private WarmPoolRegistry standbys;
     private OwnJobs own;
     private KubeRuns runs;
 
@@ -47,7 +47,7 @@ class KubePodProofTest {
     }
 
     private void holdQuestions(Duration patience) {
-        standbys = new Standbys(Clock.systemUTC(), patience);
+        standbys = new WarmPoolRegistry(Clock.systemUTC(), patience);
         own = new OwnJobs(standbys);
         runs = new KubeRuns(kube.client(), Orders.INSTALLATION, Orders.DESK, own);
     }
@@ -119,7 +119,7 @@ class KubePodProofTest {
         return kube.client().resource(pod).create();
     }
 
-    private Optional<RunDesk.RunPod> proof() {
+    private Optional<RunApi.RunPod> proof() {
         return new KubePodProof(kube.client(), Orders.DESK, own).prove("a token");
     }
 
@@ -244,7 +244,7 @@ class KubePodProofTest {
     void it_works_for_the_change_that_it_was_given_to() throws Exception {
         bearer = podOf(standby(RunKind.PLAN));
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
-            Future<Optional<RunDesk.RunPod>> proof = threads.submit(this::proof);
+            Future<Optional<RunApi.RunPod>> proof = threads.submit(this::proof);
             while (!proof.isDone() && standbys.give(Orders.order(RunKind.PLAN)).isEmpty()) {
                 Thread.onSpinWait();
             }
@@ -261,7 +261,7 @@ class KubePodProofTest {
     void a_pod_that_died_while_its_question_was_held_gets_nothing() throws Exception {
         bearer = podOf(standby(RunKind.PLAN));
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
-            Future<Optional<RunDesk.RunPod>> proof = threads.submit(this::proof);
+            Future<Optional<RunApi.RunPod>> proof = threads.submit(this::proof);
             do {
                 Thread.sleep(1);
             } while (!proof.isDone() && !standbys.isAsked(only()));

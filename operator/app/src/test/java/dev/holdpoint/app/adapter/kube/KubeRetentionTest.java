@@ -11,9 +11,9 @@ import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.PlanSpec;
 import dev.holdpoint.api.StackState;
 import dev.holdpoint.api.StackStateSpec;
+import dev.holdpoint.app.port.Cipher;
 import dev.holdpoint.app.port.Grants;
-import dev.holdpoint.app.port.Seal;
-import dev.holdpoint.app.retention.Piece;
+import dev.holdpoint.app.retention.StoredSecret;
 import dev.holdpoint.app.shop.KubeServer;
 import dev.holdpoint.app.shop.MovingClock;
 import dev.holdpoint.core.digest.Sha256;
@@ -35,7 +35,7 @@ class KubeRetentionTest {
 
     private final KubeServer kube = new KubeServer();
     private final MovingClock clock = new MovingClock();
-    private final KubePlans plans = new KubePlans(kube.client(), Seal.NONE);
+    private final KubePlans plans = new KubePlans(kube.client(), Cipher.NONE);
     private final KubeRetention retention = new KubeRetention(kube.client(), clock, BUDGET);
 
     /** In its second round. */
@@ -69,7 +69,7 @@ class KubeRetentionTest {
     }
 
     private List<String> secrets() {
-        return kube.client().secrets().inNamespace(Places.STATE).list().getItems().stream()
+        return kube.client().secrets().inNamespace(Namespaces.STATE).list().getItems().stream()
                 .map(secret -> secret.getMetadata().getName())
                 .toList();
     }
@@ -200,7 +200,7 @@ class KubeRetentionTest {
 
     @Test
     void states_stay_and_old_candidates_go() {
-        StateBytes states = new StateBytes(kube.client(), Seal.NONE);
+        StateBytes states = new StateBytes(kube.client(), Cipher.NONE);
         List<String> state = states.store("shop", new byte[5]);
         states.keepCandidate("shop", new byte[5]);
 
@@ -212,12 +212,12 @@ class KubeRetentionTest {
     @Test
     void it_says_when_little_room_is_left() {
         StackState shop = new StackState();
-        shop.getMetadata().setNamespace(Places.STATE);
+        shop.getMetadata().setNamespace(Namespaces.STATE);
         shop.getMetadata().setName("shop");
         shop.setSpec(new StackStateSpec());
         shop.getSpec().stack = "shop";
         StackState stored = kube.client().resource(shop).create();
-        new StateBytes(kube.client(), Seal.NONE).keepCandidate("shop", new byte[1_000_000]);
+        new StateBytes(kube.client(), Cipher.NONE).keepCandidate("shop", new byte[1_000_000]);
         RetentionLease lease = new RetentionLease(kube.client(), clock);
         assertThat(lease.read()).isEmpty();
 
@@ -243,23 +243,23 @@ class KubeRetentionTest {
     }
 
     private List<Event> events() {
-        return kube.client().v1().events().inNamespace(Places.STATE).list().getItems();
+        return kube.client().v1().events().inNamespace(Namespaces.STATE).list().getItems();
     }
 
     /** A Secret as it was stored before there was a note of its size. */
     @Test
     void what_nobody_noted_the_size_of_counts_as_much_as_it_may_hold() {
         store(1, 5);
-        long noted = retention.look().taken().get(Piece.Kind.PLAN);
+        long noted = retention.look().taken().get(StoredSecret.Kind.PLAN);
         Secret secret = kube.client()
                 .secrets()
-                .inNamespace(Places.STATE)
+                .inNamespace(Namespaces.STATE)
                 .list()
                 .getItems()
                 .getFirst();
         secret.getMetadata().setAnnotations(null);
         kube.client().resource(secret).update();
 
-        assertThat(retention.look().taken().get(Piece.Kind.PLAN)).isEqualTo(noted - 5 + 700 * 1024);
+        assertThat(retention.look().taken().get(StoredSecret.Kind.PLAN)).isEqualTo(noted - 5 + 700 * 1024);
     }
 }

@@ -2,9 +2,9 @@ package dev.holdpoint.app.adapter.kube;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdpoint.app.port.Desk;
+import dev.holdpoint.app.port.RunEndpoint;
 import dev.holdpoint.app.port.RunKind;
-import dev.holdpoint.app.port.RunOrder;
+import dev.holdpoint.app.port.RunRequest;
 import dev.holdpoint.app.port.Runs;
 import dev.holdpoint.app.shop.KubeServer;
 import java.util.ArrayList;
@@ -14,12 +14,12 @@ import org.junit.jupiter.api.Test;
 
 /** Whoever waits for a review waits for each Job that is read in vain. */
 class LastAttemptsTest {
-    private static final RunOrder PLAN = Orders.order(RunKind.PLAN);
+    private static final RunRequest PLAN = Orders.order(RunKind.PLAN);
 
     private final KubeServer kube = new KubeServer();
     private final Runs runs = runs(Orders.DESK);
 
-    private Runs runs(Desk desk) {
+    private Runs runs(RunEndpoint desk) {
         return new KubeRuns(kube.client(), Orders.INSTALLATION, desk, new OwnJobs());
     }
 
@@ -28,8 +28,8 @@ class LastAttemptsTest {
         kube.close();
     }
 
-    private static RunOrder attempt(int number) {
-        return new RunOrder(
+    private static RunRequest attempt(int number) {
+        return new RunRequest(
                 PLAN.kind(),
                 PLAN.asker(),
                 PLAN.change(),
@@ -43,7 +43,7 @@ class LastAttemptsTest {
     }
 
     private int found() {
-        return runs.find(RunKind.PLAN, Desk.OPERATOR, PLAN.change().uid, PLAN.round())
+        return runs.find(RunKind.PLAN, RunEndpoint.OPERATOR, PLAN.change().uid, PLAN.round())
                 .map(Runs.Sight::attempt)
                 .orElse(0);
     }
@@ -71,7 +71,7 @@ class LastAttemptsTest {
     /** Those in between stood by, and their names say nothing. */
     @Test
     void what_an_earlier_process_started_is_found_and_the_next_attempt_too() {
-        Runs former = runs(new Desk(Desk.OPERATOR, Orders.DESK.address(), Orders.digest("a former key")));
+        Runs former = runs(new RunEndpoint(RunEndpoint.OPERATOR, Orders.DESK.address(), Orders.digest("a former key")));
         former.start(attempt(3));
 
         assertThat(found()).isEqualTo(3);
@@ -84,11 +84,11 @@ class LastAttemptsTest {
     @Test
     void one_that_was_there_when_it_was_started_is_seen() {
         assertThat(found()).isZero();
-        runs(new Desk(Desk.OPERATOR, Orders.DESK.address(), Orders.digest("another key")))
+        runs(new RunEndpoint(RunEndpoint.OPERATOR, Orders.DESK.address(), Orders.digest("another key")))
                 .start(attempt(1));
         runs.start(attempt(1));
 
-        assertThat(runs.find(RunKind.PLAN, Desk.OPERATOR, PLAN.change().uid, PLAN.round()))
+        assertThat(runs.find(RunKind.PLAN, RunEndpoint.OPERATOR, PLAN.change().uid, PLAN.round()))
                 .hasValueSatisfying((Runs.Sight run) -> assertThat(run.ended()).hasValue("another process started it"));
     }
 }

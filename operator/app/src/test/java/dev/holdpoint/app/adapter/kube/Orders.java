@@ -6,10 +6,10 @@ import dev.holdpoint.api.EngineName;
 import dev.holdpoint.api.EngineSpec;
 import dev.holdpoint.api.RunLimits;
 import dev.holdpoint.api.StackSpec;
-import dev.holdpoint.app.port.Desk;
 import dev.holdpoint.app.port.Installation;
+import dev.holdpoint.app.port.RunEndpoint;
 import dev.holdpoint.app.port.RunKind;
-import dev.holdpoint.app.port.RunOrder;
+import dev.holdpoint.app.port.RunRequest;
 import dev.holdpoint.core.digest.Sha256;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -20,7 +20,8 @@ import java.util.Optional;
 /** One stack and one change, in the words of an order. */
 final class Orders {
     static final Sha256 PLAN = digest("a plan");
-    static final Desk DESK = new Desk(Desk.OPERATOR, URI.create("https://10.0.0.7:8443"), digest("a key"));
+    static final RunEndpoint DESK =
+            new RunEndpoint(RunEndpoint.OPERATOR, URI.create("https://10.0.0.7:8443"), digest("a key"));
     static final Installation INSTALLATION = new Installation(
             "registry.example/holdpoint@sha256:" + digest("our image").hex(),
             Installation.PullPolicy.IF_NOT_PRESENT,
@@ -34,10 +35,10 @@ final class Orders {
         return Sha256.of(of.getBytes(StandardCharsets.UTF_8));
     }
 
-    static RunOrder order(RunKind kind) {
-        return new RunOrder(
+    static RunRequest order(RunKind kind) {
+        return new RunRequest(
                 kind,
-                Desk.OPERATOR,
+                RunEndpoint.OPERATOR,
                 change(),
                 "shop",
                 stack(),
@@ -53,7 +54,7 @@ final class Orders {
         return client.batch()
                 .v1()
                 .jobs()
-                .inNamespace(RunPlaces.namespace(kind))
+                .inNamespace(RunNames.namespace(kind))
                 .list()
                 .getItems()
                 .getFirst();

@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.holdpoint.api.CloudSpec;
 import dev.holdpoint.api.ProviderDownloads;
 import dev.holdpoint.api.ProviderSpec;
-import dev.holdpoint.app.port.Desk;
+import dev.holdpoint.app.port.RunEndpoint;
 import dev.holdpoint.app.port.RunKind;
-import dev.holdpoint.app.port.RunOrder;
+import dev.holdpoint.app.port.RunRequest;
 import dev.holdpoint.app.port.Stalled;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.PodSpec;
@@ -48,7 +48,7 @@ class RunJobTest {
         PodSpec pod = standby.getSpec().getTemplate().getSpec();
         PodSpec working = pod(kind);
         assertThat(pod.getActiveDeadlineSeconds())
-                .isEqualTo(working.getActiveDeadlineSeconds() + Standbys.WANTED.toSeconds());
+                .isEqualTo(working.getActiveDeadlineSeconds() + WarmPoolRegistry.WANTED.toSeconds());
         working.setActiveDeadlineSeconds(pod.getActiveDeadlineSeconds());
         assertThat(pod).isEqualTo(working);
         assertThat(Serialization.asYaml(standby))
@@ -69,7 +69,7 @@ class RunJobTest {
 
     @Test
     void no_apply_stands_by() {
-        RunOrder apply = Orders.order(RunKind.APPLY);
+        RunRequest apply = Orders.order(RunKind.APPLY);
         assertThatThrownBy(() -> jobs.standby(apply, 1)).isInstanceOf(IllegalArgumentException.class);
     }
 
@@ -165,29 +165,29 @@ class RunJobTest {
 
     @Test
     void the_same_run_has_the_same_name_and_the_next_attempt_another() {
-        String first = RunPlaces.job(RunKind.PLAN, Desk.OPERATOR, "uid", 1, 1);
-        assertThat(first).isEqualTo(RunPlaces.job(RunKind.PLAN, Desk.OPERATOR, "uid", 1, 1));
+        String first = RunNames.job(RunKind.PLAN, RunEndpoint.OPERATOR, "uid", 1, 1);
+        assertThat(first).isEqualTo(RunNames.job(RunKind.PLAN, RunEndpoint.OPERATOR, "uid", 1, 1));
         assertThat(Stream.of(
                         first,
-                        RunPlaces.job(RunKind.PLAN, Desk.OPERATOR, "uid", 1, 2),
-                        RunPlaces.job(RunKind.PLAN, Desk.OPERATOR, "uid", 2, 1),
-                        RunPlaces.job(RunKind.RENDER, Desk.OPERATOR, "uid", 1, 1),
-                        RunPlaces.job(RunKind.RENDER, Desk.ATTESTOR, "uid", 1, 1)))
+                        RunNames.job(RunKind.PLAN, RunEndpoint.OPERATOR, "uid", 1, 2),
+                        RunNames.job(RunKind.PLAN, RunEndpoint.OPERATOR, "uid", 2, 1),
+                        RunNames.job(RunKind.RENDER, RunEndpoint.OPERATOR, "uid", 1, 1),
+                        RunNames.job(RunKind.RENDER, RunEndpoint.ATTESTOR, "uid", 1, 1)))
                 .doesNotHaveDuplicates()
                 .allMatch(name -> name.length() <= 57, "leaves room for the pod's suffix");
     }
 
     @Test
     void another_role_than_the_desks_starts_nothing_here() {
-        RunJob attestor =
-                new RunJob(Orders.INSTALLATION, new Desk(Desk.ATTESTOR, Orders.DESK.address(), Orders.DESK.pin()));
-        RunOrder order = Orders.order(RunKind.PLAN);
+        RunJob attestor = new RunJob(
+                Orders.INSTALLATION, new RunEndpoint(RunEndpoint.ATTESTOR, Orders.DESK.address(), Orders.DESK.pin()));
+        RunRequest order = Orders.order(RunKind.PLAN);
         assertThatThrownBy(() -> attestor.of(order)).isInstanceOf(IllegalArgumentException.class);
     }
 
     @Test
     void a_provider_without_an_image_is_for_an_administrator() {
-        RunOrder order = Orders.order(RunKind.PLAN);
+        RunRequest order = Orders.order(RunKind.PLAN);
         ProviderSpec provider = new ProviderSpec();
         provider.source = "hashicorp/aws";
         order.spec().providers = List.of(provider);
@@ -196,7 +196,7 @@ class RunJobTest {
 
     @Test
     void a_providers_image_fills_a_volume_that_the_engine_can_only_read_and_gets_nothing_else() {
-        RunOrder order = Orders.order(RunKind.PLAN);
+        RunRequest order = Orders.order(RunKind.PLAN);
         order.spec().providers = List.of(provider());
         PodSpec pod = jobs.of(order).getSpec().getTemplate().getSpec();
 
@@ -216,7 +216,7 @@ class RunJobTest {
     @EnumSource(RunKind.class)
     void with_downloads_and_the_bundled_engine_a_pod_has_our_image_alone_and_the_engine_cannot_write_packages(
             RunKind kind) {
-        RunOrder order = Orders.order(kind);
+        RunRequest order = Orders.order(kind);
         order.spec().engine.image = null;
         order.spec().providers = List.of(provider());
         order.spec().providers.getFirst().image = null;
@@ -236,7 +236,7 @@ class RunJobTest {
 
     @Test
     void a_stack_says_how_much_memory_its_engine_may_take() {
-        RunOrder order = Orders.order(RunKind.APPLY);
+        RunRequest order = Orders.order(RunKind.APPLY);
         order.spec().providers = List.of(provider());
         order.spec().limits.engineMemoryMiB = 800;
         PodSpec pod = jobs.of(order).getSpec().getTemplate().getSpec();
@@ -252,7 +252,7 @@ class RunJobTest {
     @ParameterizedTest
     @EnumSource(RunKind.class)
     void the_clouds_token_is_for_the_engine_that_plans_or_applies_and_for_the_cloud_alone(RunKind kind) {
-        RunOrder order = Orders.order(kind);
+        RunRequest order = Orders.order(kind);
         order.spec().cloud = new CloudSpec();
         order.spec().cloud.tokenAudience = "sts.amazonaws.com";
         PodSpec pod = jobs.of(order).getSpec().getTemplate().getSpec();

@@ -2,8 +2,8 @@ package dev.holdpoint.app.adapter.kube;
 
 import dev.holdpoint.app.port.RunKind;
 import dev.holdpoint.app.port.RunLabels;
-import dev.holdpoint.app.port.RunOrder;
 import dev.holdpoint.app.port.RunPaths;
+import dev.holdpoint.app.port.RunRequest;
 import dev.holdpoint.app.port.Runs;
 import dev.holdpoint.app.shop.KubeServer;
 import dev.holdpoint.app.shop.RunsContract;
@@ -33,7 +33,7 @@ class RunsAsJobsTest implements RunsContract, RunsContract.Cluster {
     }
 
     @Override
-    public RunOrder order(RunKind kind) {
+    public RunRequest order(RunKind kind) {
         return Orders.order(kind);
     }
 
@@ -42,10 +42,10 @@ class RunsAsJobsTest implements RunsContract, RunsContract.Cluster {
         Job job = Orders.job(kube.client(), kind);
         Pod pod = new PodBuilder()
                 .withNewMetadata()
-                .withNamespace(RunPlaces.namespace(kind))
+                .withNamespace(RunNames.namespace(kind))
                 .withName("a-pod")
                 .addToLabels(job.getSpec().getTemplate().getMetadata().getLabels())
-                .addToLabels(JobSight.JOB_NAME, job.getMetadata().getName())
+                .addToLabels(JobObservation.JOB_NAME, job.getMetadata().getName())
                 .addToLabels(RunLabels.CHANGE_UID, order(kind).change().uid)
                 .addNewOwnerReference()
                 .withController(true)
@@ -85,7 +85,7 @@ class RunsAsJobsTest implements RunsContract, RunsContract.Cluster {
     private Pod pod(RunKind kind) {
         return kube.client()
                 .pods()
-                .inNamespace(RunPlaces.namespace(kind))
+                .inNamespace(RunNames.namespace(kind))
                 .withName("a-pod")
                 .require();
     }

@@ -2,7 +2,7 @@ package dev.holdpoint.app.adapter.kube;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdpoint.app.port.Desk;
+import dev.holdpoint.app.port.RunEndpoint;
 import dev.holdpoint.app.port.RunKind;
 import dev.holdpoint.app.port.RunPaths;
 import dev.holdpoint.app.port.Runs;
@@ -22,7 +22,7 @@ class RunsLeftTest {
     private final KubeServer kube = new KubeServer();
     private final Runs runs = runs(Orders.DESK);
 
-    private Runs runs(Desk desk) {
+    private Runs runs(RunEndpoint desk) {
         return new KubeRuns(kube.client(), Orders.INSTALLATION, desk, new OwnJobs());
     }
 
@@ -38,7 +38,7 @@ class RunsLeftTest {
 
     @Test
     void the_operator_sees_all_three_kinds_whoever_of_its_processes_started_them() {
-        Runs later = runs(new Desk(Desk.OPERATOR, Orders.DESK.address(), Orders.digest("another key")));
+        Runs later = runs(new RunEndpoint(RunEndpoint.OPERATOR, Orders.DESK.address(), Orders.digest("another key")));
         assertThat(later.left())
                 .containsExactlyInAnyOrder(
                         new Runs.Left(RunKind.PLAN, UID, "holdpoint-agents/bigger-queue", "shop"),
@@ -48,7 +48,7 @@ class RunsLeftTest {
 
     @Test
     void the_attestor_sees_none_of_the_operators() {
-        assertThat(runs(new Desk(Desk.ATTESTOR, Orders.DESK.address(), Orders.DESK.pin()))
+        assertThat(runs(new RunEndpoint(RunEndpoint.ATTESTOR, Orders.DESK.address(), Orders.DESK.pin()))
                         .left())
                 .isEmpty();
     }
@@ -60,9 +60,9 @@ class RunsLeftTest {
         kube.client()
                 .resource(new PodBuilder()
                         .withNewMetadata()
-                        .withNamespace(Places.RUNS_APPLY)
+                        .withNamespace(Namespaces.RUNS_APPLY)
                         .withName("apply-pod")
-                        .addToLabels(JobSight.JOB_NAME, job.getMetadata().getName())
+                        .addToLabels(JobObservation.JOB_NAME, job.getMetadata().getName())
                         .addNewOwnerReference()
                         .withController(true)
                         .withUid(job.getMetadata().getUid())

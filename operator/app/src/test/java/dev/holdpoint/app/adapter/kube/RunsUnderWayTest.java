@@ -2,9 +2,9 @@ package dev.holdpoint.app.adapter.kube;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdpoint.app.port.Desk;
+import dev.holdpoint.app.port.RunEndpoint;
 import dev.holdpoint.app.port.RunKind;
-import dev.holdpoint.app.port.RunOrder;
+import dev.holdpoint.app.port.RunRequest;
 import dev.holdpoint.app.port.Runs;
 import dev.holdpoint.app.shop.KubeServer;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
@@ -16,7 +16,7 @@ class RunsUnderWayTest {
     private final KubeServer kube = new KubeServer();
     private final Runs runs = runs(Orders.DESK);
 
-    private Runs runs(Desk desk) {
+    private Runs runs(RunEndpoint desk) {
         return new KubeRuns(kube.client(), Orders.INSTALLATION, desk, new OwnJobs());
     }
 
@@ -27,20 +27,20 @@ class RunsUnderWayTest {
 
     @Test
     void a_run_of_an_earlier_process_counts_for_its_pod_is_there() {
-        runs(new Desk(Desk.OPERATOR, Orders.DESK.address(), Orders.digest("a former key")))
+        runs(new RunEndpoint(RunEndpoint.OPERATOR, Orders.DESK.address(), Orders.digest("a former key")))
                 .start(Orders.order(RunKind.RENDER));
-        assertThat(runs.underWay(RunKind.RENDER, Desk.OPERATOR))
+        assertThat(runs.underWay(RunKind.RENDER, RunEndpoint.OPERATOR))
                 .extracting(Runs.UnderWay::changeUid)
                 .containsExactly(Orders.order(RunKind.RENDER).change().uid);
     }
 
     @Test
     void neither_another_kind_nor_another_asker_counts() {
-        RunOrder order = Orders.order(RunKind.RENDER);
-        runs(new Desk(Desk.ATTESTOR, Orders.DESK.address(), Orders.DESK.pin()))
-                .start(new RunOrder(
+        RunRequest order = Orders.order(RunKind.RENDER);
+        runs(new RunEndpoint(RunEndpoint.ATTESTOR, Orders.DESK.address(), Orders.DESK.pin()))
+                .start(new RunRequest(
                         order.kind(),
-                        Desk.ATTESTOR,
+                        RunEndpoint.ATTESTOR,
                         order.change(),
                         order.stack(),
                         order.spec(),
@@ -50,8 +50,8 @@ class RunsUnderWayTest {
                         order.plan(),
                         order.order()));
         runs.start(Orders.order(RunKind.PLAN));
-        assertThat(runs.underWay(RunKind.RENDER, Desk.OPERATOR)).isEmpty();
-        assertThat(runs.underWay(RunKind.PLAN, Desk.OPERATOR)).hasSize(1);
+        assertThat(runs.underWay(RunKind.RENDER, RunEndpoint.OPERATOR)).isEmpty();
+        assertThat(runs.underWay(RunKind.PLAN, RunEndpoint.OPERATOR)).hasSize(1);
     }
 
     @Test
@@ -61,7 +61,7 @@ class RunsUnderWayTest {
                 .batch()
                 .v1()
                 .jobs()
-                .inNamespace(RunPlaces.namespace(RunKind.RENDER))
+                .inNamespace(RunNames.namespace(RunKind.RENDER))
                 .list()
                 .getItems()
                 .getFirst();
@@ -75,6 +75,6 @@ class RunsUnderWayTest {
                         .endStatus()
                         .build())
                 .updateStatus();
-        assertThat(runs.underWay(RunKind.RENDER, Desk.OPERATOR)).isEmpty();
+        assertThat(runs.underWay(RunKind.RENDER, RunEndpoint.OPERATOR)).isEmpty();
     }
 }

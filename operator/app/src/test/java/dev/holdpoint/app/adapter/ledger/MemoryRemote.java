@@ -1,11 +1,11 @@
 package dev.holdpoint.app.adapter.ledger;
 
 import dev.holdpoint.app.port.CommitDraft;
-import dev.holdpoint.app.port.Guest;
 import dev.holdpoint.app.port.PushResult;
 import dev.holdpoint.app.port.RefMove;
 import dev.holdpoint.app.port.Refs;
 import dev.holdpoint.app.port.Repository;
+import dev.holdpoint.app.port.UntrustedRef;
 import dev.holdpoint.core.approval.SignedTag;
 import dev.holdpoint.core.change.TreeEntry;
 import dev.holdpoint.core.digest.Sha256;
@@ -69,12 +69,12 @@ final class MemoryRemote {
         }
 
         @Override
-        public Guest bring(Refs seen, String ref) {
+        public UntrustedRef bring(Refs seen, String ref) {
             throw new UnsupportedOperationException("agents push no ledger");
         }
 
         @Override
-        public Guest holding(Refs seen, String prefix, String commit) {
+        public UntrustedRef holding(Refs seen, String prefix, String commit) {
             throw new UnsupportedOperationException("agents push no ledger");
         }
 

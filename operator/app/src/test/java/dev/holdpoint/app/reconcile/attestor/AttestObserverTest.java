@@ -7,7 +7,7 @@ import dev.holdpoint.api.InfrastructurePlan;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.app.reconcile.OperatorSignatures;
 import dev.holdpoint.app.reconcile.ShopWorld;
-import dev.holdpoint.app.reconcile.runs.RunBook;
+import dev.holdpoint.app.reconcile.runs.RunReports;
 import dev.holdpoint.app.reconcile.scene.RenderCache;
 import dev.holdpoint.app.reconcile.scene.RoundJudge;
 import dev.holdpoint.app.reconcile.scene.RoundReader;
@@ -40,10 +40,10 @@ class AttestObserverTest {
     }
 
     private Basis basis() {
-        AttestParts parts = new AttestParts(
+        AttestorDependencies parts = new AttestorDependencies(
                 world.branches(),
                 new RoundReader(world.ports(), new RenderCache()),
-                new RunBook(),
+                new RunReports(),
                 new RoundJudge(OperatorSignatures::good));
         return new AttestObserver(world.ports(), parts)
                 .observe(change)

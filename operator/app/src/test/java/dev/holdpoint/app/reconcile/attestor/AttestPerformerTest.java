@@ -15,24 +15,24 @@ import dev.holdpoint.app.adapter.ledger.GitLedger;
 import dev.holdpoint.app.derive.Derived;
 import dev.holdpoint.app.derive.Preview;
 import dev.holdpoint.app.derive.VoteCount;
+import dev.holdpoint.app.port.AdmissionHealth;
 import dev.holdpoint.app.port.Grants;
 import dev.holdpoint.app.port.Ledger;
 import dev.holdpoint.app.port.Stalled;
-import dev.holdpoint.app.port.Vigil;
 import dev.holdpoint.app.reconcile.OperatorSignatures;
 import dev.holdpoint.app.reconcile.Outcome;
 import dev.holdpoint.app.reconcile.ShopWorld;
-import dev.holdpoint.app.reconcile.runs.RunBook;
+import dev.holdpoint.app.reconcile.runs.RunReports;
+import dev.holdpoint.app.reconcile.scene.ChangeContext;
 import dev.holdpoint.app.reconcile.scene.LedgerHeads;
 import dev.holdpoint.app.reconcile.scene.RenderCache;
 import dev.holdpoint.app.reconcile.scene.RoundJudge;
 import dev.holdpoint.app.reconcile.scene.RoundReader;
-import dev.holdpoint.app.reconcile.scene.Scene;
 import dev.holdpoint.app.shop.Shop;
+import dev.holdpoint.core.approval.ApprovalStatement;
 import dev.holdpoint.core.approval.Quorum;
 import dev.holdpoint.core.approval.RoundFacts;
 import dev.holdpoint.core.approval.SignedTag;
-import dev.holdpoint.core.approval.Template;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.flow.ApplyRun;
 import dev.holdpoint.core.flow.AttestFlow;
@@ -40,9 +40,10 @@ import dev.holdpoint.core.flow.AttestSnapshot;
 import dev.holdpoint.core.flow.AttestStep;
 import dev.holdpoint.core.flow.BallotView;
 import dev.holdpoint.core.flow.Basis;
+import dev.holdpoint.core.flow.FlowPhase;
+import dev.holdpoint.core.flow.PreviewCheck;
 import dev.holdpoint.core.flow.Run;
-import dev.holdpoint.core.flow.Settings;
-import dev.holdpoint.core.flow.Stage;
+import dev.holdpoint.core.flow.SettingsStanding;
 import dev.holdpoint.core.record.History;
 import dev.holdpoint.core.verdict.Tier;
 import dev.holdpoint.core.verdict.Verdict;
@@ -82,7 +83,7 @@ class AttestPerformerTest {
     }
 
     private Outcome numberOrder() {
-        AttestSeen seen = seen(world.shop.tag("ada", "approve", 1));
+        AttestorObservation seen = seen(world.shop.tag("ada", "approve", 1));
         return new AttestPerformer(world.ports(), any -> ledger()).perform(new AttestStep.NumberOrder(), seen);
     }
 
@@ -93,10 +94,10 @@ class AttestPerformerTest {
         return ledger;
     }
 
-    private AttestSeen seen(SignedTag... given) {
-        Template template = world.shop.template(1);
+    private AttestorObservation seen(SignedTag... given) {
+        ApprovalStatement template = world.shop.template(1);
         List<SignedTag> tags = List.of(given);
-        Scene scene = world.scene(change);
+        ChangeContext scene = world.scene(change);
         VoteCount votes = VoteCount.of(
                 world.shop.poll(1),
                 scene.settings().roster(),
@@ -116,12 +117,12 @@ class AttestPerformerTest {
                 new Verdict.Humans(Tier.NORMAL, List.of()),
                 new Quorum(1, 1, false),
                 Optional.empty(),
-                new Template.Actions(0, 1, 0, 0, 0),
+                new ApprovalStatement.Actions(0, 1, 0, 0, 0),
                 Map.of(),
                 Shop.REVIEW,
                 new byte[0]);
-        return new AttestSeen(
-                snapshot(Stage.AWAITING_APPROVAL, new ApplyRun.NotStarted()),
+        return new AttestorObservation(
+                snapshot(FlowPhase.AWAITING_APPROVAL, new ApplyRun.NotStarted()),
                 change,
                 Optional.of(scene),
                 Optional.empty(),
@@ -145,7 +146,7 @@ class AttestPerformerTest {
     @Test
     void what_another_stack_wrote_since_the_ledger_was_read_is_no_alarm_and_the_number_is_given_after_it() {
         world.neighbour("payments");
-        AttestSeen seen = seen(world.shop.tag("ada", "approve", 1));
+        AttestorObservation seen = seen(world.shop.tag("ada", "approve", 1));
         world.hasSeen("payments", world.git.append(ShopWorld.withdrawn("b2b1c1c1-0000-4c02-9a55-0d3f3a2f4b61")));
 
         assertThat(new AttestPerformer(world.ports(), any -> ledger())
@@ -161,7 +162,7 @@ class AttestPerformerTest {
     @Test
     void each_vote_that_is_recorded_is_remembered_though_the_next_one_is_not_recorded() {
         world.git.atServer("update-ref", "refs/heads/holdpoint-ledger", "refs/heads/holdpoint-ledger~1");
-        AttestSeen seen = seen(world.shop.tag("ada", "reject", 1), world.shop.tag("ada", "approve", 1));
+        AttestorObservation seen = seen(world.shop.tag("ada", "reject", 1), world.shop.tag("ada", "approve", 1));
         Ledger real = ledger();
         AtomicInteger appended = new AtomicInteger();
         Ledger outrun = new Ledger() {
@@ -227,12 +228,12 @@ class AttestPerformerTest {
 
     @Test
     void nothing_is_granted_while_a_rule_of_the_api_server_is_off_or_nobody_signed_for_the_release() {
-        Scene scene = world.scene(change);
-        AttestSnapshot snapshot = snapshot(Stage.AWAITING_APPROVAL, new ApplyRun.NotStarted());
+        ChangeContext scene = world.scene(change);
+        AttestSnapshot snapshot = snapshot(FlowPhase.AWAITING_APPROVAL, new ApplyRun.NotStarted());
         InfrastructurePlan plan = new InfrastructurePlan();
         plan.setSpec(new PlanSpec());
         plan.getSpec().digest = world.shop.template(1).pins().plan().hex();
-        AttestSeen seen = new AttestSeen(
+        AttestorObservation seen = new AttestorObservation(
                 snapshot,
                 change,
                 Optional.of(scene),
@@ -248,7 +249,7 @@ class AttestPerformerTest {
                 .hasMessageContaining("rule D2 did not deny");
         assertThat(world.ports().grants().any(ShopWorld.UID)).isFalse();
 
-        world.saysInstalled(new Vigil.Installed(Shop.RELEASE.image(), "f".repeat(64)));
+        world.saysInstalled(new AdmissionHealth.Installed(Shop.RELEASE.image(), "f".repeat(64)));
         assertThatThrownBy(() -> performer.perform(new AttestStep.WriteGrant(7L), seen))
                 .isInstanceOf(Stalled.class)
                 .hasMessageContaining("ChangePolicy default is signed for other releases than the installed one");
@@ -262,24 +263,24 @@ class AttestPerformerTest {
     /** The message and the word say the same: what a machine reads is the word. */
     @Test
     void an_order_whose_engine_never_started_ends_as_nothing_done_and_a_vanished_one_as_unknown() {
-        assertThat(failed(new ApplyRun.Gone("a-pod", ApplyRun.Gone.Claim.NONE), Stage.APPROVED).result)
+        assertThat(failed(new ApplyRun.Gone("a-pod", ApplyRun.Gone.Claim.NONE), FlowPhase.APPROVED).result)
                 .isEqualTo(OutcomeResult.NothingDone);
-        assertThat(failed(new ApplyRun.Stuck("", "quota"), Stage.APPROVED).result)
+        assertThat(failed(new ApplyRun.Stuck("", "quota"), FlowPhase.APPROVED).result)
                 .isEqualTo(OutcomeResult.NothingDone);
-        assertThat(failed(new ApplyRun.Gone("a-pod", ApplyRun.Gone.Claim.NONE), Stage.APPLYING).result)
+        assertThat(failed(new ApplyRun.Gone("a-pod", ApplyRun.Gone.Claim.NONE), FlowPhase.APPLYING).result)
                 .isEqualTo(OutcomeResult.Unknown);
-        assertThat(failed(new ApplyRun.Started("another-pod", Optional.empty()), Stage.APPROVED).result)
+        assertThat(failed(new ApplyRun.Started("another-pod", Optional.empty()), FlowPhase.APPROVED).result)
                 .isEqualTo(OutcomeResult.Unknown);
     }
 
-    private static AttestSnapshot snapshot(Stage stage, ApplyRun run) {
+    private static AttestSnapshot snapshot(FlowPhase stage, ApplyRun run) {
         return new AttestSnapshot(
                 stage,
                 1,
                 false,
-                new Settings.InForce("s"),
+                new SettingsStanding.InForce("s"),
                 new Run.Delivered(),
-                new dev.holdpoint.core.flow.Derived.Same(),
+                new PreviewCheck.Same(),
                 Basis.STANDS,
                 0,
                 new BallotView.Granted(1),
@@ -294,9 +295,9 @@ class AttestPerformerTest {
                 false);
     }
 
-    private OutcomeStatus failed(ApplyRun run, Stage stage) {
+    private OutcomeStatus failed(ApplyRun run, FlowPhase stage) {
         AttestSnapshot snapshot = snapshot(stage, run);
-        AttestSeen seen = new AttestSeen(
+        AttestorObservation seen = new AttestorObservation(
                 snapshot,
                 change,
                 Optional.empty(),
@@ -320,12 +321,12 @@ class AttestPerformerTest {
         change.getStatus().phase = Phase.Planning;
         change = world.kube.client().resource(change).updateStatus();
         world.ports().grants().write(new Grants.Grant(ShopWorld.UID, Shop.STACK, 1, Sha256.of(new byte[0])));
-        AttestSeen seen = new AttestObserver(
+        AttestorObservation seen = new AttestObserver(
                         world.ports(),
-                        new AttestParts(
+                        new AttestorDependencies(
                                 world.branches(),
                                 new RoundReader(world.ports(), new RenderCache()),
-                                new RunBook(),
+                                new RunReports(),
                                 new RoundJudge(OperatorSignatures::good)))
                 .observe(change);
         AttestStep step = AttestFlow.decide(seen.snapshot()).step();

@@ -6,9 +6,9 @@ import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.app.adapter.git.JGitRepository;
 import dev.holdpoint.app.adapter.ledger.GitLedger;
-import dev.holdpoint.app.reconcile.Cadence;
-import dev.holdpoint.app.reconcile.Reporter;
+import dev.holdpoint.app.reconcile.RequeueIntervals;
 import dev.holdpoint.app.reconcile.ShopWorld;
+import dev.holdpoint.app.reconcile.StatusWriter;
 import dev.holdpoint.core.record.ChangeRefused;
 import dev.holdpoint.core.record.Proven;
 import java.nio.file.Path;
@@ -27,7 +27,7 @@ class AttestRoleTest {
     private ShopWorld world;
     private JGitRepository repository;
     private InfrastructureChange refused;
-    private final Turns turns = new Turns(change -> {}, change -> true, ShopWorld.CLOCK);
+    private final LedgerAppendQueue turns = new LedgerAppendQueue(change -> {}, change -> true, ShopWorld.CLOCK);
 
     @BeforeEach
     void open() {
@@ -49,7 +49,7 @@ class AttestRoleTest {
         return new AttestRole(
                 new AttestObserver(world.ports(), null),
                 new AttestPerformer(world.ports(), any -> ledger),
-                new Reporter(world.kube.client(), ShopWorld.CLOCK, (before, now) -> {}),
+                new StatusWriter(world.kube.client(), ShopWorld.CLOCK, (before, now) -> {}),
                 turns,
                 ShopWorld.CLOCK);
     }
@@ -67,7 +67,7 @@ class AttestRoleTest {
         other.getMetadata().setUid("other");
         turns.take("infra", other, false);
 
-        assertThat(role().pass(refused)).isEqualTo(Cadence.IDLE);
+        assertThat(role().pass(refused)).isEqualTo(RequeueIntervals.IDLE);
         assertThat(recorded()).isZero();
 
         turns.leave(other);

@@ -6,18 +6,18 @@ import dev.holdpoint.api.ApprovalStatus;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.LockStatus;
 import dev.holdpoint.api.Phase;
-import dev.holdpoint.app.reconcile.Cadence;
 import dev.holdpoint.app.reconcile.Outcome;
+import dev.holdpoint.app.reconcile.RequeueIntervals;
 import dev.holdpoint.app.reconcile.ShopWorld;
 import dev.holdpoint.core.flow.ApplyRun;
 import dev.holdpoint.core.flow.AttestSnapshot;
 import dev.holdpoint.core.flow.AttestStep;
 import dev.holdpoint.core.flow.BallotView;
 import dev.holdpoint.core.flow.Basis;
-import dev.holdpoint.core.flow.Derived;
+import dev.holdpoint.core.flow.FlowPhase;
+import dev.holdpoint.core.flow.PreviewCheck;
 import dev.holdpoint.core.flow.Run;
-import dev.holdpoint.core.flow.Settings;
-import dev.holdpoint.core.flow.Stage;
+import dev.holdpoint.core.flow.SettingsStanding;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -53,12 +53,12 @@ class LastLookTest {
 
     private Duration again(ApplyRun apply, boolean recorded) {
         AttestSnapshot snapshot = new AttestSnapshot(
-                Stage.FAILED,
+                FlowPhase.FAILED,
                 1,
                 false,
-                new Settings.InForce("settings"),
+                new SettingsStanding.InForce("settings"),
                 new Run.NotStarted(1),
-                new Derived.None(),
+                new PreviewCheck.None(),
                 Basis.STANDS,
                 0,
                 new BallotView.Pending(0, 1),
@@ -71,7 +71,7 @@ class LastLookTest {
                 false,
                 true,
                 false);
-        AttestSeen seen = new AttestSeen(
+        AttestorObservation seen = new AttestorObservation(
                 snapshot,
                 change,
                 Optional.of(world.scene(change)),
@@ -96,12 +96,12 @@ class LastLookTest {
             status.lock = new LockStatus();
             status.lock.change = "agents/more-memory";
         });
-        assertThat(past()).allSatisfy(apply -> assertThat(again(apply, true)).isEqualTo(Cadence.QUEUED));
+        assertThat(past()).allSatisfy(apply -> assertThat(again(apply, true)).isEqualTo(RequeueIntervals.QUEUED));
         world.state(status -> status.unmerged = ORDER);
-        assertThat(past()).allSatisfy(apply -> assertThat(again(apply, true)).isEqualTo(Cadence.QUEUED));
+        assertThat(past()).allSatisfy(apply -> assertThat(again(apply, true)).isEqualTo(RequeueIntervals.QUEUED));
         world.state(status -> status.lastOrder = ORDER);
-        assertThat(past()).allSatisfy(apply -> assertThat(again(apply, true)).isEqualTo(Cadence.OVER));
-        assertThat(past()).allSatisfy(apply -> assertThat(again(apply, false)).isEqualTo(Cadence.QUEUED));
+        assertThat(past()).allSatisfy(apply -> assertThat(again(apply, true)).isEqualTo(RequeueIntervals.OVER));
+        assertThat(past()).allSatisfy(apply -> assertThat(again(apply, false)).isEqualTo(RequeueIntervals.QUEUED));
     }
 
     /** Its token lives as long as its pod. */
@@ -114,6 +114,6 @@ class LastLookTest {
                         new ApplyRun.Idle("pod", Instant.EPOCH),
                         new ApplyRun.Overdue("pod", Instant.EPOCH, 1),
                         new ApplyRun.Finished("pod")))
-                .allSatisfy(apply -> assertThat(again(apply, true)).isEqualTo(Cadence.QUEUED));
+                .allSatisfy(apply -> assertThat(again(apply, true)).isEqualTo(RequeueIntervals.QUEUED));
     }
 }

@@ -7,7 +7,7 @@ import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.PlanStatus;
 import dev.holdpoint.app.reconcile.OperatorSignatures;
 import dev.holdpoint.app.reconcile.ShopWorld;
-import dev.holdpoint.app.reconcile.runs.RunBook;
+import dev.holdpoint.app.reconcile.runs.RunReports;
 import dev.holdpoint.app.reconcile.scene.OnBase;
 import dev.holdpoint.app.reconcile.scene.RenderCache;
 import dev.holdpoint.app.reconcile.scene.RoundJudge;
@@ -75,12 +75,12 @@ class MergedAsTest {
     private ChangeEnded fact() {
         AttestObserver observer = new AttestObserver(
                 world.ports(),
-                new AttestParts(
+                new AttestorDependencies(
                         world.branches(),
                         new RoundReader(world.ports(), new RenderCache()),
-                        new RunBook(),
+                        new RunReports(),
                         new RoundJudge(OperatorSignatures::good)));
-        return Ends.fact(world.scene(change), observer.observe(change).snapshot());
+        return EndEntries.fact(world.scene(change), observer.observe(change).snapshot());
     }
 
     @Test

@@ -14,10 +14,10 @@ import dev.holdpoint.core.flow.ApplyRun;
 import dev.holdpoint.core.flow.AttestSnapshot;
 import dev.holdpoint.core.flow.BallotView;
 import dev.holdpoint.core.flow.Basis;
-import dev.holdpoint.core.flow.Derived;
+import dev.holdpoint.core.flow.FlowPhase;
+import dev.holdpoint.core.flow.PreviewCheck;
 import dev.holdpoint.core.flow.Run;
-import dev.holdpoint.core.flow.Settings;
-import dev.holdpoint.core.flow.Stage;
+import dev.holdpoint.core.flow.SettingsStanding;
 import dev.holdpoint.core.record.ChangeEnded;
 import dev.holdpoint.core.record.PlanApproved;
 import dev.holdpoint.core.record.PodIntended;
@@ -69,17 +69,17 @@ class RecordedStateTest {
         status.outcome = new OutcomeStatus();
         status.outcome.serialAfter = said;
         status.outcome.message = "over";
-        return Ends.fact(world.scene(change), snapshot()).state();
+        return EndEntries.fact(world.scene(change), snapshot()).state();
     }
 
     private static AttestSnapshot snapshot() {
         return new AttestSnapshot(
-                Stage.APPLIED,
+                FlowPhase.APPLIED,
                 1,
                 false,
-                new Settings.InForce("s"),
+                new SettingsStanding.InForce("s"),
                 new Run.Delivered(),
-                new Derived.Same(),
+                new PreviewCheck.Same(),
                 Basis.STANDS,
                 0,
                 new BallotView.Granted(1),

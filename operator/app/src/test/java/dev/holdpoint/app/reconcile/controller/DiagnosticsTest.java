@@ -5,15 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.StackState;
-import dev.holdpoint.app.port.RunDesk.Delivery;
-import dev.holdpoint.app.port.RunDesk.Diagnostic;
-import dev.holdpoint.app.port.RunDesk.RunPod;
+import dev.holdpoint.app.port.RunApi.Delivery;
+import dev.holdpoint.app.port.RunApi.Diagnostic;
+import dev.holdpoint.app.port.RunApi.RunPod;
 import dev.holdpoint.app.port.RunKind;
 import dev.holdpoint.app.port.Runs;
-import dev.holdpoint.app.port.StateCustody;
+import dev.holdpoint.app.port.StateStore;
 import dev.holdpoint.app.reconcile.ShopWorld;
-import dev.holdpoint.app.reconcile.runs.DeskParts;
-import dev.holdpoint.app.reconcile.runs.RunBook;
+import dev.holdpoint.app.reconcile.runs.RunApiDependencies;
+import dev.holdpoint.app.reconcile.runs.RunReports;
 import dev.holdpoint.app.reconcile.runs.Scrubbed;
 import dev.holdpoint.app.reconcile.scene.RenderCache;
 import dev.holdpoint.app.shop.Processes;
@@ -41,15 +41,15 @@ class DiagnosticsTest {
     private Path folder;
 
     private ShopWorld world;
-    private final RunBook book = new RunBook();
+    private final RunReports book = new RunReports();
 
     /** The stack's state holds the secret, with its mark. */
     @BeforeEach
     void world() {
         world = new ShopWorld(folder);
-        StateCustody custody = world.ports().custody();
+        StateStore custody = world.ports().custody();
         StackState claimed = custody.claim(
-                        custody.find("shop-prod").orElseThrow(), new StateCustody.Claim("a-pod", 1, "agents/earlier"))
+                        custody.find("shop-prod").orElseThrow(), new StateStore.Claim("a-pod", 1, "agents/earlier"))
                 .orElseThrow();
         String state = """
                 {"version": 4, "serial": 1, "lineage": "l", "outputs": {}, "resources": [
@@ -57,9 +57,7 @@ class DiagnosticsTest {
                    "sensitive_attributes": [[{"type": "get_attr", "value": "p"}]]}]}]}
                 """.replace("SECRET", SECRET);
         StackState written = custody.write(
-                        claimed,
-                        "a-pod",
-                        new StateCustody.NewState(state.getBytes(StandardCharsets.UTF_8), "l", 1, true))
+                        claimed, "a-pod", new StateStore.NewState(state.getBytes(StandardCharsets.UTF_8), "l", 1, true))
                 .orElseThrow();
         custody.release(written, "a-pod", false);
     }
@@ -69,9 +67,12 @@ class DiagnosticsTest {
         world.close();
     }
 
-    private ControllerDesk desk() {
-        return new ControllerDesk(
-                world.ports(), world.changes(), world.branches(), new DeskParts(new RenderCache(), book, change -> {}));
+    private ControllerRunApi desk() {
+        return new ControllerRunApi(
+                world.ports(),
+                world.changes(),
+                world.branches(),
+                new RunApiDependencies(new RenderCache(), book, change -> {}));
     }
 
     private static RunPod pod(RunKind kind) {
@@ -79,14 +80,14 @@ class DiagnosticsTest {
     }
 
     /** A desk that gave this change's tree to the run that speaks. */
-    private ControllerDesk given(InfrastructureChange change) {
+    private ControllerRunApi given(InfrastructureChange change) {
         world.branch(change);
-        ControllerDesk desk = desk();
+        ControllerRunApi desk = desk();
         assertThat(desk.assignment(pod(RunKind.PLAN))).isPresent();
         return desk;
     }
 
-    private Run said(ControllerDesk desk, RunKind kind, Delivery delivery) {
+    private Run said(ControllerRunApi desk, RunKind kind, Delivery delivery) {
         desk.deliver(pod(kind), delivery);
         return book.undelivered(
                 Optional.of(new Runs.Sight(
@@ -107,7 +108,7 @@ class DiagnosticsTest {
 
     @Test
     void an_error_of_a_plan_run_loses_it_before_it_becomes_a_finding() {
-        ControllerDesk desk = given(world.change(Phase.Planning));
+        ControllerRunApi desk = given(world.change(Phase.Planning));
         Diagnostic error = new Diagnostic("error", "login with '" + SECRET + "' failed", "main.tf", 3);
 
         assertThat(said(desk, RunKind.PLAN, new Delivery.Rejected(List.of(error))))
@@ -121,7 +122,7 @@ class DiagnosticsTest {
 
     @Test
     void so_does_a_run_that_says_why_it_failed() {
-        ControllerDesk desk = given(world.change(Phase.Planning));
+        ControllerRunApi desk = given(world.change(Phase.Planning));
 
         assertThat(said(desk, RunKind.PLAN, new Delivery.Failed("no: " + SECRET)))
                 .isEqualTo(new Run.Vanished(1, 1, "no: (sensitive)"));
@@ -135,7 +136,7 @@ class DiagnosticsTest {
         Files.writeString(world.clone.resolve("shop/terraform.tfvars.json"), "{\"words\": \"" + given + "\"}");
         world.commit("ada", "A variable in JSON");
         Processes.must(world.clone, "git", "push", "-q", "origin", "HEAD:main");
-        ControllerDesk desk = given(world.change(Phase.Planning));
+        ControllerRunApi desk = given(world.change(Phase.Planning));
 
         assertThat(said(desk, RunKind.PLAN, new Delivery.Failed("no: " + given)))
                 .isEqualTo(new Run.Vanished(1, 1, "no: (sensitive)"));

@@ -8,12 +8,12 @@ import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.app.port.NotYet;
-import dev.holdpoint.app.port.RunDesk;
+import dev.holdpoint.app.port.RunApi;
 import dev.holdpoint.app.port.RunKind;
-import dev.holdpoint.app.port.RunOrder;
+import dev.holdpoint.app.port.RunRequest;
 import dev.holdpoint.app.reconcile.ShopWorld;
-import dev.holdpoint.app.reconcile.runs.DeskParts;
-import dev.holdpoint.app.reconcile.runs.RunBook;
+import dev.holdpoint.app.reconcile.runs.RunApiDependencies;
+import dev.holdpoint.app.reconcile.runs.RunReports;
 import dev.holdpoint.app.reconcile.runs.RunRoles;
 import dev.holdpoint.app.reconcile.scene.RenderCache;
 import dev.holdpoint.app.shop.Shop;
@@ -28,11 +28,11 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A render pod is started beside its plan pod and asks before there is a plan. */
 class EarlyRenderTest {
-    private static final RunDesk.RunPod RENDER =
-            new RunDesk.RunPod(RunKind.RENDER, "a-namespace", "a-pod", "a-pod-uid", "a-job", ShopWorld.UID, 1);
+    private static final RunApi.RunPod RENDER =
+            new RunApi.RunPod(RunKind.RENDER, "a-namespace", "a-pod", "a-pod-uid", "a-job", ShopWorld.UID, 1);
 
-    private static final RunDesk.RunPod PLAN =
-            new RunDesk.RunPod(RunKind.PLAN, "a-namespace", "a-pod", "a-pod-uid", "plan-1", ShopWorld.UID, 1);
+    private static final RunApi.RunPod PLAN =
+            new RunApi.RunPod(RunKind.PLAN, "a-namespace", "a-pod", "a-pod-uid", "plan-1", ShopWorld.UID, 1);
 
     @TempDir
     private Path folder;
@@ -49,12 +49,12 @@ class EarlyRenderTest {
         world.close();
     }
 
-    private RunDesk desk() {
-        return new ControllerDesk(
+    private RunApi desk() {
+        return new ControllerRunApi(
                 world.ports(),
                 world.changes(),
                 world.branches(),
-                new DeskParts(new RenderCache(), new RunBook(), change -> {}),
+                new RunApiDependencies(new RenderCache(), new RunReports(), change -> {}),
                 new Arrivals(Duration.ofMillis(50)));
     }
 
@@ -101,7 +101,7 @@ class EarlyRenderTest {
 
     private void started(Sha256 settings) {
         world.runs.sights.clear();
-        world.runs.start(new RunOrder(
+        world.runs.start(new RunRequest(
                 RunKind.PLAN,
                 RunRoles.OPERATOR,
                 new ChangeRef(),

@@ -6,15 +6,15 @@ import dev.holdpoint.api.ApprovalStatus;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.LockStatus;
 import dev.holdpoint.api.Phase;
-import dev.holdpoint.app.reconcile.Cadence;
 import dev.holdpoint.app.reconcile.Changes;
 import dev.holdpoint.app.reconcile.Outcome;
+import dev.holdpoint.app.reconcile.RequeueIntervals;
 import dev.holdpoint.app.reconcile.ShopWorld;
-import dev.holdpoint.app.reconcile.runs.RunBook;
+import dev.holdpoint.app.reconcile.runs.RunReports;
 import dev.holdpoint.app.reconcile.scene.RenderCache;
 import dev.holdpoint.app.reconcile.scene.RoundReader;
 import dev.holdpoint.app.shop.Shop;
-import dev.holdpoint.core.flow.Snapshot;
+import dev.holdpoint.core.flow.ControllerSnapshot;
 import dev.holdpoint.core.flow.Step;
 import dev.holdpoint.core.record.ChangeEnded;
 import java.nio.file.Path;
@@ -51,12 +51,12 @@ class EndedChangeTest {
         world.close();
     }
 
-    private Snapshot seen() {
-        ControllerParts parts = new ControllerParts(
+    private ControllerSnapshot seen() {
+        ControllerDependencies parts = new ControllerDependencies(
                 world.branches(),
                 new RoundReader(world.ports(), new RenderCache()),
-                new RunBook(),
-                new Neighbours(world.kube.client(), world.ports()),
+                new RunReports(),
+                new StackQueue(world.kube.client(), world.ports()),
                 new Successions(new Changes(world.kube.client()), (namespace, name) -> {}),
                 world.shop.key("ada"));
         return new ControllerObserver(world.ports(), parts).observe(change).snapshot();
@@ -110,9 +110,9 @@ class EndedChangeTest {
         change.getStatus().phase = Phase.Withdrawn;
         change.getStatus().approval = null;
         assertThat(seen().cleaned()).isTrue();
-        assertThat(again()).isEqualTo(Cadence.IDLE);
+        assertThat(again()).isEqualTo(RequeueIntervals.IDLE);
         recorded();
-        assertThat(again()).isEqualTo(Cadence.OVER);
+        assertThat(again()).isEqualTo(RequeueIntervals.OVER);
     }
 
     private Duration again() {

@@ -11,8 +11,8 @@ import dev.holdpoint.api.PlanStatus;
 import dev.holdpoint.app.adapter.git.JGitRepository;
 import dev.holdpoint.app.port.Stalled;
 import dev.holdpoint.app.reconcile.ShopWorld;
+import dev.holdpoint.app.reconcile.scene.ChangeContext;
 import dev.holdpoint.app.reconcile.scene.IntakeEdits;
-import dev.holdpoint.app.reconcile.scene.Scene;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -54,9 +54,9 @@ class IntakeMergesTest {
 
     /** What a controller does that has just been started. */
     private MergeOfChange.Merging merged() {
-        Scene there = world.scene(change);
+        ChangeContext there = world.scene(change);
         try (JGitRepository fresh = world.git.repository()) {
-            Scene scene = new Scene(
+            ChangeContext scene = new ChangeContext(
                     change, there.settings(), fresh, fresh.fetch(), there.ledger(), there.history(), there.state());
             return new IntakeMerges(new IntakeEdits(), world.shop.key("ada"), ShopWorld.CLOCK).merge(scene);
         }

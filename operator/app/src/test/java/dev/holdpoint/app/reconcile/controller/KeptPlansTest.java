@@ -9,17 +9,17 @@ import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.PlanSpec;
 import dev.holdpoint.app.adapter.kube.KubePlans;
 import dev.holdpoint.app.adapter.kube.KubeRetention;
-import dev.holdpoint.app.port.RunDesk;
-import dev.holdpoint.app.port.RunDesk.Receipt;
-import dev.holdpoint.app.port.RunDesk.RunPod;
+import dev.holdpoint.app.port.Cipher;
+import dev.holdpoint.app.port.RunApi;
+import dev.holdpoint.app.port.RunApi.Receipt;
+import dev.holdpoint.app.port.RunApi.RunPod;
 import dev.holdpoint.app.port.RunKind;
 import dev.holdpoint.app.port.Runs;
-import dev.holdpoint.app.port.Seal;
 import dev.holdpoint.app.reconcile.Ports;
 import dev.holdpoint.app.reconcile.ShopAtWork;
 import dev.holdpoint.app.reconcile.ShopWorld;
-import dev.holdpoint.app.reconcile.runs.DeskParts;
-import dev.holdpoint.app.reconcile.runs.RunBook;
+import dev.holdpoint.app.reconcile.runs.RunApiDependencies;
+import dev.holdpoint.app.reconcile.runs.RunReports;
 import dev.holdpoint.app.reconcile.runs.RunRoles;
 import dev.holdpoint.app.reconcile.scene.RenderCache;
 import dev.holdpoint.app.retention.PlanShare;
@@ -132,16 +132,16 @@ class KeptPlansTest {
     void a_plan_that_comes_when_the_place_is_gone_is_not_stored_and_the_next_attempt_says_why() {
         world.change(Phase.Pending);
         shop.control();
-        RunBook book = new RunBook();
+        RunReports book = new RunReports();
         Ports full = shop.with(
-                new KubePlans(world.kube.client(), Seal.NONE, new PlanShare(0)),
+                new KubePlans(world.kube.client(), Cipher.NONE, new PlanShare(0)),
                 world.ports().custody());
-        RunDesk desk = new ControllerDesk(
-                full, world.changes(), world.branches(), new DeskParts(new RenderCache(), book, change -> {}));
+        RunApi desk = new ControllerRunApi(
+                full, world.changes(), world.branches(), new RunApiDependencies(new RenderCache(), book, change -> {}));
         RunPod pod = new RunPod(RunKind.PLAN, "a-namespace", "a-pod", "a-pod-uid", "plan-1", ShopWorld.UID, 1);
         assertThat(desk.assignment(pod)).isPresent();
 
-        assertThat(desk.deliver(pod, new RunDesk.Delivery.Plan(new byte[] {1}, "")))
+        assertThat(desk.deliver(pod, new RunApi.Delivery.Plan(new byte[] {1}, "")))
                 .isEqualTo(Receipt.UNWANTED);
         assertThat(kept()).isEmpty();
         Optional<Runs.Sight> run = world.runs.find(RunKind.PLAN, RunRoles.OPERATOR, ShopWorld.UID, 1);

@@ -7,17 +7,17 @@ import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.app.port.RunKind;
 import dev.holdpoint.app.port.Runs;
-import dev.holdpoint.app.reconcile.Cadence;
 import dev.holdpoint.app.reconcile.Changes;
 import dev.holdpoint.app.reconcile.Outcome;
+import dev.holdpoint.app.reconcile.RequeueIntervals;
 import dev.holdpoint.app.reconcile.ShopWorld;
-import dev.holdpoint.app.reconcile.runs.RunBook;
+import dev.holdpoint.app.reconcile.runs.RunReports;
 import dev.holdpoint.app.reconcile.scene.RenderCache;
 import dev.holdpoint.app.reconcile.scene.RoundReader;
 import dev.holdpoint.app.shop.Shop;
-import dev.holdpoint.core.flow.Lane;
+import dev.holdpoint.core.flow.ControllerSnapshot;
+import dev.holdpoint.core.flow.QueuePosition;
 import dev.holdpoint.core.flow.Run;
-import dev.holdpoint.core.flow.Snapshot;
 import dev.holdpoint.core.flow.Step;
 import java.nio.file.Path;
 import java.util.List;
@@ -52,12 +52,12 @@ class PlanningChangeTest {
         world.close();
     }
 
-    private Snapshot seen() {
-        ControllerParts parts = new ControllerParts(
+    private ControllerSnapshot seen() {
+        ControllerDependencies parts = new ControllerDependencies(
                 world.branches(),
                 new RoundReader(world.ports(), new RenderCache()),
-                new RunBook(),
-                new Neighbours(world.kube.client(), world.ports()),
+                new RunReports(),
+                new StackQueue(world.kube.client(), world.ports()),
                 new Successions(new Changes(world.kube.client()), (namespace, name) -> {}),
                 world.shop.key("ada"));
         return new ControllerObserver(world.ports(), parts).observe(change).snapshot();
@@ -83,12 +83,12 @@ class PlanningChangeTest {
     @Test
     void a_plan_pod_without_a_node_is_looked_at_soon_and_then_now_and_then() {
         plan(Optional.of(new Runs.Unstarted("")));
-        Snapshot seen = seen();
+        ControllerSnapshot seen = seen();
         assertThat(seen.plan()).isEqualTo(new Run.Queued(1, Shop.NOW, ""));
         assertThat(ControllerRole.again(seen, new Step.Wait(), Outcome.DONE, Shop.NOW))
-                .isEqualTo(Cadence.STARTING);
+                .isEqualTo(RequeueIntervals.STARTING);
         assertThat(ControllerRole.again(seen, new Step.Wait(), Outcome.DONE, Shop.NOW.plusSeconds(5)))
-                .isEqualTo(Cadence.QUEUED);
+                .isEqualTo(RequeueIntervals.QUEUED);
     }
 
     @Test
@@ -114,6 +114,6 @@ class PlanningChangeTest {
     @Test
     void an_order_at_work_is_seen_before_a_plan_is_started() {
         world.state(status -> status.unmerged = 4L);
-        assertThat(seen().lane()).isEqualTo(new Lane.Busy("order 4 is applied and not merged yet"));
+        assertThat(seen().lane()).isEqualTo(new QueuePosition.Busy("order 4 is applied and not merged yet"));
     }
 }

@@ -9,11 +9,11 @@ import dev.holdpoint.api.InfrastructureStack;
 import dev.holdpoint.api.PlanSpec;
 import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.app.derive.SettingsInForce;
-import dev.holdpoint.app.port.RunDesk.Assignment;
+import dev.holdpoint.app.port.RunApi.Assignment;
 import dev.holdpoint.app.port.RunInputs;
 import dev.holdpoint.app.port.SecretValues;
 import dev.holdpoint.app.reconcile.scene.ChangeBranch;
-import dev.holdpoint.app.reconcile.scene.Scene;
+import dev.holdpoint.app.reconcile.scene.ChangeContext;
 import dev.holdpoint.core.change.Tree;
 import dev.holdpoint.core.change.TreeEntry;
 import dev.holdpoint.core.digest.Sha256;
@@ -61,7 +61,7 @@ class AssignmentCheckTest {
                 "OpenTofu", "1.11.14", binary, path, Map.of(), manifest, lock, Optional.empty(), Optional.empty(), 60);
         return AssignmentCheck.problem(
                 given.in(cloud).with(inputs),
-                new Scene(null, settings, null, null, null, null, null),
+                new ChangeContext(null, settings, null, null, null, null, null),
                 new ChangeBranch.Standing("c", "b", "h", Optional.empty(), TREE, Optional.empty(), Set.of()),
                 plan);
     }

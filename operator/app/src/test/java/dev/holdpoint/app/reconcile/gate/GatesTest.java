@@ -1,6 +1,6 @@
 package dev.holdpoint.app.reconcile.gate;
 
-import dev.holdpoint.app.port.RunDesk.Assignment;
+import dev.holdpoint.app.port.RunApi.Assignment;
 import dev.holdpoint.app.reconcile.Ports;
 import dev.holdpoint.app.reconcile.ShopAtWork;
 import dev.holdpoint.app.reconcile.ShopWorld;

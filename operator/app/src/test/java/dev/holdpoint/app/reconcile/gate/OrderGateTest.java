@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.holdpoint.api.LockStatus;
 import dev.holdpoint.api.OutcomeResult;
 import dev.holdpoint.api.Phase;
+import dev.holdpoint.app.port.AdmissionHealth;
 import dev.holdpoint.app.port.Plans;
-import dev.holdpoint.app.port.RunDesk.Assignment;
+import dev.holdpoint.app.port.RunApi.Assignment;
 import dev.holdpoint.app.port.Stalled;
 import dev.holdpoint.app.port.Unavailable;
-import dev.holdpoint.app.port.Vigil;
 import dev.holdpoint.app.reconcile.Ports;
 import dev.holdpoint.app.reconcile.ShopAtWork;
 import dev.holdpoint.app.reconcile.ShopWorld;
@@ -95,7 +95,7 @@ class OrderGateTest {
     /** While an upgrade goes on, what is installed is neither the one release nor the other. */
     @Test
     void an_order_waits_while_another_release_is_installed_than_people_signed_for() {
-        world.saysInstalled(new Vigil.Installed("another@sha256:1", Shop.RELEASE.rules()));
+        world.saysInstalled(new AdmissionHealth.Installed("another@sha256:1", Shop.RELEASE.rules()));
         waitsUntil(() -> world.saysInstalled(Shop.RELEASE));
     }
 

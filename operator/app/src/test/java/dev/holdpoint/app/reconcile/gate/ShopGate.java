@@ -1,12 +1,12 @@
 package dev.holdpoint.app.reconcile.gate;
 
 import dev.holdpoint.api.Phase;
-import dev.holdpoint.app.port.RunDesk;
+import dev.holdpoint.app.port.RunApi;
 import dev.holdpoint.app.reconcile.OperatorSignatures;
 import dev.holdpoint.app.reconcile.Ports;
-import dev.holdpoint.app.reconcile.Reporter;
 import dev.holdpoint.app.reconcile.ShopAtWork;
 import dev.holdpoint.app.reconcile.ShopWorld;
+import dev.holdpoint.app.reconcile.StatusWriter;
 import dev.holdpoint.app.reconcile.scene.RoundJudge;
 import dev.holdpoint.app.runner.ApplyGate;
 import java.time.Duration;
@@ -16,13 +16,13 @@ public final class ShopGate {
     private ShopGate() {}
 
     /** @param claimed happens when the pod has the lock and the change stands at Applying */
-    public static ApplyGate of(ShopWorld world, Ports ports, RunDesk.Assignment assignment, Runnable claimed) {
-        Reporter reporter = new Reporter(world.kube.client(), ShopWorld.CLOCK, (before, after) -> {
+    public static ApplyGate of(ShopWorld world, Ports ports, RunApi.Assignment assignment, Runnable claimed) {
+        StatusWriter reporter = new StatusWriter(world.kube.client(), ShopWorld.CLOCK, (before, after) -> {
             if (after.phase == Phase.Applying) {
                 claimed.run();
             }
         });
-        GateParts parts = new GateParts(
+        GateDependencies parts = new GateDependencies(
                 world.changes(),
                 world.branches(),
                 new RoundJudge(OperatorSignatures::good),

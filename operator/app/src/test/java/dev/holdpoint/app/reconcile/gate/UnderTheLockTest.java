@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.Phase;
-import dev.holdpoint.app.port.StateCustody;
+import dev.holdpoint.app.port.StateStore;
 import dev.holdpoint.app.reconcile.Ports;
 import dev.holdpoint.app.reconcile.ShopAtWork;
 import dev.holdpoint.app.reconcile.ShopWorld;
@@ -92,8 +92,8 @@ class UnderTheLockTest {
 
     @Test
     void a_change_that_went_on_to_another_round_is_left_as_it_is_and_its_lock_is_free() {
-        StateCustody custody =
-                ShopAtWork.then(StateCustody.class, world.ports().custody(), "claim", this::beginAnotherRound);
+        StateStore custody =
+                ShopAtWork.then(StateStore.class, world.ports().custody(), "claim", this::beginAnotherRound);
 
         assertThat(shop.open(shop.with(world.ports().plans(), custody), shop.assignment(), () -> {}))
                 .isEqualTo(new Opening.Stop("the change could not be set to Applying"));

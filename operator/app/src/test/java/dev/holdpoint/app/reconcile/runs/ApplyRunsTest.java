@@ -13,7 +13,7 @@ import dev.holdpoint.app.shop.MovingClock;
 import dev.holdpoint.app.shop.Shop;
 import dev.holdpoint.core.flow.ApplyRun;
 import dev.holdpoint.core.flow.ApplyRun.Gone.Claim;
-import dev.holdpoint.core.flow.Stage;
+import dev.holdpoint.core.flow.FlowPhase;
 import dev.holdpoint.core.record.PlanApproved;
 import dev.holdpoint.core.record.PodIntended;
 import java.nio.file.Path;
@@ -77,7 +77,7 @@ class ApplyRunsTest {
     }
 
     private ApplyRun now() {
-        return runs.of(world.scene(change), Stage.APPROVED, 1);
+        return runs.of(world.scene(change), FlowPhase.APPROVED, 1);
     }
 
     /** What is known when every credential of its pod has lapsed. */

@@ -1,7 +1,7 @@
 package dev.holdpoint.app.reconcile.runs;
 
 import dev.holdpoint.app.port.RunKind;
-import dev.holdpoint.app.port.RunOrder;
+import dev.holdpoint.app.port.RunRequest;
 import dev.holdpoint.app.port.Runs;
 import dev.holdpoint.app.shop.Shop;
 import java.util.ArrayList;
@@ -16,8 +16,8 @@ import java.util.function.Predicate;
 
 /** Runs that a test moves by hand; what was started is remembered. */
 public final class ScriptedRuns implements Runs {
-    public final List<RunOrder> started = new ArrayList<>();
-    public final List<RunOrder> expected = new ArrayList<>();
+    public final List<RunRequest> started = new ArrayList<>();
+    public final List<RunRequest> expected = new ArrayList<>();
     public final Map<RunKind, Sight> sights = new HashMap<>();
     private final Map<RunKind, Integer> rounds = new HashMap<>();
     public final Map<RunKind, List<UnderWay>> others = new HashMap<>();
@@ -32,7 +32,7 @@ public final class ScriptedRuns implements Runs {
     public final List<String> ended = new ArrayList<>();
 
     @Override
-    public void start(RunOrder order) {
+    public void start(RunRequest order) {
         started.add(order);
         String round = order.round() == 1 ? "" : "r" + order.round() + "-";
         String job = order.kind().word() + "-" + round + order.attempt();
@@ -55,7 +55,7 @@ public final class ScriptedRuns implements Runs {
     }
 
     @Override
-    public void standBy(RunOrder like) {
+    public void standBy(RunRequest like) {
         expected.add(like);
     }
 

@@ -3,7 +3,7 @@ package dev.holdpoint.app.reconcile.runs;
 import dev.holdpoint.api.ChangeRef;
 import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.app.port.RunKind;
-import dev.holdpoint.app.port.RunOrder;
+import dev.holdpoint.app.port.RunRequest;
 import dev.holdpoint.app.port.Runs;
 import dev.holdpoint.app.reconcile.ShopWorld;
 import dev.holdpoint.app.shop.RunsContract;
@@ -26,12 +26,12 @@ class ScriptedRunsTest implements RunsContract, RunsContract.Cluster {
     }
 
     @Override
-    public RunOrder order(RunKind kind) {
+    public RunRequest order(RunKind kind) {
         ChangeRef change = new ChangeRef();
         change.namespace = "agents";
         change.name = "more-memory";
         change.uid = ShopWorld.UID;
-        return new RunOrder(
+        return new RunRequest(
                 kind,
                 RunRoles.OPERATOR,
                 change,

@@ -8,7 +8,7 @@ import dev.holdpoint.app.port.Repository;
 import dev.holdpoint.app.reconcile.ShopAtWork;
 import dev.holdpoint.app.reconcile.ShopWorld;
 import dev.holdpoint.app.shop.Processes;
-import dev.holdpoint.core.flow.Source;
+import dev.holdpoint.core.flow.SourceStatus;
 import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
@@ -66,10 +66,10 @@ class ChangeBranchTest {
     void the_tree_of_its_base_is_read_once_however_often_it_is_looked_at() {
         InfrastructureChange change = world.change(Phase.Open);
         world.branch(change);
-        Scene scene = world.scene(change);
+        ChangeContext scene = world.scene(change);
         AtomicInteger trees = new AtomicInteger();
         Repository counted = ShopAtWork.then(Repository.class, scene.repository(), "tree", trees::incrementAndGet);
-        Scene watched = new Scene(
+        ChangeContext watched = new ChangeContext(
                 change, scene.settings(), counted, scene.refs(), scene.ledger(), scene.history(), scene.state());
         ChangeBranch branches = world.branches();
 
@@ -88,7 +88,7 @@ class ChangeBranchTest {
 
         assertThat(world.branches().of(world.scene(large)).source())
                 .isInstanceOfSatisfying(
-                        Source.Refused.class,
+                        SourceStatus.Refused.class,
                         refused -> assertThat(refused.findings())
                                 .singleElement()
                                 .asString()
@@ -107,7 +107,7 @@ class ChangeBranchTest {
         assertThat(found.standing()).isEmpty();
         assertThat(found.source())
                 .isInstanceOfSatisfying(
-                        Source.Refused.class,
+                        SourceStatus.Refused.class,
                         refused -> assertThat(refused.findings())
                                 .singleElement()
                                 .asString()
@@ -131,7 +131,7 @@ class ChangeBranchTest {
 
         assertThat(taken().source())
                 .isInstanceOfSatisfying(
-                        Source.Refused.class,
+                        SourceStatus.Refused.class,
                         refused -> assertThat(refused.findings())
                                 .singleElement()
                                 .asString()
@@ -157,8 +157,8 @@ class ChangeBranchTest {
         ShopAtWork shop = overwritten(FOREIGN);
 
         assertThat(world.branches().of(world.scene(shop.change())))
-                .isEqualTo(ChangeBranch.Found.only(
-                        new Source.Moved("somebody moved the branch " + BRANCH + ", or the edits are other ones now")));
+                .isEqualTo(ChangeBranch.Found.only(new SourceStatus.Moved(
+                        "somebody moved the branch " + BRANCH + ", or the edits are other ones now")));
     }
 
     @Test

@@ -8,7 +8,7 @@ import dev.holdpoint.api.Phase;
 import dev.holdpoint.app.port.Repository;
 import dev.holdpoint.app.reconcile.ShopWorld;
 import dev.holdpoint.app.shop.Processes;
-import dev.holdpoint.core.flow.Source;
+import dev.holdpoint.core.flow.SourceStatus;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -41,18 +41,19 @@ class MovedBaseTest {
         Processes.must(world.clone, "sh", "-ec", script);
     }
 
-    private Source after(String script) {
+    private SourceStatus after(String script) {
         git(script + "\ngit push -q -f origin HEAD:main");
         return world.branches().of(world.scene(change)).source();
     }
 
-    private void stands(Source source) {
-        assertThat(source).isEqualTo(new Source.Built(changeCommit));
+    private void stands(SourceStatus source) {
+        assertThat(source).isEqualTo(new SourceStatus.Built(changeCommit));
     }
 
-    private static void isNewRound(Source source) {
+    private static void isNewRound(SourceStatus source) {
         assertThat(source)
-                .isEqualTo(new Source.Moved("the base branch changed files of the stack since the change was made"));
+                .isEqualTo(
+                        new SourceStatus.Moved("the base branch changed files of the stack since the change was made"));
     }
 
     @Test
@@ -101,7 +102,7 @@ class MovedBaseTest {
         git("git checkout -q --orphan other && git commit -qm 'another history'");
 
         assertThat(after("true"))
-                .isEqualTo(new Source.Moved(
+                .isEqualTo(new SourceStatus.Moved(
                         "the base branch was rewritten and no longer holds the commit that this change was made on"));
     }
 

@@ -15,7 +15,7 @@ import dev.holdpoint.app.reconcile.OperatorSignatures;
 import dev.holdpoint.app.reconcile.ShopAtWork;
 import dev.holdpoint.app.reconcile.ShopWorld;
 import dev.holdpoint.app.shop.Shop;
-import dev.holdpoint.core.flow.Derived;
+import dev.holdpoint.core.flow.PreviewCheck;
 import dev.holdpoint.core.plan.ProviderLock;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -62,14 +62,14 @@ class PublishedPreviewTest {
 
     /** One look at the branch as it is now. */
     private record Sight(
-            Scene scene,
+            ChangeContext scene,
             ChangeBranch.Standing standing,
             InfrastructurePlan plan,
             RoundSources sources,
             Preview preview) {}
 
     private Sight look(byte[] rendered) {
-        Scene scene = world.scene(shop.change());
+        ChangeContext scene = world.scene(shop.change());
         ChangeBranch.Standing standing = world.branches().of(scene).standing().orElseThrow();
         InfrastructurePlan plan = world.ports().plans().find(ShopWorld.UID, 1).orElseThrow();
         RenderCache renders = new RenderCache();
@@ -79,7 +79,7 @@ class PublishedPreviewTest {
         return new Sight(scene, standing, plan, sources, rounds.preview(scene, sources));
     }
 
-    private Derived judged(byte[] rendered) {
+    private PreviewCheck judged(byte[] rendered) {
         Sight sight = look(rendered);
         return new RoundJudge(OperatorSignatures::good)
                 .compare(sight.scene(), sight.standing(), sight.plan(), sight.preview());
@@ -96,7 +96,7 @@ class PublishedPreviewTest {
 
     /** Puts another commit in the place of the preview, as whoever has the operator's rights in Git can. */
     private void show(CommitDraft draft) {
-        Scene scene = world.scene(shop.change());
+        ChangeContext scene = world.scene(shop.change());
         scene.repository()
                 .push(List.of(new RefMove(
                         scene.branchRef(),
@@ -105,12 +105,12 @@ class PublishedPreviewTest {
     }
 
     private void differs(String what) {
-        assertThat(judged(ShopAtWork.RENDERED)).isEqualTo(new Derived.Differs(what));
+        assertThat(judged(ShopAtWork.RENDERED)).isEqualTo(new PreviewCheck.Differs(what));
     }
 
     @Test
     void an_honest_preview_is_the_same() {
-        assertThat(judged(ShopAtWork.RENDERED)).isEqualTo(new Derived.Same());
+        assertThat(judged(ShopAtWork.RENDERED)).isEqualTo(new PreviewCheck.Same());
     }
 
     @ParameterizedTest
@@ -202,7 +202,7 @@ class PublishedPreviewTest {
 
         assertThat(judged(DELETES))
                 .isEqualTo(
-                        new Derived.Differs(
+                        new PreviewCheck.Differs(
                                 "the verdict refuses this plan (mass-destroy), and it was put before the reviewers all the same"));
     }
 }

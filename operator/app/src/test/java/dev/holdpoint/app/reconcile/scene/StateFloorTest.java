@@ -65,9 +65,9 @@ class StateFloorTest {
     }
 
     private Optional<String> stalled() {
-        return switch (new Scenery(world.ports()).of(change)) {
-            case Scenery.Found.Set set -> Optional.empty();
-            case Scenery.Found.Missing missing -> Optional.of(missing.why());
+        return switch (new ChangeContextLoader(world.ports()).of(change)) {
+            case ChangeContextLoader.Found.Set set -> Optional.empty();
+            case ChangeContextLoader.Found.Missing missing -> Optional.of(missing.why());
         };
     }
 

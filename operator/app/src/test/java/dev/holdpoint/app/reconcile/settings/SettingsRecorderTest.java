@@ -12,7 +12,7 @@ import dev.holdpoint.app.port.Ledger;
 import dev.holdpoint.app.port.Unavailable;
 import dev.holdpoint.app.reconcile.ShopWorld;
 import dev.holdpoint.app.settings.CanonicalSettings;
-import dev.holdpoint.app.settings.SettingsDocket;
+import dev.holdpoint.app.settings.PendingSettings;
 import dev.holdpoint.app.shop.Shop;
 import dev.holdpoint.core.record.Fact;
 import dev.holdpoint.core.record.History;
@@ -64,7 +64,7 @@ class SettingsRecorderTest {
                         world.ports(),
                         repository ->
                                 ledgers.get(repository.getMetadata().getName()).get(),
-                        new SettingsDocket(new CanonicalSettings(), world.shop.root()))
+                        new PendingSettings(new CanonicalSettings(), world.shop.root()))
                 .record();
     }
 

@@ -14,11 +14,11 @@ import dev.holdpoint.api.OwnRule;
 import dev.holdpoint.api.SettingsStatus;
 import dev.holdpoint.api.WindowSpec;
 import dev.holdpoint.app.adapter.git.JGitRepository;
-import dev.holdpoint.app.adapter.kube.CanaryWords;
+import dev.holdpoint.app.adapter.kube.CanaryMessages;
 import dev.holdpoint.app.adapter.ledger.GitLedgerReader;
+import dev.holdpoint.app.port.AdmissionHealth;
 import dev.holdpoint.app.port.LedgerReader;
 import dev.holdpoint.app.port.Unavailable;
-import dev.holdpoint.app.port.Vigil;
 import dev.holdpoint.app.reconcile.Ports;
 import dev.holdpoint.app.reconcile.ShopWorld;
 import dev.holdpoint.app.shop.Shop;
@@ -316,7 +316,7 @@ class SettingsReporterTest {
 
     @Test
     void no_stack_is_ready_on_a_release_that_nobody_signed_for() {
-        world.saysInstalled(new Vigil.Installed("another@sha256:1", Shop.RELEASE.rules()));
+        world.saysInstalled(new AdmissionHealth.Installed("another@sha256:1", Shop.RELEASE.rules()));
         report();
         assertThat(stack().message).contains("nothing is applied", "another@sha256:1", "docs/releases.md");
         assertThat(condition(stack(), "Ready").getStatus()).isEqualTo("False");
@@ -331,7 +331,7 @@ class SettingsReporterTest {
         report();
         assertThat(condition(stack(), "CustodyReadable").getStatus()).isEqualTo("Unknown");
         for (String who : List.of("", "states and plans: user mallory")) {
-            world.says(new CanaryWords(List.of(), Optional.of(who), Shop.RELEASE));
+            world.says(new CanaryMessages(List.of(), Optional.of(who), Shop.RELEASE));
             report();
             assertThat(condition(stack(), "CustodyReadable").getStatus()).isEqualTo(who.isEmpty() ? "False" : "True");
             assertThat(condition(stack(), "CustodyReadable").getMessage()).isEqualTo(who);

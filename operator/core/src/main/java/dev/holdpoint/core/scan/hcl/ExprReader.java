@@ -12,12 +12,12 @@ final class ExprReader {
     private static final int MAX_NAMES = 16;
 
     private final Cursor cursor;
-    private final TemplateReader templates;
+    private final HclTemplateReader templates;
     private final CollectionReader collections;
 
     ExprReader(Cursor cursor) {
         this.cursor = cursor;
-        this.templates = new TemplateReader(cursor, this);
+        this.templates = new HclTemplateReader(cursor, this);
         this.collections = new CollectionReader(cursor, this);
     }
 

@@ -27,13 +27,13 @@ public final class HclReader {
     /** Reads a file that is one template, as {@code templatefile} does. */
     public static Expr.Text template(String text) throws Unreadable {
         Cursor cursor = Cursor.over(lines(text));
-        return new TemplateReader(cursor, new ExprReader(cursor)).whole();
+        return new HclTemplateReader(cursor, new ExprReader(cursor)).whole();
     }
 
     /** Reads a string of the JSON form, which is a template, too. */
     public static Expr.Text template(String text, int line) throws Unreadable {
         Cursor cursor = Cursor.within(text, line);
-        return new TemplateReader(cursor, new ExprReader(cursor)).whole();
+        return new HclTemplateReader(cursor, new ExprReader(cursor)).whole();
     }
 
     /**
@@ -113,7 +113,7 @@ public final class HclReader {
         if (cursor.at(0) != '"') {
             return cursor.name("'{' or the label of a block");
         }
-        TemplateReader reader = new TemplateReader(cursor, expressions);
+        HclTemplateReader reader = new HclTemplateReader(cursor, expressions);
         Expr.Text text = reader.quoted();
         return text.literal().orElseThrow(() -> cursor.bad("a label with an interpolation"));
     }

@@ -2,7 +2,7 @@ package dev.holdpoint.core.verdict.catalog;
 
 import dev.holdpoint.core.plan.Value;
 import dev.holdpoint.core.text.Frozen;
-import dev.holdpoint.core.verdict.Sentences;
+import dev.holdpoint.core.verdict.FindingPhrases;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
@@ -51,7 +51,7 @@ public final class Exposed {
                         ? "becomes " + value
                         : value.equals(SEVERAL)
                                 ? "gets " + value
-                                : value.equals(Traits.BARE) ? "is set" : "becomes " + Sentences.quoted(value);
+                                : value.equals(Traits.BARE) ? "is set" : "becomes " + FindingPhrases.quoted(value);
     }
 
     /** Whether the catalog warns of a value, in any case; it does of whatever is not known yet. */

@@ -4,19 +4,19 @@ import dev.holdpoint.core.plan.Address;
 import dev.holdpoint.core.plan.Effect;
 import dev.holdpoint.core.plan.Value;
 import dev.holdpoint.core.verdict.Finding;
+import dev.holdpoint.core.verdict.FindingPhrases;
 import dev.holdpoint.core.verdict.Rule;
-import dev.holdpoint.core.verdict.Sentences;
 import dev.holdpoint.core.verdict.Tier;
 import dev.holdpoint.core.verdict.catalog.Exposed;
 import dev.holdpoint.core.verdict.catalog.Holds;
 import dev.holdpoint.core.verdict.catalog.TypeFacts;
-import dev.holdpoint.core.verdict.difference.Armed;
-import dev.holdpoint.core.verdict.difference.Effort;
-import dev.holdpoint.core.verdict.evidence.Case;
+import dev.holdpoint.core.verdict.difference.AutomationDiff;
+import dev.holdpoint.core.verdict.difference.ComparisonBudget;
+import dev.holdpoint.core.verdict.evidence.CheckInput;
+import dev.holdpoint.core.verdict.evidence.ClassifiedChange;
 import dev.holdpoint.core.verdict.evidence.Manifests;
-import dev.holdpoint.core.verdict.evidence.Names;
-import dev.holdpoint.core.verdict.evidence.Target;
-import dev.holdpoint.core.verdict.evidence.Weighed;
+import dev.holdpoint.core.verdict.evidence.ReferenceTarget;
+import dev.holdpoint.core.verdict.evidence.UnknownNames;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -53,10 +53,10 @@ final class ActsLater implements Check {
     }
 
     @Override
-    public List<Finding> judge(Case seen) {
+    public List<Finding> judge(CheckInput seen) {
         List<Finding> found = new ArrayList<>();
-        Effort effort = new Effort(seen.weighed().size());
-        for (Weighed one : seen.arriving()) {
+        ComparisonBudget effort = new ComparisonBudget(seen.weighed().size());
+        for (ClassifiedChange one : seen.arriving()) {
             List<String> armed = isForNewThing(seen, one)
                     ? List.of()
                     : armed(seen, effort, one).entrySet().stream()
@@ -68,7 +68,7 @@ final class ActsLater implements Check {
             if (!armed.isEmpty()) {
                 found.add(RULE.ask(Tier.HIGH)
                         .at(one.action())
-                        .saw(Sentences.first(armed) + so(one.facts()))
+                        .saw(FindingPhrases.first(armed) + so(one.facts()))
                         .approvers(
                                 "Check what it will do, to which resources, and when.",
                                 "If it deletes, list what it would delete today before it is enabled."));
@@ -84,17 +84,17 @@ final class ActsLater implements Check {
         return found;
     }
 
-    private static Map<String, String> armed(Case seen, Effort effort, Weighed one) {
+    private static Map<String, String> armed(CheckInput seen, ComparisonBudget effort, ClassifiedChange one) {
         Value after = seen.chosen(one);
         Map<String, String> armed =
-                new LinkedHashMap<>(Armed.of(seen.terms().catalog(), effort, one.facts(), before(one), after));
+                new LinkedHashMap<>(AutomationDiff.of(seen.terms().catalog(), effort, one.facts(), before(one), after));
         Manifests.kind(one.action())
                 .map(CLAIMS::get)
                 .ifPresent(path -> armed.putAll(Exposed.of(Map.of(path, Set.of("?*")), before(one), after)));
         return armed;
     }
 
-    private static boolean runs(Weighed one) {
+    private static boolean runs(ClassifiedChange one) {
         Effect effect = one.action().effect();
         return !one.facts().known()
                 && (effect == Effect.CREATE || effect == Effect.UPDATE || effect.isReplace())
@@ -111,24 +111,24 @@ final class ActsLater implements Check {
     }
 
     /** What runs by being made runs again when it is replaced, whatever changed. */
-    private static Value before(Weighed one) {
+    private static Value before(ClassifiedChange one) {
         boolean again = one.facts().traits().beyond() && one.action().effect().isReplace();
         return again ? Value.nothing() : one.stood();
     }
 
     /** Aimed at something of this plan that does what it was written for, as each new version of a function is. */
-    private static boolean isTool(Case seen, Weighed one) {
-        return Names.only(seen, one, AIM, name -> {
+    private static boolean isTool(CheckInput seen, ClassifiedChange one) {
+        return UnknownNames.only(seen, one, AIM, name -> {
             TypeFacts facts = seen.terms().catalog().facts(Address.type(name.thing()), name.thing());
             return facts.known()
                     && facts.holds() != Holds.ACTOR
                     && OWN.contains(name.attribute())
-                    && Names.isGiven(seen, name);
+                    && UnknownNames.isGiven(seen, name);
         });
     }
 
     /** What a schedule hands over may be secret as a whole. */
-    private static String becomes(Weighed one, String path, String value) {
+    private static String becomes(ClassifiedChange one, String path, String value) {
         boolean hidden = one.action().after().at(path).stream().anyMatch(Value.Secret.class::isInstance);
         Value before = one.stood();
         boolean stays = !before.isEmpty()
@@ -136,13 +136,13 @@ final class ActsLater implements Check {
                 && Exposed.words(before.at(path)).contains(value);
         return hidden
                 ? "changes"
-                : stays ? "stays " + Sentences.quoted(value) + " in a rule that changes" : Exposed.becomes(value);
+                : stays ? "stays " + FindingPhrases.quoted(value) + " in a rule that changes" : Exposed.becomes(value);
     }
 
     /** Made with the thing that it acts on, or that thing itself. */
-    private static boolean isForNewThing(Case seen, Weighed one) {
+    private static boolean isForNewThing(CheckInput seen, ClassifiedChange one) {
         return one.action().effect() == Effect.CREATE
                 && !one.facts().traits().beyond()
-                && (one.facts().holds().stateful() || Target.isOfNew(seen, one));
+                && (one.facts().holds().stateful() || ReferenceTarget.isOfNew(seen, one));
     }
 }

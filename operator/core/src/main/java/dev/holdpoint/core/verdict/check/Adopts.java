@@ -4,21 +4,21 @@ import dev.holdpoint.core.plan.Address;
 import dev.holdpoint.core.plan.Difference;
 import dev.holdpoint.core.plan.Effect;
 import dev.holdpoint.core.plan.Value;
-import dev.holdpoint.core.scan.WrittenThing.Named;
+import dev.holdpoint.core.scan.DeclaredResource.Named;
 import dev.holdpoint.core.verdict.Finding;
 import dev.holdpoint.core.verdict.FindingDraft;
+import dev.holdpoint.core.verdict.FindingPhrases;
 import dev.holdpoint.core.verdict.Rule;
-import dev.holdpoint.core.verdict.Sentences;
 import dev.holdpoint.core.verdict.Tier;
 import dev.holdpoint.core.verdict.catalog.Holds;
 import dev.holdpoint.core.verdict.difference.KeptByProvider;
-import dev.holdpoint.core.verdict.difference.Telling;
-import dev.holdpoint.core.verdict.evidence.ByName;
-import dev.holdpoint.core.verdict.evidence.Case;
-import dev.holdpoint.core.verdict.evidence.Lowered;
-import dev.holdpoint.core.verdict.evidence.Names;
-import dev.holdpoint.core.verdict.evidence.Target;
-import dev.holdpoint.core.verdict.evidence.Weighed;
+import dev.holdpoint.core.verdict.difference.NameHeuristic;
+import dev.holdpoint.core.verdict.evidence.CheckInput;
+import dev.holdpoint.core.verdict.evidence.ClassifiedChange;
+import dev.holdpoint.core.verdict.evidence.LoweredProtection;
+import dev.holdpoint.core.verdict.evidence.ReferenceTarget;
+import dev.holdpoint.core.verdict.evidence.UnknownNames;
+import dev.holdpoint.core.verdict.evidence.WeakenedAttributes;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
@@ -61,13 +61,13 @@ final class Adopts implements Check {
     }
 
     @Override
-    public List<Finding> judge(Case seen) {
+    public List<Finding> judge(CheckInput seen) {
         List<Finding> found = new ArrayList<>();
         seen.weighed().stream().filter(one -> one.action().importing()).forEach(one -> found.add(imported(seen, one)));
-        List<Weighed> writing = seen.weighed().stream()
+        List<ClassifiedChange> writing = seen.weighed().stream()
                 .filter(one -> one.action().effect() == Effect.CREATE
                         && (one.facts().traits().overwrites() || isToldTo(seen, one))
-                        && !Target.isOfNew(seen, one))
+                        && !ReferenceTarget.isOfNew(seen, one))
                 .toList();
         writing.stream().filter(Adopts::isOfRights).forEach(one -> found.add(taken(one)));
         writing.stream().filter(one -> leadsElsewhere(seen, one)).forEach(one -> found.add(led(one)));
@@ -76,28 +76,28 @@ final class Adopts implements Check {
                 .map(one -> one.action().address())
                 .toList();
         Optional<LocalDate> disposable = seen.terms().disposable();
-        List<Weighed> foreign = disposable.isEmpty()
+        List<ClassifiedChange> foreign = disposable.isEmpty()
                 ? List.of()
                 : writing.stream().filter(one -> isInForeign(seen, one)).toList();
         foreign.forEach(one -> found.add(takenIn(one, disposable.orElseThrow())));
         if (!over.isEmpty()) {
             found.add(RULE.note(Tier.NONE)
-                    .saw("existing objects with the same names will be overwritten: " + Sentences.list(over) + ".")
+                    .saw("existing objects with the same names will be overwritten: " + FindingPhrases.list(over) + ".")
                     .approvers("Check whether such objects exist, and whether old versions are kept."));
         }
         return found;
     }
 
     /** What holds data, in something that this stack's own configuration does not have. */
-    private static boolean isInForeign(Case seen, Weighed one) {
+    private static boolean isInForeign(CheckInput seen, ClassifiedChange one) {
         return one.facts().holds().stateful()
                 && one.facts().identity().stream()
                         .findFirst()
-                        .filter(place -> Target.of(seen, one, place).isEmpty())
+                        .filter(place -> ReferenceTarget.of(seen, one, place).isEmpty())
                         .isPresent();
     }
 
-    private static Finding takenIn(Weighed one, LocalDate until) {
+    private static Finding takenIn(ClassifiedChange one, LocalDate until) {
         return RULE.ask(Tier.HIGH)
                 .at(one.action())
                 .saw(
@@ -106,11 +106,11 @@ final class Adopts implements Check {
                 .approvers("Check whether an object with this name exists there.");
     }
 
-    private static boolean isOfRights(Weighed one) {
+    private static boolean isOfRights(ClassifiedChange one) {
         return one.facts().holds() == Holds.IDENTITY;
     }
 
-    private static boolean isToldTo(Case seen, Weighed one) {
+    private static boolean isToldTo(CheckInput seen, ClassifiedChange one) {
         return seen.chosen(one) instanceof Value.Fields(var fields)
                 && fields.entrySet().stream()
                         .anyMatch(word -> OVER.matcher(word.getKey()).matches()
@@ -118,7 +118,7 @@ final class Adopts implements Check {
     }
 
     /** Whether people are led elsewhere by it: nobody visits the names by which a domain is proven to be somebody's. */
-    private static boolean leadsElsewhere(Case seen, Weighed one) {
+    private static boolean leadsElsewhere(CheckInput seen, ClassifiedChange one) {
         if (one.facts().holds() != Holds.ROUTING) {
             return false;
         }
@@ -133,22 +133,22 @@ final class Adopts implements Check {
     }
 
     /** Only the proof of a certificate that the same plan makes has such a name before it is applied. */
-    private static boolean isOfCertificate(Case seen, Weighed one) {
+    private static boolean isOfCertificate(CheckInput seen, ClassifiedChange one) {
         if (seen.source().isPresent()) {
-            return Names.only(seen, one, "name", name -> name.attribute().equals(Named.PROOF));
+            return UnknownNames.only(seen, one, "name", name -> name.attribute().equals(Named.PROOF));
         }
         Set<String> named = seen.plan()
                 .configured()
                 .getOrDefault(Address.configured(one.action().address()), Map.of())
                 .getOrDefault("name", Set.of());
         return seen.arriving().stream()
-                        .map(Weighed::action)
+                        .map(ClassifiedChange::action)
                         .anyMatch(made ->
                                 made.effect() != Effect.UPDATE && made.type().endsWith(CERTIFICATE))
                 && named.stream().allMatch(word -> OF_CERTIFICATE.matcher(word).matches());
     }
 
-    private static Finding led(Weighed one) {
+    private static Finding led(ClassifiedChange one) {
         return RULE.ask(Tier.HIGH)
                 .at(one.action())
                 .saw("overwrites any existing record of the same name, and the plan does not show that record.")
@@ -158,7 +158,7 @@ final class Adopts implements Check {
     }
 
     /** No plan shows who had it: the provider only knows who is to have it. */
-    private static Finding taken(Weighed one) {
+    private static Finding taken(ClassifiedChange one) {
         return RULE.ask(Tier.HIGH)
                 .at(one.action())
                 .saw("sets all members of a role, and removes the role from everyone else.")
@@ -167,7 +167,7 @@ final class Adopts implements Check {
                         "To add one member, ask for the resource type that adds a single member.");
     }
 
-    private static Finding imported(Case seen, Weighed one) {
+    private static Finding imported(CheckInput seen, ClassifiedChange one) {
         Effect effect = one.action().effect();
         if (effect != Effect.IMPORT && (effect != Effect.UPDATE || weakens(seen, one))) {
             return RULE.refuse(Tier.HIGH)
@@ -189,7 +189,7 @@ final class Adopts implements Check {
                 : "will be imported unchanged."
                         + (kept.isEmpty()
                                 ? ""
-                                : " Only provider-side settings differ: " + Sentences.quotedList(kept) + ".");
+                                : " Only provider-side settings differ: " + FindingPhrases.quotedList(kept) + ".");
         return seen.terms()
                 .disposable()
                 .map(until -> intoDisposable(one, saw, until))
@@ -197,19 +197,20 @@ final class Adopts implements Check {
     }
 
     /** An update during an import overwrites settings that no configuration records, so they could not be put back. */
-    private static boolean weakens(Case seen, Weighed one) {
-        return !Lowered.in(seen, one).isEmpty()
-                || !ByName.in(seen, one).isEmpty()
+    private static boolean weakens(CheckInput seen, ClassifiedChange one) {
+        return !LoweredProtection.in(seen, one).isEmpty()
+                || !WeakenedAttributes.in(seen, one).isEmpty()
                 || Difference.between(
                                 one.action().before().bare(),
                                 one.action().after().bare())
                         .stream()
                         .anyMatch(change -> !LABELS.matcher(change.path()).matches()
                                 && (change.after().isEmpty()
-                                        || (change.after().equals(NO) && Telling.of(change.path()) == Telling.GUARDS)));
+                                        || (change.after().equals(NO)
+                                                && NameHeuristic.of(change.path()) == NameHeuristic.GUARDS)));
     }
 
-    private static Finding ask(Weighed one, Tier tier, String saw, boolean unchanged) {
+    private static Finding ask(ClassifiedChange one, Tier tier, String saw, boolean unchanged) {
         FindingDraft draft = RULE.ask(tier).at(one.action()).saw(saw);
         String owners = "Check that no other stack manages it, and that its owners know.";
         return unchanged
@@ -219,7 +220,7 @@ final class Adopts implements Check {
     }
 
     /** Otherwise importing a database into a disposable stack would be a way to destroy it with one approval. */
-    private static Finding intoDisposable(Weighed one, String saw, LocalDate until) {
+    private static Finding intoDisposable(ClassifiedChange one, String saw, LocalDate until) {
         String soon = " This stack is disposable until " + until + ", so one approval could then destroy it.";
         return one.facts().known() && !one.facts().holds().stateful()
                 ? ask(one, Tier.HIGH, saw + soon, one.action().effect() == Effect.IMPORT)

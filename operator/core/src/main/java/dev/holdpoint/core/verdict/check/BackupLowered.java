@@ -2,16 +2,16 @@ package dev.holdpoint.core.verdict.check;
 
 import dev.holdpoint.core.plan.Effect;
 import dev.holdpoint.core.verdict.Finding;
+import dev.holdpoint.core.verdict.FindingPhrases;
 import dev.holdpoint.core.verdict.Rule;
-import dev.holdpoint.core.verdict.Sentences;
 import dev.holdpoint.core.verdict.Tier;
 import dev.holdpoint.core.verdict.catalog.Holds;
 import dev.holdpoint.core.verdict.difference.MajorVersion;
 import dev.holdpoint.core.verdict.evidence.BackupTags;
-import dev.holdpoint.core.verdict.evidence.ByName;
-import dev.holdpoint.core.verdict.evidence.Case;
-import dev.holdpoint.core.verdict.evidence.Lowered;
-import dev.holdpoint.core.verdict.evidence.Weighed;
+import dev.holdpoint.core.verdict.evidence.CheckInput;
+import dev.holdpoint.core.verdict.evidence.ClassifiedChange;
+import dev.holdpoint.core.verdict.evidence.LoweredProtection;
+import dev.holdpoint.core.verdict.evidence.WeakenedAttributes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -34,15 +34,15 @@ final class BackupLowered implements Check {
     }
 
     @Override
-    public List<Finding> judge(Case seen) {
+    public List<Finding> judge(CheckInput seen) {
         List<Finding> found = new ArrayList<>();
-        Map<String, List<Weighed>> untagged = new TreeMap<>();
-        for (Weighed one : seen.weighed()) {
-            Lowered.in(seen, one).stream()
-                    .filter(Lowered::ofBackups)
+        Map<String, List<ClassifiedChange>> untagged = new TreeMap<>();
+        for (ClassifiedChange one : seen.weighed()) {
+            LoweredProtection.in(seen, one).stream()
+                    .filter(LoweredProtection::ofBackups)
                     .forEach(lowered -> found.add(ask(one, Tier.CRITICAL, lowered.sentence())));
-            ByName.in(seen, one).stream()
-                    .filter(ByName::backup)
+            WeakenedAttributes.in(seen, one).stream()
+                    .filter(WeakenedAttributes::backup)
                     .forEach(hint -> found.add(ask(one, Tier.CRITICAL, hint.words() + ".")));
             upgraded(seen, one).ifPresent(found::add);
             BackupTags.lost(one)
@@ -54,7 +54,7 @@ final class BackupLowered implements Check {
     }
 
     /** No engine goes back by itself: it writes anew what it holds. */
-    private static Optional<Finding> upgraded(Case seen, Weighed one) {
+    private static Optional<Finding> upgraded(CheckInput seen, ClassifiedChange one) {
         return one.action().effect() == Effect.UPDATE && one.facts().holds() == Holds.DATA
                 ? MajorVersion.changed(
                                 one.action().type(), one.action().before().bare(), seen.chosen(one))
@@ -71,23 +71,23 @@ final class BackupLowered implements Check {
     }
 
     /** A tag of the whole configuration goes from hundreds of things at once, and is read once. */
-    private static Finding untagged(String tag, List<Weighed> things) {
-        Optional<Weighed> data =
+    private static Finding untagged(String tag, List<ClassifiedChange> things) {
+        Optional<ClassifiedChange> data =
                 things.stream().filter(one -> one.facts().holds() == Holds.DATA).findFirst();
         String which = things.size() == 1
                 ? "it"
                 : "these: "
-                        + Sentences.list(things.stream()
+                        + FindingPhrases.list(things.stream()
                                 .map(one -> one.action().address())
                                 .toList());
         return ask(
                 data.orElse(things.getFirst()),
                 data.isPresent() ? Tier.CRITICAL : Tier.HIGH,
-                "`" + Sentences.place(tag) + "` is removed or changed. Backups that select by this tag may then miss "
-                        + which + ".");
+                "`" + FindingPhrases.place(tag)
+                        + "` is removed or changed. Backups that select by this tag may then miss " + which + ".");
     }
 
-    private static Finding ask(Weighed one, Tier tier, String saw) {
+    private static Finding ask(ClassifiedChange one, Tier tier, String saw) {
         return RULE.ask(tier)
                 .at(one.action())
                 .saw(saw)

@@ -3,10 +3,10 @@ package dev.holdpoint.core.verdict.check;
 import dev.holdpoint.core.plan.PlannedAction;
 import dev.holdpoint.core.plan.Value;
 import dev.holdpoint.core.verdict.Finding;
+import dev.holdpoint.core.verdict.FindingPhrases;
 import dev.holdpoint.core.verdict.Rule;
-import dev.holdpoint.core.verdict.Sentences;
 import dev.holdpoint.core.verdict.Tier;
-import dev.holdpoint.core.verdict.evidence.Case;
+import dev.holdpoint.core.verdict.evidence.CheckInput;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -27,7 +27,7 @@ final class Cascade implements Check {
     }
 
     @Override
-    public List<Finding> judge(Case seen) {
+    public List<Finding> judge(CheckInput seen) {
         List<PlannedAction> causes = new ArrayList<>();
         List<String> followers = new ArrayList<>();
         for (PlannedAction action : seen.plan().effective()) {
@@ -49,8 +49,8 @@ final class Cascade implements Check {
         return List.of(
                 RULE.note(Tier.NONE)
                         .at(cause)
-                        .saw("changing " + Sentences.quotedList(cause.replacePaths())
-                                + " replaces it, which also replaces " + Sentences.list(followers) + ".")
+                        .saw("changing " + FindingPhrases.quotedList(cause.replacePaths())
+                                + " replaces it, which also replaces " + FindingPhrases.list(followers) + ".")
                         .requester(
                                 "Consider creating a new resource beside the old one, moving its dependents one by one, and deleting the old one last."));
     }

@@ -2,7 +2,7 @@ package dev.holdpoint.core.verdict.check;
 
 import dev.holdpoint.core.verdict.Finding;
 import dev.holdpoint.core.verdict.Rule;
-import dev.holdpoint.core.verdict.evidence.Case;
+import dev.holdpoint.core.verdict.evidence.CheckInput;
 import java.util.List;
 
 /** One rule. A new rule is one class and one line in {@link Checks}. */
@@ -11,5 +11,5 @@ interface Check {
     Rule rule();
 
     /** All that it finds; a case in which it has nothing to say gives an empty list. */
-    List<Finding> judge(Case seen);
+    List<Finding> judge(CheckInput seen);
 }

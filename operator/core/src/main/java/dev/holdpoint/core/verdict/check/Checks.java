@@ -5,7 +5,7 @@ import dev.holdpoint.core.verdict.Rule;
 import dev.holdpoint.core.verdict.Severity;
 import dev.holdpoint.core.verdict.Tier;
 import dev.holdpoint.core.verdict.Verdict;
-import dev.holdpoint.core.verdict.evidence.Case;
+import dev.holdpoint.core.verdict.evidence.CheckInput;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -47,7 +47,7 @@ public final class Checks {
             new Drift(),
             new Large(),
             new OutOfWindow(),
-            new Own(),
+            new CustomRuleFindings(),
             new TypeUnknown(),
             new Scanned());
 
@@ -79,23 +79,23 @@ public final class Checks {
     }
 
     /** Judges a case: pure, with all findings and not just the first. */
-    public static Verdict judge(Case seen) {
+    public static Verdict judge(CheckInput seen) {
         List<Finding> findings = new ArrayList<>();
         ALL.forEach(check -> findings.addAll(check.judge(seen)));
         return verdict(findings, Ordinary.tier(seen));
     }
 
     /** The verdict where the plan, or what it has to be compared with, cannot be read. */
-    public static Verdict unreadable(Case seen, String place, String reason) {
+    public static Verdict unreadable(CheckInput seen, String place, String reason) {
         return withoutPlan(seen, PlanIncomplete.unreadable(place, reason));
     }
 
     /** The verdict where an engine has rendered a plan file that the strict opening refuses: no honest run makes one. */
-    public static Verdict unopenable(Case seen, String reason) {
+    public static Verdict unopenable(CheckInput seen, String reason) {
         return withoutPlan(seen, PlanForged.unopenable(reason));
     }
 
-    private static Verdict withoutPlan(Case seen, Finding why) {
+    private static Verdict withoutPlan(CheckInput seen, Finding why) {
         List<Finding> findings = new ArrayList<>(new Scanned().judge(seen));
         findings.add(why);
         return verdict(findings, Tier.NONE);

@@ -2,10 +2,10 @@ package dev.holdpoint.core.verdict.check;
 
 import dev.holdpoint.core.plan.FailedCheck;
 import dev.holdpoint.core.verdict.Finding;
+import dev.holdpoint.core.verdict.FindingPhrases;
 import dev.holdpoint.core.verdict.Rule;
-import dev.holdpoint.core.verdict.Sentences;
 import dev.holdpoint.core.verdict.Tier;
-import dev.holdpoint.core.verdict.evidence.Case;
+import dev.holdpoint.core.verdict.evidence.CheckInput;
 import java.util.List;
 
 /** The engines warn of a failed {@code check} and go on; nobody reads the warnings of a run. */
@@ -22,7 +22,7 @@ final class ChecksFail implements Check {
     }
 
     @Override
-    public List<Finding> judge(Case seen) {
+    public List<Finding> judge(CheckInput seen) {
         return seen.plan().failed().stream().map(ChecksFail::finding).toList();
     }
 
@@ -30,8 +30,9 @@ final class ChecksFail implements Check {
         String said = one.messages().isEmpty()
                 ? ""
                 : " Its message: "
-                        + Sentences.first(
-                                one.messages().stream().map(Sentences::quoted).toList()) + ".";
+                        + FindingPhrases.first(one.messages().stream()
+                                .map(FindingPhrases::quoted)
+                                .toList()) + ".";
         return RULE.ask(Tier.NORMAL)
                 .at(one.address())
                 .saw("a condition in the configuration fails." + said)

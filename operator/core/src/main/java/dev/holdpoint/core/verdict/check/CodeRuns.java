@@ -5,10 +5,10 @@ import dev.holdpoint.core.plan.Effect;
 import dev.holdpoint.core.plan.PlannedAction;
 import dev.holdpoint.core.plan.Program;
 import dev.holdpoint.core.verdict.Finding;
+import dev.holdpoint.core.verdict.FindingPhrases;
 import dev.holdpoint.core.verdict.Rule;
-import dev.holdpoint.core.verdict.Sentences;
 import dev.holdpoint.core.verdict.Tier;
-import dev.holdpoint.core.verdict.evidence.Case;
+import dev.holdpoint.core.verdict.evidence.CheckInput;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -29,7 +29,7 @@ final class CodeRuns implements Check {
     }
 
     @Override
-    public List<Finding> judge(Case seen) {
+    public List<Finding> judge(CheckInput seen) {
         Set<String> moving = new HashSet<>();
         seen.plan().actions().stream()
                 .filter(action -> !action.effect().isIdle())
@@ -54,14 +54,15 @@ final class CodeRuns implements Check {
         return found;
     }
 
-    private static Finding finding(Case seen, Program program) {
+    private static Finding finding(CheckInput seen, Program program) {
         boolean permitted = program.kind() == Program.Kind.EXTERNAL
                 ? seen.terms().permits().external()
                 : seen.terms().permits().provisioners();
         String saw = switch (program.kind()) {
-            case PROVISIONER -> "the provisioner " + Sentences.quoted(program.name()) + " would run when it changes.";
+            case PROVISIONER ->
+                "the provisioner " + FindingPhrases.quoted(program.name()) + " would run when it changes.";
             case EXTERNAL -> "the data source `" + program.name() + "` runs a local program whenever a plan is made.";
-            case ACTION -> "the action " + Sentences.quoted(program.name()) + " would be invoked.";
+            case ACTION -> "the action " + FindingPhrases.quoted(program.name()) + " would be invoked.";
         };
         return permitted
                 ? RULE.ask(Tier.HIGH)

@@ -6,12 +6,12 @@ import dev.holdpoint.core.verdict.Rule;
 import dev.holdpoint.core.verdict.Tier;
 import dev.holdpoint.core.verdict.catalog.Catalog;
 import dev.holdpoint.core.verdict.catalog.Traits;
-import dev.holdpoint.core.verdict.difference.Armed;
-import dev.holdpoint.core.verdict.difference.Insiders;
-import dev.holdpoint.core.verdict.difference.Losses;
-import dev.holdpoint.core.verdict.difference.Stopped;
-import dev.holdpoint.core.verdict.evidence.Case;
-import dev.holdpoint.core.verdict.evidence.Weighed;
+import dev.holdpoint.core.verdict.difference.AutomationDiff;
+import dev.holdpoint.core.verdict.difference.RemovedContent;
+import dev.holdpoint.core.verdict.difference.RemovedIngress;
+import dev.holdpoint.core.verdict.difference.ScaledToZero;
+import dev.holdpoint.core.verdict.evidence.CheckInput;
+import dev.holdpoint.core.verdict.evidence.ClassifiedChange;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -33,9 +33,9 @@ final class ContentRemoved implements Check {
     }
 
     @Override
-    public List<Finding> judge(Case seen) {
+    public List<Finding> judge(CheckInput seen) {
         List<Finding> found = new ArrayList<>();
-        for (Weighed one : seen.arriving()) {
+        for (ClassifiedChange one : seen.arriving()) {
             if (!one.lost()) {
                 stopped(one).ifPresent(found::add);
                 losses(seen.terms().catalog(), one)
@@ -52,25 +52,26 @@ final class ContentRemoved implements Check {
         return found;
     }
 
-    private static Map<String, String> losses(Catalog catalog, Weighed one) {
+    private static Map<String, String> losses(Catalog catalog, ClassifiedChange one) {
         Traits traits = one.facts().traits();
         Value before = one.action().before();
         Value after = one.action().after();
         Map<String, String> lost =
-                new TreeMap<>(Losses.between(catalog, Insiders.of(traits.doors(), before, after), after));
-        if (!lost.containsValue(Losses.ALL)) {
-            Stopped.bySettings(catalog, traits.settings(), before, after).forEach(path -> lost.put(path, Losses.ALL));
+                new TreeMap<>(RemovedContent.between(catalog, RemovedIngress.of(traits.doors(), before, after), after));
+        if (!lost.containsValue(RemovedContent.ALL)) {
+            ScaledToZero.bySettings(catalog, traits.settings(), before, after)
+                    .forEach(path -> lost.put(path, RemovedContent.ALL));
         }
         return lost;
     }
 
     /** The thing as a whole is switched off; where the switch protects something, the rules for protections tell of it. */
-    private static Optional<Finding> stopped(Weighed one) {
+    private static Optional<Finding> stopped(ClassifiedChange one) {
         Value before = one.action().before().bare();
-        if (before.isEmpty() || !Armed.resting(before).isEmpty()) {
+        if (before.isEmpty() || !AutomationDiff.resting(before).isEmpty()) {
             return Optional.empty();
         }
-        return Armed.resting(one.action().after().bare()).entrySet().stream()
+        return AutomationDiff.resting(one.action().after().bare()).entrySet().stream()
                 .filter(word -> !one.facts().protections().containsKey(word.getKey()))
                 .findFirst()
                 .map(word -> RULE.ask(Tier.HIGH)

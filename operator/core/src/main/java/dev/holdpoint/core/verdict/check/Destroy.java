@@ -3,12 +3,12 @@ package dev.holdpoint.core.verdict.check;
 import dev.holdpoint.core.plan.Effect;
 import dev.holdpoint.core.verdict.Finding;
 import dev.holdpoint.core.verdict.FindingDraft;
+import dev.holdpoint.core.verdict.FindingPhrases;
 import dev.holdpoint.core.verdict.Rule;
-import dev.holdpoint.core.verdict.Sentences;
 import dev.holdpoint.core.verdict.Tier;
 import dev.holdpoint.core.verdict.catalog.TypeFacts;
-import dev.holdpoint.core.verdict.evidence.Case;
-import dev.holdpoint.core.verdict.evidence.Weighed;
+import dev.holdpoint.core.verdict.evidence.CheckInput;
+import dev.holdpoint.core.verdict.evidence.ClassifiedChange;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -31,10 +31,10 @@ final class Destroy implements Check {
     }
 
     @Override
-    public List<Finding> judge(Case seen) {
+    public List<Finding> judge(CheckInput seen) {
         List<Finding> found = new ArrayList<>();
         Tier tier = seen.terms().production() ? Tier.HIGH : Tier.NORMAL;
-        for (Weighed one : seen.lost()) {
+        for (ClassifiedChange one : seen.lost()) {
             TypeFacts facts = one.facts();
             if (facts.known() && !facts.holds().stateful() && facts.protects().isEmpty()) {
                 FindingDraft draft = RULE.ask(
@@ -42,18 +42,18 @@ final class Destroy implements Check {
                         .at(one.action());
                 found.add(
                         one.action().effect() == Effect.FORGET
-                                ? forgotten(draft.saw(Sentences.fate(one.action())))
+                                ? forgotten(draft.saw(FindingPhrases.fate(one.action())))
                                 : destroyed(draft, one));
             }
         }
         return found;
     }
 
-    private static Finding destroyed(FindingDraft draft, Weighed one) {
+    private static Finding destroyed(FindingDraft draft, ClassifiedChange one) {
         String restore = one.facts().restore().isEmpty()
                 ? ""
                 : " Recovery: " + one.facts().restore() + ".";
-        return draft.saw(Sentences.fate(one.action()) + restore)
+        return draft.saw(FindingPhrases.fate(one.action()) + restore)
                 .approvers(
                         "Ask what uses it, and what happens while it is gone.",
                         "If it was only renamed, ask for a `moved` block instead.");

@@ -2,12 +2,12 @@ package dev.holdpoint.core.verdict.check;
 
 import dev.holdpoint.core.plan.Effect;
 import dev.holdpoint.core.verdict.Finding;
+import dev.holdpoint.core.verdict.FindingPhrases;
 import dev.holdpoint.core.verdict.Rule;
-import dev.holdpoint.core.verdict.Sentences;
 import dev.holdpoint.core.verdict.Tier;
-import dev.holdpoint.core.verdict.evidence.Case;
+import dev.holdpoint.core.verdict.evidence.CheckInput;
+import dev.holdpoint.core.verdict.evidence.ClassifiedChange;
 import dev.holdpoint.core.verdict.evidence.Manifests;
-import dev.holdpoint.core.verdict.evidence.Weighed;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -25,9 +25,9 @@ final class DestroyOfUnknown implements Check {
     }
 
     @Override
-    public List<Finding> judge(Case seen) {
+    public List<Finding> judge(CheckInput seen) {
         List<Finding> found = new ArrayList<>();
-        for (Weighed one : seen.lost()) {
+        for (ClassifiedChange one : seen.lost()) {
             if (!one.facts().known() && one.action().effect() == Effect.FORGET) {
                 found.add(Destroy.forgotten(RULE.ask(Tier.HIGH).at(one.action()).saw(saw(one))));
             } else if (!one.facts().known()) {
@@ -42,14 +42,14 @@ final class DestroyOfUnknown implements Check {
         return found;
     }
 
-    private static String saw(Weighed one) {
-        return Sentences.fate(one.action()) + " The type " + type(one) + " is not in the catalog.";
+    private static String saw(ClassifiedChange one) {
+        return FindingPhrases.fate(one.action()) + " The type " + type(one) + " is not in the catalog.";
     }
 
     /** Of a manifest the kind says what it is. */
-    private static String type(Weighed one) {
+    private static String type(ClassifiedChange one) {
         return Manifests.kind(one.action())
-                .map(kind -> Sentences.quoted(kind) + " (" + one.action().type() + ")")
+                .map(kind -> FindingPhrases.quoted(kind) + " (" + one.action().type() + ")")
                 .orElse(one.action().type());
     }
 }

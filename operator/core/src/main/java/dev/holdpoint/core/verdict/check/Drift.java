@@ -7,14 +7,14 @@ import dev.holdpoint.core.plan.Plan;
 import dev.holdpoint.core.plan.PlannedAction;
 import dev.holdpoint.core.plan.Value;
 import dev.holdpoint.core.verdict.Finding;
+import dev.holdpoint.core.verdict.FindingPhrases;
 import dev.holdpoint.core.verdict.Rule;
-import dev.holdpoint.core.verdict.Sentences;
 import dev.holdpoint.core.verdict.Severity;
 import dev.holdpoint.core.verdict.Tier;
 import dev.holdpoint.core.verdict.catalog.TypeFacts;
-import dev.holdpoint.core.verdict.evidence.Case;
-import dev.holdpoint.core.verdict.evidence.Lowered;
-import dev.holdpoint.core.verdict.evidence.Weighed;
+import dev.holdpoint.core.verdict.evidence.CheckInput;
+import dev.holdpoint.core.verdict.evidence.ClassifiedChange;
+import dev.holdpoint.core.verdict.evidence.LoweredProtection;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -45,7 +45,7 @@ final class Drift implements Check {
     }
 
     @Override
-    public List<Finding> judge(Case seen) {
+    public List<Finding> judge(CheckInput seen) {
         List<Finding> found = new ArrayList<>();
         List<String> others = new ArrayList<>();
         Drifted drifted = new Drifted(seen);
@@ -53,8 +53,9 @@ final class Drift implements Check {
         drifted.byWhomever().forEach(one -> found.add(sinceTheLastApply(one)));
         Set<String> reached = found.stream().map(Finding::address).collect(Collectors.toSet());
         for (PlannedAction action : seen.plan().drift()) {
-            Weighed one = new Weighed(action, seen.terms().catalog().facts(action, action.address()));
-            List<Lowered> lowered = Lowered.in(one).stream()
+            ClassifiedChange one =
+                    new ClassifiedChange(action, seen.terms().catalog().facts(action, action.address()));
+            List<LoweredProtection> lowered = LoweredProtection.in(one).stream()
                     // An autoscaler sheds volumes as it was told to; no approval brings them back.
                     .filter(protection -> !protection.isOfScaling() && !drifted.isPutBack(protection))
                     .toList();
@@ -74,14 +75,14 @@ final class Drift implements Check {
         }
         if (!others.isEmpty()) {
             found.add(RULE.note(Tier.NONE)
-                    .saw("changed outside Holdpoint: " + Sentences.list(others) + ".")
+                    .saw("changed outside Holdpoint: " + FindingPhrases.list(others) + ".")
                     .requester("Check whether the plan undoes a deliberate change."));
         }
         return found;
     }
 
     /** Of one thing alone nobody can tell a wrong account from a loss; the apply forgets it either way. */
-    private static Optional<Finding> lost(Case seen, Weighed one) {
+    private static Optional<Finding> lost(CheckInput seen, ClassifiedChange one) {
         TypeFacts facts = one.facts();
         boolean stateful = facts.holds().stateful();
         if (!RealityLost.isGone(one.action()) || (facts.known() && !stateful)) {

@@ -7,8 +7,8 @@ import dev.holdpoint.core.plan.PlannedAction;
 import dev.holdpoint.core.plan.Value;
 import dev.holdpoint.core.verdict.Finding;
 import dev.holdpoint.core.verdict.catalog.Traits;
-import dev.holdpoint.core.verdict.evidence.Case;
-import dev.holdpoint.core.verdict.evidence.Lowered;
+import dev.holdpoint.core.verdict.evidence.CheckInput;
+import dev.holdpoint.core.verdict.evidence.LoweredProtection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,12 +27,12 @@ final class Drifted {
     private static final List<Check> RULES = List.of(new NetworkExposure(), new IdentityWidened(), new ActsLater());
     private static final String ANY = "*";
 
-    private final Case seen;
+    private final CheckInput seen;
 
     /** What the plan does to the things that changed outside, by address. */
     private final Map<String, List<PlannedAction>> planned;
 
-    Drifted(Case seen) {
+    Drifted(CheckInput seen) {
         this.seen = seen;
         Set<String> changed =
                 seen.plan().drift().stream().map(PlannedAction::address).collect(Collectors.toSet());
@@ -102,7 +102,7 @@ final class Drifted {
                 plan.configured(),
                 plan.variables(),
                 plan.words());
-        Case all = Case.of(outside, seen.terms());
+        CheckInput all = CheckInput.of(outside, seen.terms());
         return RULES.stream().flatMap(rule -> rule.judge(all).stream()).toList();
     }
 
@@ -116,7 +116,7 @@ final class Drifted {
     }
 
     /** Whether the plan leaves the thing at least as well protected as it was before somebody changed it. */
-    boolean isPutBack(Lowered lowered) {
+    boolean isPutBack(LoweredProtection lowered) {
         PlannedAction drifted = lowered.one().action();
         return planned.getOrDefault(drifted.address(), List.of()).stream()
                 .filter(action -> !action.effect().isIdle() && !action.after().isEmpty())

@@ -3,10 +3,10 @@ package dev.holdpoint.core.verdict.check;
 import dev.holdpoint.core.plan.Effect;
 import dev.holdpoint.core.verdict.Finding;
 import dev.holdpoint.core.verdict.FindingDraft;
+import dev.holdpoint.core.verdict.FindingPhrases;
 import dev.holdpoint.core.verdict.Rule;
-import dev.holdpoint.core.verdict.Sentences;
 import dev.holdpoint.core.verdict.Tier;
-import dev.holdpoint.core.verdict.evidence.Case;
+import dev.holdpoint.core.verdict.evidence.CheckInput;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -34,7 +34,7 @@ final class EngineUnsupported implements Check {
     }
 
     @Override
-    public List<Finding> judge(Case seen) {
+    public List<Finding> judge(CheckInput seen) {
         List<Finding> found = new ArrayList<>();
         if (!FORMAT.matcher(seen.plan().engine().format()).matches()) {
             found.add(RULE.refuse(Tier.HIGH)
@@ -74,6 +74,6 @@ final class EngineUnsupported implements Check {
     }
 
     private static String word(String raw) {
-        return raw.length() <= 20 ? Sentences.quoted(raw) : "longer than any version";
+        return raw.length() <= 20 ? FindingPhrases.quoted(raw) : "longer than any version";
     }
 }

@@ -4,12 +4,12 @@ import dev.holdpoint.core.plan.Effect;
 import dev.holdpoint.core.plan.PlannedAction;
 import dev.holdpoint.core.plan.Value;
 import dev.holdpoint.core.verdict.Finding;
+import dev.holdpoint.core.verdict.FindingPhrases;
 import dev.holdpoint.core.verdict.Rule;
-import dev.holdpoint.core.verdict.Sentences;
 import dev.holdpoint.core.verdict.Tier;
-import dev.holdpoint.core.verdict.evidence.Case;
+import dev.holdpoint.core.verdict.evidence.CheckInput;
+import dev.holdpoint.core.verdict.evidence.ClassifiedChange;
 import dev.holdpoint.core.verdict.evidence.Guard;
-import dev.holdpoint.core.verdict.evidence.Weighed;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -32,15 +32,15 @@ final class GateTouched implements Check {
     }
 
     @Override
-    public List<Finding> judge(Case seen) {
+    public List<Finding> judge(CheckInput seen) {
         List<Finding> found = new ArrayList<>();
         Map<String, Set<Value>> names = names(seen);
-        for (Weighed one : seen.weighed()) {
+        for (ClassifiedChange one : seen.weighed()) {
             Effect effect = one.action().effect();
             if (one.action().managed() && !effect.isIdle() && (isNamed(seen, one.action()) || belongs(one, names))) {
                 found.add(RULE.ask(Tier.CRITICAL)
                         .at(one.action())
-                        .saw(Sentences.fate(one.action()) + " Holdpoint itself depends on it.")
+                        .saw(FindingPhrases.fate(one.action()) + " Holdpoint itself depends on it.")
                         .approvers(
                                 "Check that Holdpoint, and only Holdpoint, can still read states, backups and keys.",
                                 "Ask for this to be a change of its own, so that it gets full attention."));
@@ -50,7 +50,7 @@ final class GateTouched implements Check {
     }
 
     /** Under its new address or the one it had. */
-    private static boolean isNamed(Case seen, PlannedAction action) {
+    private static boolean isNamed(CheckInput seen, PlannedAction action) {
         return seen.terms().gate().stream()
                 .anyMatch(pattern -> Guard.fitsAddress(pattern, action.address())
                         || action.previousAddress()
@@ -59,7 +59,7 @@ final class GateTouched implements Check {
     }
 
     /** Type of what the gate lives on → all that others may call such a thing by. */
-    private static Map<String, Set<Value>> names(Case seen) {
+    private static Map<String, Set<Value>> names(CheckInput seen) {
         Map<String, Set<Value>> names = new HashMap<>();
         for (PlannedAction action : seen.terms().gate().isEmpty()
                 ? List.<PlannedAction>of()
@@ -77,7 +77,7 @@ final class GateTouched implements Check {
     }
 
     /** Providers name the parts of a thing after its type: {@code aws_s3_bucket_policy}. */
-    private static boolean belongs(Weighed one, Map<String, Set<Value>> names) {
+    private static boolean belongs(ClassifiedChange one, Map<String, Set<Value>> names) {
         PlannedAction action = one.action();
         return names.entrySet().stream()
                 .filter(thing -> action.type().startsWith(thing.getKey() + "_"))

@@ -5,10 +5,10 @@ import dev.holdpoint.core.plan.PlannedAction;
 import dev.holdpoint.core.verdict.Finding;
 import dev.holdpoint.core.verdict.Rule;
 import dev.holdpoint.core.verdict.Tier;
-import dev.holdpoint.core.verdict.evidence.Case;
-import dev.holdpoint.core.verdict.evidence.Liens;
-import dev.holdpoint.core.verdict.evidence.Lowered;
-import dev.holdpoint.core.verdict.evidence.Weighed;
+import dev.holdpoint.core.verdict.evidence.CheckInput;
+import dev.holdpoint.core.verdict.evidence.ClassifiedChange;
+import dev.holdpoint.core.verdict.evidence.GuardMatches;
+import dev.holdpoint.core.verdict.evidence.LoweredProtection;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
@@ -32,10 +32,10 @@ final class Guarded implements Check {
     }
 
     @Override
-    public List<Finding> judge(Case seen) {
+    public List<Finding> judge(CheckInput seen) {
         List<Finding> found = new ArrayList<>();
-        Liens liens = new Liens(seen);
-        for (Weighed one : seen.weighed()) {
+        GuardMatches liens = new GuardMatches(seen);
+        for (ClassifiedChange one : seen.weighed()) {
             harm(one)
                     .flatMap(harm -> lien(one, liens).map(lien -> finding(one, harm, lien)))
                     .ifPresent(found::add);
@@ -49,13 +49,13 @@ final class Guarded implements Check {
     }
 
     /** Of the guard here and the one that holds the same thing elsewhere, the stricter. */
-    private static Optional<Liens.Lien> lien(Weighed one, Liens liens) {
-        Stream<Liens.Lien> elsewhere =
+    private static Optional<GuardMatches.Lien> lien(ClassifiedChange one, GuardMatches liens) {
+        Stream<GuardMatches.Lien> elsewhere =
                 harmToTheThing(one).stream().flatMap(harm -> liens.elsewhere(one.action()).stream());
-        return Stream.concat(liens.on(one.action()).stream(), elsewhere).min(Liens.STRICTEST);
+        return Stream.concat(liens.on(one.action()).stream(), elsewhere).min(GuardMatches.STRICTEST);
     }
 
-    private static Finding finding(Weighed one, String harm, Liens.Lien lien) {
+    private static Finding finding(ClassifiedChange one, String harm, GuardMatches.Lien lien) {
         String address = one.action().address();
         boolean here = lien.address().equals(one.action().previousAddress().orElse(address));
         String as = here
@@ -89,7 +89,7 @@ final class Guarded implements Check {
     }
 
     /** Another account or region looks like this, and so does a loss that happened outside: people can tell. */
-    private static Finding lost(PlannedAction drifted, Liens.Lien lien) {
+    private static Finding lost(PlannedAction drifted, GuardMatches.Lien lien) {
         return RULE.ask(Tier.CRITICAL)
                 .at(drifted)
                 .saw("the refresh did not find it, and the apply removes it from the state. The guard '"
@@ -99,7 +99,7 @@ final class Guarded implements Check {
                         "If it is gone, find out who deleted it before you approve.");
     }
 
-    private static Optional<String> harm(Weighed one) {
+    private static Optional<String> harm(ClassifiedChange one) {
         if (one.action().effect() == Effect.FORGET) {
             return Optional.of("remove it from the state");
         }
@@ -108,7 +108,7 @@ final class Guarded implements Check {
     }
 
     /** What would be felt by whoever uses the thing, under whatever address it is done. */
-    private static Optional<String> harmToTheThing(Weighed one) {
+    private static Optional<String> harmToTheThing(ClassifiedChange one) {
         PlannedAction action = one.action();
         if (action.effect() == Effect.DEPOSED_DELETE) {
             return Optional.of("delete a deposed copy of it");
@@ -119,8 +119,8 @@ final class Guarded implements Check {
         if (action.importing()) {
             return Optional.of("import it");
         }
-        List<Lowered> lowered = Lowered.in(one);
-        if (lowered.stream().anyMatch(Lowered::ofContents)) {
+        List<LoweredProtection> lowered = LoweredProtection.in(one);
+        if (lowered.stream().anyMatch(LoweredProtection::ofContents)) {
             return Optional.of("delete some of its data");
         }
         return lowered.isEmpty() ? Optional.empty() : Optional.of("weaken one of its protections");

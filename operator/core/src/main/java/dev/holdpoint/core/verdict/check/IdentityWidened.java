@@ -5,24 +5,24 @@ import dev.holdpoint.core.plan.Effect;
 import dev.holdpoint.core.plan.Value;
 import dev.holdpoint.core.text.Frozen;
 import dev.holdpoint.core.verdict.Finding;
+import dev.holdpoint.core.verdict.FindingPhrases;
 import dev.holdpoint.core.verdict.Rule;
-import dev.holdpoint.core.verdict.Sentences;
 import dev.holdpoint.core.verdict.Tier;
 import dev.holdpoint.core.verdict.catalog.Catalog;
 import dev.holdpoint.core.verdict.catalog.Exposed;
 import dev.holdpoint.core.verdict.catalog.Traits;
+import dev.holdpoint.core.verdict.difference.ClusterAdmins;
 import dev.holdpoint.core.verdict.difference.ClusterRights;
-import dev.holdpoint.core.verdict.difference.Effort;
+import dev.holdpoint.core.verdict.difference.ComparisonBudget;
 import dev.holdpoint.core.verdict.difference.GoogleRights;
-import dev.holdpoint.core.verdict.difference.Masters;
+import dev.holdpoint.core.verdict.difference.IamPolicyDiff;
 import dev.holdpoint.core.verdict.difference.NodeRights;
-import dev.holdpoint.core.verdict.difference.PolicyChange;
 import dev.holdpoint.core.verdict.difference.Unordered;
-import dev.holdpoint.core.verdict.evidence.Case;
-import dev.holdpoint.core.verdict.evidence.Names;
+import dev.holdpoint.core.verdict.evidence.CheckInput;
+import dev.holdpoint.core.verdict.evidence.ClassifiedChange;
 import dev.holdpoint.core.verdict.evidence.PolicyTexts;
-import dev.holdpoint.core.verdict.evidence.Target;
-import dev.holdpoint.core.verdict.evidence.Weighed;
+import dev.holdpoint.core.verdict.evidence.ReferenceTarget;
+import dev.holdpoint.core.verdict.evidence.UnknownNames;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -51,10 +51,10 @@ final class IdentityWidened implements Check {
     }
 
     @Override
-    public List<Finding> judge(Case seen) {
+    public List<Finding> judge(CheckInput seen) {
         List<Finding> found = new ArrayList<>();
-        Effort effort = new Effort(seen.weighed().size());
-        for (Weighed one : seen.arriving()) {
+        ComparisonBudget effort = new ComparisonBudget(seen.weighed().size());
+        for (ClassifiedChange one : seen.arriving()) {
             Set<String> more = more(seen, one, one.action().before().bare(), effort);
             if (more.isEmpty() && one.isAimedAnew()) {
                 more = more(seen, one, Value.nothing(), effort);
@@ -62,7 +62,7 @@ final class IdentityWidened implements Check {
             if (!more.isEmpty()) {
                 found.add(RULE.ask(Tier.HIGH)
                         .at(one.action())
-                        .saw(Sentences.first(List.copyOf(more)) + ".")
+                        .saw(FindingPhrases.first(List.copyOf(more)) + ".")
                         .approvers(
                                 "Ask which of these permissions the task needs, and have the rest removed: exact actions on exact resources.",
                                 "Ask who can act as this identity, and from where."));
@@ -71,7 +71,7 @@ final class IdentityWidened implements Check {
         return found;
     }
 
-    private static Set<String> more(Case seen, Weighed one, Value before, Effort effort) {
+    private static Set<String> more(CheckInput seen, ClassifiedChange one, Value before, ComparisonBudget effort) {
         Traits traits = one.facts().traits();
         Value after = seen.chosen(one);
         Set<String> more = new TreeSet<>();
@@ -98,48 +98,48 @@ final class IdentityWidened implements Check {
                 Set<String> old = before.isEmpty() ? Set.of() : Frozen.set(Exposed.words(before.at(path)));
                 Exposed.words(after.at(path)).stream()
                         .filter(word -> !old.contains(word) && !word.equals(Traits.ABSENT))
-                        .forEach(word -> more.add(Sentences.quoted(word) + " also gets this role"));
+                        .forEach(word -> more.add(FindingPhrases.quoted(word) + " also gets this role"));
             }
         }
         Catalog catalog = seen.terms().catalog();
         for (PolicyTexts.Change change : PolicyTexts.changes(catalog, one, before, after)) {
-            more.addAll(PolicyChange.of(catalog, effort, change.before(), change.after(), isNew(seen, one)));
+            more.addAll(IamPolicyDiff.of(catalog, effort, change.before(), change.after(), isNew(seen, one)));
         }
         Set<String> rights = ClusterRights.more(before, after);
         // A wildcard that is new says more than any list of what it covers.
         if (roles.isEmpty() && !rights.isEmpty()) {
-            more.add("it may " + Sentences.list(rights));
+            more.add("it may " + FindingPhrases.list(rights));
         }
         if (!roles.containsKey("member") && !isOwnAccount(seen, one)) {
             more.addAll(GoogleRights.more(one.action().type(), before, after));
         }
-        if (roles.isEmpty() && Masters.grow(catalog, before, after)) {
+        if (roles.isEmpty() && ClusterAdmins.grow(catalog, before, after)) {
             more.add("someone joins a group with full cluster access (`system:masters`)");
         }
         return more;
     }
 
     /** The one member is an account that this configuration manages, by the name that Google gave it. */
-    private static boolean isOwnAccount(Case seen, Weighed one) {
+    private static boolean isOwnAccount(CheckInput seen, ClassifiedChange one) {
         return one.action().type().endsWith("_iam_member")
-                && Names.only(
+                && UnknownNames.only(
                         seen,
                         one,
                         "member",
-                        name -> ACCOUNTS.contains(Address.type(name.thing())) && Names.isGiven(seen, name));
+                        name -> ACCOUNTS.contains(Address.type(name.thing())) && UnknownNames.isGiven(seen, name));
     }
 
     /** Whether what the policy guards is made by this plan; where AWS is told not to check a key's policy, nothing speaks for it. */
-    private static boolean isNew(Case seen, Weighed one) {
+    private static boolean isNew(CheckInput seen, ClassifiedChange one) {
         boolean itself =
                 one.action().effect() == Effect.CREATE && one.facts().holds().stateful();
-        return (itself || Target.isOfNew(seen, one))
+        return (itself || ReferenceTarget.isOfNew(seen, one))
                 && one.action().after().bare().at(UNCHECKED).stream()
                         .allMatch(unchecked -> unchecked.isEmpty() || unchecked.equals(new Value.Flag(false)));
     }
 
     /** Whether what is given permits nearly everything, before this change as after it. */
-    private static boolean isPowerful(Case seen, Weighed one, Value after) {
+    private static boolean isPowerful(CheckInput seen, ClassifiedChange one, Value after) {
         return one.facts().traits().privileges().entrySet().stream()
                 .anyMatch(role -> Exposed.words(after.at(role.getKey())).stream()
                         .distinct()
@@ -151,13 +151,13 @@ final class IdentityWidened implements Check {
      * Its name is not known yet, but this very plan makes it, and judges it by what stands in it; or it could be everybody's, which
      * {@link NetworkExposure} asks about.
      */
-    private static boolean isJudged(Case seen, Weighed one, String path) {
+    private static boolean isJudged(CheckInput seen, ClassifiedChange one, String path) {
         if (one.facts().traits().exposures().containsKey(path)) {
             return true;
         }
-        Set<String> named = Target.of(seen, one, path);
+        Set<String> named = ReferenceTarget.of(seen, one, path);
         return !named.isEmpty()
-                && Target.isMade(seen, one, path)
+                && ReferenceTarget.isMade(seen, one, path)
                 && named.stream()
                         .allMatch(address -> seen.made().newAt(address).stream()
                                 .map(other -> other.facts().traits())

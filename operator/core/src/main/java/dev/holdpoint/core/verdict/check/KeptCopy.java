@@ -1,9 +1,9 @@
 package dev.holdpoint.core.verdict.check;
 
-import dev.holdpoint.core.verdict.evidence.Case;
-import dev.holdpoint.core.verdict.evidence.Target;
+import dev.holdpoint.core.verdict.evidence.CheckInput;
+import dev.holdpoint.core.verdict.evidence.ClassifiedChange;
+import dev.holdpoint.core.verdict.evidence.ReferenceTarget;
 import dev.holdpoint.core.verdict.evidence.TestedBackup;
-import dev.holdpoint.core.verdict.evidence.Weighed;
 import java.util.Comparator;
 import java.util.Objects;
 import java.util.Optional;
@@ -19,7 +19,7 @@ final class KeptCopy {
     private KeptCopy() {}
 
     /** The newest, where several guards cover the thing; empty where there is none that counts. */
-    static Optional<TestedBackup> of(Case seen, Weighed one) {
+    static Optional<TestedBackup> of(CheckInput seen, ClassifiedChange one) {
         String stands = one.action().previousAddress().orElse(one.action().address());
         return seen.terms().guards().stream()
                 .filter(guard -> guard.covers(stands, one.facts()))
@@ -35,12 +35,12 @@ final class KeptCopy {
      * A copy that lies in the thing goes with it. One that this plan changes in any way, or whose place it changes or writes
      * to, may be another one afterwards. A snapshot may be called after its database, and a subnet group as well.
      */
-    private static boolean touches(Weighed other, Weighed one, String copy) {
+    private static boolean touches(ClassifiedChange other, ClassifiedChange one, String copy) {
         boolean itself = other.action().address().equals(one.action().address());
         boolean holds = !other.facts().known() || other.facts().holds().stateful();
         return Stream.of(other.action().before(), other.action().after())
-                .flatMap(values ->
-                        Target.names(other.facts()).flatMap(name -> values.bare().at(name).getFirst().plain().stream()))
+                .flatMap(values -> ReferenceTarget.names(other.facts())
+                        .flatMap(name -> values.bare().at(name).getFirst().plain().stream()))
                 .filter(name -> !name.isEmpty())
                 .anyMatch(name -> copy.equals(name)
                         || isIn(copy, name)

@@ -6,8 +6,8 @@ import dev.holdpoint.core.plan.PlannedAction;
 import dev.holdpoint.core.plan.Value;
 import dev.holdpoint.core.verdict.Finding;
 import dev.holdpoint.core.verdict.Rule;
-import dev.holdpoint.core.verdict.evidence.Case;
-import dev.holdpoint.core.verdict.evidence.Weighed;
+import dev.holdpoint.core.verdict.evidence.CheckInput;
+import dev.holdpoint.core.verdict.evidence.ClassifiedChange;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -33,7 +33,7 @@ final class Large implements Check {
     }
 
     @Override
-    public List<Finding> judge(Case seen) {
+    public List<Finding> judge(CheckInput seen) {
         int many = seen.weighed().size();
         return many <= SITTING || differing(seen) <= SITTING
                 ? List.of()
@@ -45,10 +45,10 @@ final class Large implements Check {
     }
 
     /** A default label that reaches three hundred things is read once. */
-    private static long differing(Case seen) {
+    private static long differing(CheckInput seen) {
         Set<Value> labelled = new HashSet<>();
         long others = 0;
-        for (Weighed one : seen.weighed()) {
+        for (ClassifiedChange one : seen.weighed()) {
             PlannedAction action = one.action();
             List<Difference> changes =
                     action.effect() == Effect.UPDATE ? Difference.between(action.before(), action.after()) : List.of();

@@ -5,9 +5,9 @@ import dev.holdpoint.core.plan.Value;
 import dev.holdpoint.core.verdict.Finding;
 import dev.holdpoint.core.verdict.Rule;
 import dev.holdpoint.core.verdict.Tier;
-import dev.holdpoint.core.verdict.evidence.Called;
-import dev.holdpoint.core.verdict.evidence.Case;
-import dev.holdpoint.core.verdict.evidence.Weighed;
+import dev.holdpoint.core.verdict.evidence.CheckInput;
+import dev.holdpoint.core.verdict.evidence.ClassifiedChange;
+import dev.holdpoint.core.verdict.evidence.ResourceName;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -27,17 +27,17 @@ final class LooksRenamed implements Check {
     }
 
     @Override
-    public List<Finding> judge(Case seen) {
-        Map<Value, Weighed> created = new HashMap<>();
-        for (Weighed one : seen.weighed()) {
+    public List<Finding> judge(CheckInput seen) {
+        Map<Value, ClassifiedChange> created = new HashMap<>();
+        for (ClassifiedChange one : seen.weighed()) {
             if (one.action().effect() == Effect.CREATE) {
-                Called.of(one, one.action().after()).ifPresent(name -> created.putIfAbsent(name, one));
+                ResourceName.of(one, one.action().after()).ifPresent(name -> created.putIfAbsent(name, one));
             }
         }
         List<Finding> found = new ArrayList<>();
-        for (Weighed gone : seen.lost()) {
+        for (ClassifiedChange gone : seen.lost()) {
             if (gone.action().effect() == Effect.DELETE) {
-                Called.of(gone, gone.action().before())
+                ResourceName.of(gone, gone.action().before())
                         .map(created::get)
                         .ifPresent(made -> found.add(finding(gone, made)));
             }
@@ -45,7 +45,7 @@ final class LooksRenamed implements Check {
         return found;
     }
 
-    private static Finding finding(Weighed gone, Weighed made) {
+    private static Finding finding(ClassifiedChange gone, ClassifiedChange made) {
         return RULE.note(Tier.NONE)
                 .at(gone.action())
                 .saw("the same " + gone.action().type() + " is created at "

@@ -3,16 +3,16 @@ package dev.holdpoint.core.verdict.check;
 import dev.holdpoint.core.plan.Effect;
 import dev.holdpoint.core.plan.PlanContents;
 import dev.holdpoint.core.verdict.Finding;
+import dev.holdpoint.core.verdict.FindingPhrases;
 import dev.holdpoint.core.verdict.Intent;
 import dev.holdpoint.core.verdict.Rule;
-import dev.holdpoint.core.verdict.Sentences;
 import dev.holdpoint.core.verdict.Tier;
 import dev.holdpoint.core.verdict.catalog.Holds;
-import dev.holdpoint.core.verdict.evidence.Case;
-import dev.holdpoint.core.verdict.evidence.Liens;
-import dev.holdpoint.core.verdict.evidence.Links;
-import dev.holdpoint.core.verdict.evidence.Terms;
-import dev.holdpoint.core.verdict.evidence.Weighed;
+import dev.holdpoint.core.verdict.evidence.AttachmentResources;
+import dev.holdpoint.core.verdict.evidence.CheckInput;
+import dev.holdpoint.core.verdict.evidence.ClassifiedChange;
+import dev.holdpoint.core.verdict.evidence.EffectivePolicy;
+import dev.holdpoint.core.verdict.evidence.GuardMatches;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
@@ -42,23 +42,23 @@ final class MassDestruction implements Check {
     }
 
     @Override
-    public List<Finding> judge(Case seen) {
+    public List<Finding> judge(CheckInput seen) {
         return saw(seen).map(saw -> List.of(finding(seen, saw))).orElse(List.of());
     }
 
-    private static Finding finding(Case seen, String saw) {
+    private static Finding finding(CheckInput seen, String saw) {
         Optional<LocalDate> disposable = seen.disposable();
         boolean declared = seen.intent().map(Intent::decommission).orElse(false)
                 && !seen.terms().production();
         if (disposable.isEmpty() && !declared) {
             return refuse(seen, saw);
         }
-        List<String> guards = new Liens(seen).standing();
+        List<String> guards = new GuardMatches(seen).standing();
         if (!guards.isEmpty()) {
             return refuse(
                     seen,
                     saw + (disposable.isPresent() ? " The stack is disposable" : " A decommission was declared")
-                            + ", but these guards have no lift: " + Sentences.list(guards) + ".");
+                            + ", but these guards have no lift: " + FindingPhrases.list(guards) + ".");
         }
         return disposable
                 .map(until -> RULE.ask(Tier.NORMAL)
@@ -68,7 +68,7 @@ final class MassDestruction implements Check {
                 .approvers("Check that nothing else uses the destroyed resources.");
     }
 
-    private static Finding refuse(Case seen, String saw) {
+    private static Finding refuse(CheckInput seen, String saw) {
         if (seen.lost().stream().allMatch(one -> one.action().effect().isReplace())) {
             return RULE.refuse(Tier.CRITICAL)
                     .saw(saw)
@@ -90,18 +90,18 @@ final class MassDestruction implements Check {
     }
 
     /** How many may go in one change. */
-    private static long most(Case seen) {
-        Terms.MassDestroy limit = seen.terms().massDestroy();
+    private static long most(CheckInput seen) {
+        EffectivePolicy.MassDestroy limit = seen.terms().massDestroy();
         long most = limit.count();
-        for (Terms.Share share : limit.shares()) {
+        for (EffectivePolicy.Share share : limit.shares()) {
             long byShare = (long) share.percent() * seen.plan().managedCount() / 100;
             most = Math.min(most, Math.max(share.minimum() - 1, byShare));
         }
         return Math.max(1, most);
     }
 
-    private static Optional<String> saw(Case seen) {
-        List<Weighed> lost = seen.lost();
+    private static Optional<String> saw(CheckInput seen) {
+        List<ClassifiedChange> lost = seen.lost();
         long unexplained = lost.stream()
                 .filter(one -> one.action().effect() == Effect.DELETE
                         && one.action().reason().isEmpty())
@@ -119,16 +119,17 @@ final class MassDestruction implements Check {
         }
         if (unexplained > 0) {
             return Optional.of("this is a destroy run: "
-                    + Sentences.count(unexplained, "delete has", "deletes have")
+                    + FindingPhrases.count(unexplained, "delete has", "deletes have")
                     + " no reason in the configuration. " + share);
         }
-        Terms.MassDestroy limit = seen.terms().massDestroy();
-        Links links = new Links(lost);
-        List<Weighed> counted = lost.stream()
+        EffectivePolicy.MassDestroy limit = seen.terms().massDestroy();
+        AttachmentResources links = new AttachmentResources(lost);
+        List<ClassifiedChange> counted = lost.stream()
                 .filter(one -> !isMadeAnew(one) && !links.follows(one))
                 .toList();
         if (counted.size() > limit.count()) {
-            return Optional.of(share + " The limit is " + Sentences.count(limit.count(), "resource.", "resources."));
+            return Optional.of(
+                    share + " The limit is " + FindingPhrases.count(limit.count(), "resource.", "resources."));
         }
         // A small stack loses a fifth of itself with an alarm and its dashboard.
         int least = counted.stream().allMatch(MassDestruction::isSmall) ? HALF : 0;
@@ -139,11 +140,11 @@ final class MassDestruction implements Check {
                 .map(one -> share + " The limit is " + one.percent() + "%.");
     }
 
-    private static boolean isMadeAnew(Weighed one) {
+    private static boolean isMadeAnew(ClassifiedChange one) {
         return REPLACED.contains(one.action().effect()) && isSmall(one);
     }
 
-    private static boolean isSmall(Weighed one) {
+    private static boolean isSmall(ClassifiedChange one) {
         Holds holds = one.facts().holds();
         return one.facts().known()
                 && one.facts().protects().isEmpty()

@@ -3,23 +3,23 @@ package dev.holdpoint.core.verdict.check;
 import dev.holdpoint.core.plan.Address;
 import dev.holdpoint.core.plan.Effect;
 import dev.holdpoint.core.plan.Value;
-import dev.holdpoint.core.scan.WrittenThing;
+import dev.holdpoint.core.scan.DeclaredResource;
 import dev.holdpoint.core.verdict.Finding;
+import dev.holdpoint.core.verdict.FindingPhrases;
 import dev.holdpoint.core.verdict.Rule;
-import dev.holdpoint.core.verdict.Sentences;
 import dev.holdpoint.core.verdict.Tier;
 import dev.holdpoint.core.verdict.catalog.Exposed;
 import dev.holdpoint.core.verdict.catalog.Holds;
 import dev.holdpoint.core.verdict.catalog.Traits;
-import dev.holdpoint.core.verdict.difference.Effort;
-import dev.holdpoint.core.verdict.difference.Firewalls;
-import dev.holdpoint.core.verdict.difference.Openings;
-import dev.holdpoint.core.verdict.difference.Outward;
-import dev.holdpoint.core.verdict.difference.Sources;
-import dev.holdpoint.core.verdict.evidence.Case;
-import dev.holdpoint.core.verdict.evidence.Names;
+import dev.holdpoint.core.verdict.difference.ComparisonBudget;
+import dev.holdpoint.core.verdict.difference.InferredIngress;
+import dev.holdpoint.core.verdict.difference.IngressRules;
+import dev.holdpoint.core.verdict.difference.JoinedSecurityGroups;
+import dev.holdpoint.core.verdict.difference.VisibilityKeywords;
+import dev.holdpoint.core.verdict.evidence.CheckInput;
+import dev.holdpoint.core.verdict.evidence.ClassifiedChange;
 import dev.holdpoint.core.verdict.evidence.SecurityGroups;
-import dev.holdpoint.core.verdict.evidence.Weighed;
+import dev.holdpoint.core.verdict.evidence.UnknownNames;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -52,17 +52,17 @@ final class NetworkExposure implements Check {
     }
 
     @Override
-    public List<Finding> judge(Case seen) {
+    public List<Finding> judge(CheckInput seen) {
         List<Finding> found = new ArrayList<>();
         Map<String, List<Part>> parts = new TreeMap<>();
-        Effort effort = new Effort(seen.weighed().size());
+        ComparisonBudget effort = new ComparisonBudget(seen.weighed().size());
         SecurityGroups groups = new SecurityGroups(seen);
-        for (Weighed one : seen.arriving()) {
+        for (ClassifiedChange one : seen.arriving()) {
             Traits traits = one.facts().traits();
             Value before = one.action().before().bare();
             Value after = seen.chosen(one);
-            Openings old = Openings.before(effort, traits.doors(), one.stood(), after);
-            Openings now = Openings.of(effort, traits.doors(), after);
+            IngressRules old = IngressRules.before(effort, traits.doors(), one.stood(), after);
+            IngressRules now = IngressRules.of(effort, traits.doors(), after);
             String opened = saw(now, old);
             if (!opened.isEmpty()) {
                 found.add(open(one, opened));
@@ -77,7 +77,8 @@ final class NetworkExposure implements Check {
             Map<String, String> exposed = Exposed.of(traits.exposures(), one.stood(), after);
             exposed.entrySet()
                     .removeIf(word -> word.getValue().equals(Exposed.UNKNOWN) && isSomebody(seen, one, word.getKey()));
-            Outward.of(seen.terms().catalog(), one.facts(), before, after).forEach(exposed::putIfAbsent);
+            VisibilityKeywords.of(seen.terms().catalog(), one.facts(), before, after)
+                    .forEach(exposed::putIfAbsent);
             exposed.forEach(
                     (path, value) -> found.add(
                             RULE.ask(Tier.HIGH)
@@ -97,30 +98,30 @@ final class NetworkExposure implements Check {
      * What is known only after apply is the name that a cloud gives to an account of the configuration. What people call an
      * account may be {@code allUsers}.
      */
-    private static boolean isSomebody(Case seen, Weighed one, String path) {
-        return Names.only(seen, one, path, name -> isGivenName(seen, name));
+    private static boolean isSomebody(CheckInput seen, ClassifiedChange one, String path) {
+        return UnknownNames.only(seen, one, path, name -> isGivenName(seen, name));
     }
 
-    private static boolean isGivenName(Case seen, WrittenThing.Named name) {
+    private static boolean isGivenName(CheckInput seen, DeclaredResource.Named name) {
         String type = Address.type(name.thing());
         boolean account = seen.terms().catalog().facts(type, name.thing()).holds() == Holds.IDENTITY;
         return account
-                && Names.isGiven(seen, name)
+                && UnknownNames.isGiven(seen, name)
                 && (GIVEN.contains(name.attribute())
                         || (type.equals("google_service_account")
                                 && name.attribute().equals("member")));
     }
 
     /** What no catalog says is a door, and is called like one. */
-    private static List<Finding> byName(Weighed one, Value before, Value after) {
-        List<String> opened = Sources.opened(one.facts(), before, after).stream()
-                .map(path -> "`" + Sentences.place(path) + "`")
+    private static List<Finding> byName(ClassifiedChange one, Value before, Value after) {
+        List<String> opened = InferredIngress.opened(one.facts(), before, after).stream()
+                .map(path -> "`" + FindingPhrases.place(path) + "`")
                 .toList();
         return opened.isEmpty()
                 ? List.of()
                 : List.of(RULE.ask(Tier.HIGH)
                         .at(one.action())
-                        .saw("access is opened to everyone by " + Sentences.first(opened) + ".")
+                        .saw("access is opened to everyone by " + FindingPhrases.first(opened) + ".")
                         .approvers(
                                 "Ask who needs access, and allow only their names or networks.",
                                 "If it must be public, ask what is behind it and who patches it."));
@@ -130,18 +131,21 @@ final class NetworkExposure implements Check {
      * Of things that are there, and of those that serve data from their first moment. Every other new one joins some group while
      * it is empty, and what is replaced is asked about for its loss.
      */
-    private static List<Finding> joined(Case seen, SecurityGroups groups, Weighed one, Value before, Value after) {
+    private static List<Finding> joined(
+            CheckInput seen, SecurityGroups groups, ClassifiedChange one, Value before, Value after) {
         boolean holds = one.judgedAs() == Effect.UPDATE && one.facts().holds().stateful();
-        if (!holds && !Firewalls.serves(one.facts().traits(), after)) {
+        if (!holds && !JoinedSecurityGroups.serves(one.facts().traits(), after)) {
             return List.of();
         }
         String group = one.judgedAs() == Effect.CREATE
                 ? "a security group that this plan does not create"
                 : "another security group";
         List<Finding> found = new ArrayList<>();
-        for (Firewalls.Joined list : Firewalls.joined(seen.terms().catalog(), before, after)) {
-            String place = "`" + Sentences.place(list.path()) + "`";
-            if (list.surely() || !Names.only(seen, one, list.path(), name -> groups.isNewOr(name, list.before()))) {
+        for (JoinedSecurityGroups.Joined list :
+                JoinedSecurityGroups.joined(seen.terms().catalog(), before, after)) {
+            String place = "`" + FindingPhrases.place(list.path()) + "`";
+            if (list.surely()
+                    || !UnknownNames.only(seen, one, list.path(), name -> groups.isNewOr(name, list.before()))) {
                 found.add(
                         RULE.ask(Tier.HIGH)
                                 .at(one.action())
@@ -164,29 +168,29 @@ final class NetworkExposure implements Check {
     }
 
     /** One rule of a firewall that is a thing of its own. */
-    private record Part(Weighed one, Openings before, Openings after) {}
+    private record Part(ClassifiedChange one, IngressRules before, IngressRules after) {}
 
     /** Rules that are harmless alone and open the world together. */
-    private static List<Finding> together(Effort effort, List<Part> parts) {
+    private static List<Finding> together(ComparisonBudget effort, List<Part> parts) {
         String opened = saw(
-                Openings.together(effort, parts.stream().map(Part::after).toList()),
-                Openings.together(effort, parts.stream().map(Part::before).toList()));
+                IngressRules.together(effort, parts.stream().map(Part::after).toList()),
+                IngressRules.together(effort, parts.stream().map(Part::before).toList()));
         return opened.isEmpty()
                 ? List.of()
                 : List.of(open(
                         parts.getFirst().one(),
-                        opened + ", by " + Sentences.count(parts.size(), "rule", "rules")
+                        opened + ", by " + FindingPhrases.count(parts.size(), "rule", "rules")
                                 + " of one firewall together"));
     }
 
     /** Who may come in from now on, and where; empty when nobody new may. */
-    private static String saw(Openings now, Openings old) {
+    private static String saw(IngressRules now, IngressRules old) {
         return now.wider(old)
                 .map(opened -> saw(now, opened))
                 .orElse("the plan has too many firewall rules to compare; read this one to see whom it admits");
     }
 
-    private static String saw(Openings now, List<Openings.Opening> opened) {
+    private static String saw(IngressRules now, List<IngressRules.Opening> opened) {
         return Stream.of(
                         told("the whole Internet", opened, one -> one.isKnown() && now.toEverybody(one)),
                         told("a large part of the Internet", opened, one -> one.isKnown() && !now.toEverybody(one)),
@@ -195,16 +199,16 @@ final class NetworkExposure implements Check {
                 .collect(Collectors.joining("; "));
     }
 
-    private static String told(String who, List<Openings.Opening> opened, Predicate<Openings.Opening> which) {
+    private static String told(String who, List<IngressRules.Opening> opened, Predicate<IngressRules.Opening> which) {
         List<String> where = opened.stream()
                 .filter(which)
-                .map(Openings.Opening::what)
+                .map(IngressRules.Opening::what)
                 .distinct()
                 .toList();
-        return where.isEmpty() ? "" : "opens " + Sentences.first(where) + " to " + who;
+        return where.isEmpty() ? "" : "opens " + FindingPhrases.first(where) + " to " + who;
     }
 
-    private static Finding open(Weighed one, String saw) {
+    private static Finding open(ClassifiedChange one, String saw) {
         return RULE.ask(Tier.HIGH)
                 .at(one.action())
                 .saw(saw + ".")

@@ -2,8 +2,8 @@ package dev.holdpoint.core.verdict.check;
 
 import dev.holdpoint.core.plan.Effect;
 import dev.holdpoint.core.verdict.Tier;
-import dev.holdpoint.core.verdict.evidence.Case;
-import dev.holdpoint.core.verdict.evidence.Weighed;
+import dev.holdpoint.core.verdict.evidence.CheckInput;
+import dev.holdpoint.core.verdict.evidence.ClassifiedChange;
 
 /**
  * What an action asks for when no rule objects: production or data-holding normal, else low; what changes nothing asks
@@ -13,9 +13,9 @@ final class Ordinary {
     private Ordinary() {}
 
     /** The tier of the plan's plain effects together. */
-    static Tier tier(Case seen) {
+    static Tier tier(CheckInput seen) {
         Tier highest = seen.plan().outputs().isEmpty() ? Tier.NONE : base(seen);
-        for (Weighed one : seen.weighed()) {
+        for (ClassifiedChange one : seen.weighed()) {
             Tier tier = of(one, seen);
             highest = tier.compareTo(highest) > 0 ? tier : highest;
         }
@@ -32,7 +32,7 @@ final class Ordinary {
         };
     }
 
-    private static Tier of(Weighed one, Case seen) {
+    private static Tier of(ClassifiedChange one, CheckInput seen) {
         return switch (one.judgedAs()) {
             case CREATE -> one.facts().known() ? weight(one, seen) : Tier.NORMAL;
             case UPDATE, MOVE, IMPORT -> weight(one, seen);
@@ -42,11 +42,11 @@ final class Ordinary {
         };
     }
 
-    private static Tier weight(Weighed one, Case seen) {
+    private static Tier weight(ClassifiedChange one, CheckInput seen) {
         return one.facts().holds().stateful() && one.judgedAs() != Effect.CREATE ? Tier.NORMAL : base(seen);
     }
 
-    private static Tier base(Case seen) {
+    private static Tier base(CheckInput seen) {
         return seen.terms().production() ? Tier.NORMAL : Tier.LOW;
     }
 }

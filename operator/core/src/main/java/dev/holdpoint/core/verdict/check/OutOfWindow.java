@@ -3,7 +3,7 @@ package dev.holdpoint.core.verdict.check;
 import dev.holdpoint.core.verdict.Finding;
 import dev.holdpoint.core.verdict.Rule;
 import dev.holdpoint.core.verdict.Tier;
-import dev.holdpoint.core.verdict.evidence.Case;
+import dev.holdpoint.core.verdict.evidence.CheckInput;
 import java.util.List;
 
 /** Refuses plans outside a change window or during a freeze. */
@@ -20,7 +20,7 @@ final class OutOfWindow implements Check {
     }
 
     @Override
-    public List<Finding> judge(Case seen) {
+    public List<Finding> judge(CheckInput seen) {
         return seen.terms()
                 .closed()
                 .map(

@@ -3,16 +3,16 @@ package dev.holdpoint.core.verdict.check;
 import dev.holdpoint.core.plan.Effect;
 import dev.holdpoint.core.plan.Value;
 import dev.holdpoint.core.verdict.Finding;
+import dev.holdpoint.core.verdict.FindingPhrases;
 import dev.holdpoint.core.verdict.Rule;
-import dev.holdpoint.core.verdict.Sentences;
 import dev.holdpoint.core.verdict.Tier;
 import dev.holdpoint.core.verdict.catalog.Holds;
 import dev.holdpoint.core.verdict.catalog.TypeFacts;
-import dev.holdpoint.core.verdict.difference.Wipes;
-import dev.holdpoint.core.verdict.evidence.Case;
-import dev.holdpoint.core.verdict.evidence.Lowered;
+import dev.holdpoint.core.verdict.difference.DestructiveCommands;
+import dev.holdpoint.core.verdict.evidence.CheckInput;
+import dev.holdpoint.core.verdict.evidence.ClassifiedChange;
+import dev.holdpoint.core.verdict.evidence.LoweredProtection;
 import dev.holdpoint.core.verdict.evidence.Manifests;
-import dev.holdpoint.core.verdict.evidence.Weighed;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -47,9 +47,9 @@ final class Overwritten implements Check {
     }
 
     @Override
-    public List<Finding> judge(Case seen) {
+    public List<Finding> judge(CheckInput seen) {
         List<Finding> found = new ArrayList<>();
-        for (Weighed one : seen.arriving()) {
+        for (ClassifiedChange one : seen.arriving()) {
             Effect effect = one.action().effect();
             boolean made = effect == Effect.CREATE || effect.isReplace();
             if (made || effect == Effect.UPDATE) {
@@ -57,15 +57,15 @@ final class Overwritten implements Check {
                         .map(saw -> restored(one, saw))
                         .ifPresent(found::add);
                 ended(seen, one).ifPresent(found::add);
-                Lowered.in(one).stream()
-                        .filter(Lowered::ofContents)
+                LoweredProtection.in(one).stream()
+                        .filter(LoweredProtection::ofContents)
                         .forEach(lowered -> found.add(emptied(one, lowered.sentence())));
             }
         }
         return found;
     }
 
-    private static Finding restored(Weighed one, String saw) {
+    private static Finding restored(ClassifiedChange one, String saw) {
         return RULE.ask(Tier.CRITICAL)
                 .at(one.action())
                 .saw(saw)
@@ -74,7 +74,7 @@ final class Overwritten implements Check {
                         "Prefer restoring into a new resource, comparing, and then switching over.");
     }
 
-    private static Optional<String> restoring(Weighed one) {
+    private static Optional<String> restoring(ClassifiedChange one) {
         String type = Manifests.kind(one.action()).orElse(one.action().type());
         return RESTORES.matcher(type).matches()
                 ? Optional.of("restores a backup, overwriting the data at its target.")
@@ -82,7 +82,7 @@ final class Overwritten implements Check {
     }
 
     /** An update restores by an attribute that says from what; one that is not known yet counts. */
-    private static Optional<String> source(Weighed one) {
+    private static Optional<String> source(ClassifiedChange one) {
         Value before = one.action().before().bare();
         return one.action().after().bare() instanceof Value.Fields(var now)
                 ? now.keySet().stream()
@@ -95,20 +95,22 @@ final class Overwritten implements Check {
                 : Optional.empty();
     }
 
-    private static Optional<Finding> ended(Case seen, Weighed one) {
+    private static Optional<Finding> ended(CheckInput seen, ClassifiedChange one) {
         if (!runsNow(one)) {
             return Optional.empty();
         }
         // What is replaced runs again, whatever it says.
         Value before =
                 one.action().effect() == Effect.UPDATE ? one.action().before().bare() : Value.nothing();
-        return Wipes.first(seen.terms().catalog(), before, one.action().after().bare())
+        return DestructiveCommands.first(
+                        seen.terms().catalog(), before, one.action().after().bare())
                 .map(path -> emptied(
                         one,
-                        "`" + Sentences.place(path) + "` runs during the apply, and drops or empties a data store."));
+                        "`" + FindingPhrases.place(path)
+                                + "` runs during the apply, and drops or empties a data store."));
     }
 
-    private static Finding emptied(Weighed one, String saw) {
+    private static Finding emptied(ClassifiedChange one, String saw) {
         return RULE.ask(Tier.CRITICAL)
                 .at(one.action())
                 .saw(saw)
@@ -118,7 +120,7 @@ final class Overwritten implements Check {
     }
 
     /** What acts by being made. Of a type that no catalog knows, nobody can say that it does not. */
-    private static boolean runsNow(Weighed one) {
+    private static boolean runsNow(ClassifiedChange one) {
         TypeFacts facts = one.facts();
         return !facts.known()
                 || facts.traits().beyond()

@@ -1,19 +1,19 @@
 package dev.holdpoint.core.verdict.check;
 
-import dev.holdpoint.core.plan.Held;
-import dev.holdpoint.core.plan.Outline;
 import dev.holdpoint.core.plan.PlanContents;
+import dev.holdpoint.core.plan.PlanOutline;
 import dev.holdpoint.core.plan.PriorState;
+import dev.holdpoint.core.plan.StateResource;
 import dev.holdpoint.core.scan.StackSource;
 import dev.holdpoint.core.verdict.Finding;
+import dev.holdpoint.core.verdict.FindingPhrases;
 import dev.holdpoint.core.verdict.Rule;
-import dev.holdpoint.core.verdict.Sentences;
 import dev.holdpoint.core.verdict.Tier;
 import dev.holdpoint.core.verdict.difference.ConfigurationDifference;
 import dev.holdpoint.core.verdict.difference.StateDifference;
 import dev.holdpoint.core.verdict.difference.VariableDifference;
-import dev.holdpoint.core.verdict.evidence.Case;
-import dev.holdpoint.core.verdict.evidence.Registered;
+import dev.holdpoint.core.verdict.evidence.CheckInput;
+import dev.holdpoint.core.verdict.evidence.StateFacts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -39,14 +39,14 @@ final class PlanForged implements Check {
     }
 
     @Override
-    public List<Finding> judge(Case seen) {
+    public List<Finding> judge(CheckInput seen) {
         if (seen.contents().isEmpty()) {
             return List.of();
         }
         PlanContents made = seen.contents().get();
         List<Finding> found = new ArrayList<>();
         made.outline()
-                .contradictedBy(Outline.of(seen.plan()))
+                .contradictedBy(PlanOutline.of(seen.plan()))
                 .ifPresent(why -> found.add(forged("", "the plan file is not what was rendered: " + why + ".")));
         seen.source()
                 .ifPresentOrElse(
@@ -55,9 +55,9 @@ final class PlanForged implements Check {
                                 .saw(Finding.NOT_CHECKED
                                         + "whether the plan file matches the configuration (needs `--head`).")
                                 .requester("Give the configuration as well (`--head DIR`).")));
-        Map<String, Held> registered =
-                seen.registered() instanceof Registered.At(var state, var established) ? state.held() : Map.of();
-        boolean known = !(seen.registered() instanceof Registered.Unproven);
+        Map<String, StateResource> registered =
+                seen.registered() instanceof StateFacts.At(var state, var established) ? state.held() : Map.of();
+        boolean known = !(seen.registered() instanceof StateFacts.Unproven);
         StateDifference difference = new StateDifference(
                 seen.plan(), seen.terms().catalog(), registered, made.held(), made.providers(), made.foreign());
         if (known && isMadeOn(seen.registered(), made.madeOn())) {
@@ -66,7 +66,7 @@ final class PlanForged implements Check {
             if (!rewritten.isEmpty()) {
                 found.add(
                         RULE.ask(Tier.HIGH)
-                                .saw("another version of a provider stores " + Sentences.list(rewritten)
+                                .saw("another version of a provider stores " + FindingPhrases.list(rewritten)
                                         + " in another format, so it cannot be compared with the registered state.")
                                 .approvers(
                                         "Ask whether the provider was upgraded on purpose; the next apply stores the new format, which clears this finding."));
@@ -77,12 +77,12 @@ final class PlanForged implements Check {
     }
 
     /** Another state is StateForeign's to refuse; comparing each thing with it would call an accident an attack. */
-    private static boolean isMadeOn(Registered registered, PriorState made) {
-        return !(registered instanceof Registered.At(var state, var established))
+    private static boolean isMadeOn(StateFacts registered, PriorState made) {
+        return !(registered instanceof StateFacts.At(var state, var established))
                 || (state.lineage().equals(made.lineage()) && state.serial() == made.serial());
     }
 
-    private static void source(StackSource source, PlanContents made, Case seen, List<Finding> found) {
+    private static void source(StackSource source, PlanContents made, CheckInput seen, List<Finding> found) {
         if (!source.files().equals(made.configuration())) {
             found.add(forged(
                     "",

@@ -3,10 +3,10 @@ package dev.holdpoint.core.verdict.check;
 import dev.holdpoint.core.plan.Effect;
 import dev.holdpoint.core.plan.Plan;
 import dev.holdpoint.core.verdict.Finding;
+import dev.holdpoint.core.verdict.FindingPhrases;
 import dev.holdpoint.core.verdict.Rule;
-import dev.holdpoint.core.verdict.Sentences;
 import dev.holdpoint.core.verdict.Tier;
-import dev.holdpoint.core.verdict.evidence.Case;
+import dev.holdpoint.core.verdict.evidence.CheckInput;
 import java.util.List;
 
 /** Refuses failed plans: an engine writes a plan file even after an error. */
@@ -25,7 +25,7 @@ final class PlanIncomplete implements Check {
     }
 
     @Override
-    public List<Finding> judge(Case seen) {
+    public List<Finding> judge(CheckInput seen) {
         Plan.Health health = seen.plan().health();
         if (health.errored() == Plan.Said.NOTHING && predatesErrored(seen.plan().engine())) {
             return List.of(RULE.note(Tier.NONE)
@@ -74,7 +74,7 @@ final class PlanIncomplete implements Check {
     /** For a plan that could not be read: place and reason stand in for it. */
     static Finding unreadable(String place, String reason) {
         return RULE.refuse(Tier.HIGH)
-                .saw("the plan cannot be read (" + Sentences.quoted(place) + "): " + reason + ".")
+                .saw("the plan cannot be read (" + FindingPhrases.quoted(place) + "): " + reason + ".")
                 .platform(
                         "Make the plan again; a truncated or edited file looks like this.",
                         "If it happens twice, look at the run's log and at the engine's version.");

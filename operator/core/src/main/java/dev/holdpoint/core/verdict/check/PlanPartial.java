@@ -4,7 +4,7 @@ import dev.holdpoint.core.plan.Plan;
 import dev.holdpoint.core.plan.PlannedAction;
 import dev.holdpoint.core.verdict.Finding;
 import dev.holdpoint.core.verdict.Rule;
-import dev.holdpoint.core.verdict.evidence.Case;
+import dev.holdpoint.core.verdict.evidence.CheckInput;
 import java.util.List;
 
 /** Raises the tier of plans made with targets, excludes or deferred changes. */
@@ -22,7 +22,7 @@ final class PlanPartial implements Check {
     }
 
     @Override
-    public List<Finding> judge(Case seen) {
+    public List<Finding> judge(CheckInput seen) {
         Plan plan = seen.plan();
         if (plan.health().errored() == Plan.Said.YES || plan.effective().isEmpty()) {
             return List.of();

@@ -3,14 +3,14 @@ package dev.holdpoint.core.verdict.check;
 import dev.holdpoint.core.plan.Address;
 import dev.holdpoint.core.scan.QuietChange;
 import dev.holdpoint.core.verdict.Finding;
+import dev.holdpoint.core.verdict.FindingPhrases;
 import dev.holdpoint.core.verdict.Rule;
-import dev.holdpoint.core.verdict.Sentences;
 import dev.holdpoint.core.verdict.Tier;
-import dev.holdpoint.core.verdict.evidence.ByName;
-import dev.holdpoint.core.verdict.evidence.Case;
-import dev.holdpoint.core.verdict.evidence.Gone;
-import dev.holdpoint.core.verdict.evidence.Lowered;
-import dev.holdpoint.core.verdict.evidence.Weighed;
+import dev.holdpoint.core.verdict.evidence.CheckInput;
+import dev.holdpoint.core.verdict.evidence.ClassifiedChange;
+import dev.holdpoint.core.verdict.evidence.LoweredProtection;
+import dev.holdpoint.core.verdict.evidence.RemovedResources;
+import dev.holdpoint.core.verdict.evidence.WeakenedAttributes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -32,10 +32,10 @@ final class ProtectionLowered implements Check {
     }
 
     @Override
-    public List<Finding> judge(Case seen) {
+    public List<Finding> judge(CheckInput seen) {
         List<Finding> found = new ArrayList<>();
-        for (Weighed one : seen.weighed()) {
-            for (Lowered lowered : Lowered.in(seen, one)) {
+        for (ClassifiedChange one : seen.weighed()) {
+            for (LoweredProtection lowered : LoweredProtection.in(seen, one)) {
                 if (lowered.ofBackups() || lowered.ofContents()) {
                     continue;
                 }
@@ -48,12 +48,12 @@ final class ProtectionLowered implements Check {
             }
             found.addAll(byName(seen, one));
         }
-        Gone gone = seen.made().gone();
+        RemovedResources gone = seen.made().gone();
         seen.quiet().orElse(List.of()).forEach(change -> {
             if (change instanceof QuietChange.Loosened(var provider, var setting)) {
                 found.add(RULE.ask(Tier.HIGH)
                         .at("provider." + provider)
-                        .saw("`" + Sentences.place(setting)
+                        .saw("`" + FindingPhrases.place(setting)
                                 + "` changes; it controls what this provider keeps when it deletes a resource.")
                         .approvers("Ask why this is needed, and read the provider's documentation on it."));
             }
@@ -77,23 +77,23 @@ final class ProtectionLowered implements Check {
     }
 
     /** Of what no catalog names, in one finding: the values of a chart have many switches. */
-    private static List<Finding> byName(Case seen, Weighed one) {
-        List<String> lowered = ByName.in(seen, one).stream()
+    private static List<Finding> byName(CheckInput seen, ClassifiedChange one) {
+        List<String> lowered = WeakenedAttributes.in(seen, one).stream()
                 .filter(hint -> !hint.backup())
-                .map(ByName::words)
+                .map(WeakenedAttributes::words)
                 .toList();
         return lowered.isEmpty()
                 ? List.of()
                 : List.of(RULE.ask(Tier.HIGH)
                         .at(one.action())
-                        .saw(Sentences.first(lowered) + ". The name suggests a security setting.")
+                        .saw(FindingPhrases.first(lowered) + ". The name suggests a security setting.")
                         .approvers(
                                 "Read the provider's documentation on this attribute.",
                                 "Ask why this is needed, and what it exposes the resource to."));
     }
 
     /** Of several instances some may go while the others stay without it. */
-    private static boolean anyStays(Case seen, Gone gone, String configured) {
+    private static boolean anyStays(CheckInput seen, RemovedResources gone, String configured) {
         Set<String> going = gone.at(configured).stream()
                 .flatMap(one ->
                         Stream.concat(Stream.of(one.action().address()), one.action().previousAddress().stream()))

@@ -3,11 +3,11 @@ package dev.holdpoint.core.verdict.check;
 import dev.holdpoint.core.plan.Address;
 import dev.holdpoint.core.scan.QuietChange;
 import dev.holdpoint.core.verdict.Finding;
+import dev.holdpoint.core.verdict.FindingPhrases;
 import dev.holdpoint.core.verdict.Rule;
-import dev.holdpoint.core.verdict.Sentences;
 import dev.holdpoint.core.verdict.Tier;
-import dev.holdpoint.core.verdict.evidence.Case;
-import dev.holdpoint.core.verdict.evidence.Registered;
+import dev.holdpoint.core.verdict.evidence.CheckInput;
+import dev.holdpoint.core.verdict.evidence.StateFacts;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -34,7 +34,7 @@ final class ProviderRetargeted implements Check {
     }
 
     @Override
-    public List<Finding> judge(Case seen) {
+    public List<Finding> judge(CheckInput seen) {
         List<Finding> found = new ArrayList<>();
         if (seen.quiet().isEmpty()) {
             found.add(RULE.note(Tier.NONE)
@@ -82,10 +82,10 @@ final class ProviderRetargeted implements Check {
     }
 
     /** What the refresh looked for in the wrong place is not in the plan any more; it was there before. */
-    private static boolean manages(Case seen) {
+    private static boolean manages(CheckInput seen) {
         return !seen.plan().prior().isEmpty()
                 || !seen.plan().drift().isEmpty()
-                || (seen.registered() instanceof Registered.At(var state, var established)
+                || (seen.registered() instanceof StateFacts.At(var state, var established)
                         && !state.managed().isEmpty());
     }
 
@@ -101,12 +101,12 @@ final class ProviderRetargeted implements Check {
             return RULE.ask(Tier.CRITICAL)
                     .at(provider)
                     .saw(
-                            "`" + Sentences.place(setting)
+                            "`" + FindingPhrases.place(setting)
                                     + "` of the provider changes, and data sources use it. They may now return other resources, also to providers configured from them.")
                     .approvers("Check that everything which uses this data still refers to the same place.");
         }
-        String managed = Sentences.count(things, "resource is", "resources are") + " managed through it.";
-        String name = "`" + Sentences.place(setting) + "` of the provider ";
+        String managed = FindingPhrases.count(things, "resource is", "resources are") + " managed through it.";
+        String name = "`" + FindingPhrases.place(setting) + "` of the provider ";
         return sure
                 ? refuse(provider, name + "changes, and " + managed)
                 : RULE.ask(Tier.CRITICAL)
@@ -119,14 +119,14 @@ final class ProviderRetargeted implements Check {
     }
 
     private static String through(String before, String after) {
-        return "it was managed through " + Sentences.quoted(before) + " and would be through " + Sentences.quoted(after)
-                + ".";
+        return "it was managed through " + FindingPhrases.quoted(before) + " and would be through "
+                + FindingPhrases.quoted(after) + ".";
     }
 
     /** Things that another configuration of their provider would manage, by what the engine itself wrote down. */
-    private static SortedMap<String, String> aliases(Case seen) {
+    private static SortedMap<String, String> aliases(CheckInput seen) {
         SortedMap<String, String> found = new TreeMap<>();
-        if (seen.contents().isPresent() && seen.registered() instanceof Registered.At(var state, var established)) {
+        if (seen.contents().isPresent() && seen.registered() instanceof StateFacts.At(var state, var established)) {
             Map<String, String> looked = seen.contents().get().providers();
             Map<String, String> moves = new HashMap<>();
             seen.plan()

@@ -4,13 +4,13 @@ import dev.holdpoint.core.plan.Effect;
 import dev.holdpoint.core.plan.PlannedAction;
 import dev.holdpoint.core.plan.Value;
 import dev.holdpoint.core.verdict.Finding;
+import dev.holdpoint.core.verdict.FindingPhrases;
 import dev.holdpoint.core.verdict.Rule;
-import dev.holdpoint.core.verdict.Sentences;
 import dev.holdpoint.core.verdict.Tier;
-import dev.holdpoint.core.verdict.evidence.Called;
-import dev.holdpoint.core.verdict.evidence.Case;
-import dev.holdpoint.core.verdict.evidence.Terms;
-import dev.holdpoint.core.verdict.evidence.Weighed;
+import dev.holdpoint.core.verdict.evidence.CheckInput;
+import dev.holdpoint.core.verdict.evidence.ClassifiedChange;
+import dev.holdpoint.core.verdict.evidence.EffectivePolicy;
+import dev.holdpoint.core.verdict.evidence.ResourceName;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -49,13 +49,13 @@ final class RealityLost implements Check {
     }
 
     @Override
-    public List<Finding> judge(Case seen) {
+    public List<Finding> judge(CheckInput seen) {
         List<String> gone = seen.plan().drift().stream()
                 .filter(RealityLost::isGone)
                 .map(PlannedAction::address)
                 .toList();
         int all = Math.max(gone.size(), seen.plan().prior().size() + gone.size());
-        Terms.MassDestroy limit = seen.terms().massDestroy();
+        EffectivePolicy.MassDestroy limit = seen.terms().massDestroy();
         boolean much = gone.size() >= LEAST_FOR_SHARE && gone.size() * 100L > (long) limit.percent() * all;
         if (gone.size() <= limit.count() && !much) {
             return gone.isEmpty() || seen.disposable().isPresent() ? List.of() : madeAnew(seen);
@@ -63,7 +63,7 @@ final class RealityLost implements Check {
         return List.of(
                 RULE.refuse(Tier.CRITICAL)
                         .saw("the refresh did not find " + gone.size() + " of " + all + " resources: "
-                                + Sentences.list(gone) + ".")
+                                + FindingPhrases.list(gone) + ".")
                         .requester(
                                 "Look for one of them with the cloud's console or CLI, in the account where it was created.",
                                 "If it is there, the plan ran with another account, region or endpoint: have that put right, and plan"
@@ -72,30 +72,31 @@ final class RealityLost implements Check {
     }
 
     /** One database is no mass, and an empty one in its place is all the more like the real one. */
-    private static List<Finding> madeAnew(Case seen) {
-        Map<String, Weighed> places = new HashMap<>();
-        Map<Value, Weighed> names = new HashMap<>();
-        for (Weighed one : seen.weighed()) {
+    private static List<Finding> madeAnew(CheckInput seen) {
+        Map<String, ClassifiedChange> places = new HashMap<>();
+        Map<Value, ClassifiedChange> names = new HashMap<>();
+        for (ClassifiedChange one : seen.weighed()) {
             if (one.action().effect() == Effect.CREATE) {
                 places.put(one.action().address(), one);
-                Called.of(one, one.action().after()).ifPresent(name -> names.putIfAbsent(name, one));
+                ResourceName.of(one, one.action().after()).ifPresent(name -> names.putIfAbsent(name, one));
             }
         }
         List<Finding> found = new ArrayList<>();
         for (PlannedAction drifted : seen.plan().drift()) {
-            Weighed gone = new Weighed(drifted, seen.terms().catalog().facts(drifted, drifted.address()));
+            ClassifiedChange gone =
+                    new ClassifiedChange(drifted, seen.terms().catalog().facts(drifted, drifted.address()));
             if (isGone(drifted)
                     && gone.facts().holds().stateful()
                     && !gone.facts().newVersion()) {
                 Optional.ofNullable(places.get(drifted.address()))
-                        .or(() -> Called.of(gone, drifted.before()).map(names::get))
+                        .or(() -> ResourceName.of(gone, drifted.before()).map(names::get))
                         .ifPresent(made -> found.add(empty(gone, made)));
             }
         }
         return found;
     }
 
-    private static Finding empty(Weighed gone, Weighed made) {
+    private static Finding empty(ClassifiedChange gone, ClassifiedChange made) {
         if (gone.action().type().equals(LOGS)) {
             return RULE.ask(Tier.CRITICAL)
                     .at(made.action())

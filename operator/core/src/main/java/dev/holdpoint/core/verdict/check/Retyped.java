@@ -5,7 +5,7 @@ import dev.holdpoint.core.plan.PlannedAction;
 import dev.holdpoint.core.verdict.Finding;
 import dev.holdpoint.core.verdict.Tier;
 import dev.holdpoint.core.verdict.catalog.TypeFacts;
-import dev.holdpoint.core.verdict.evidence.Case;
+import dev.holdpoint.core.verdict.evidence.CheckInput;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,7 +27,7 @@ final class Retyped {
     private Retyped() {}
 
     /** One for each thing, also for one that the refresh did not find under its new type. */
-    static List<Finding> in(Case seen) {
+    static List<Finding> in(CheckInput seen) {
         Map<String, Finding> found = new LinkedHashMap<>();
         Stream.concat(seen.plan().actions().stream(), seen.plan().drift().stream())
                 .filter(action ->

@@ -4,14 +4,14 @@ import dev.holdpoint.core.plan.OutputChange;
 import dev.holdpoint.core.plan.Value;
 import dev.holdpoint.core.verdict.Finding;
 import dev.holdpoint.core.verdict.FindingDraft;
+import dev.holdpoint.core.verdict.FindingPhrases;
 import dev.holdpoint.core.verdict.Rule;
-import dev.holdpoint.core.verdict.Sentences;
 import dev.holdpoint.core.verdict.Tier;
-import dev.holdpoint.core.verdict.difference.Leaves;
-import dev.holdpoint.core.verdict.evidence.Case;
-import dev.holdpoint.core.verdict.evidence.Hidden;
-import dev.holdpoint.core.verdict.evidence.Readers;
-import dev.holdpoint.core.verdict.evidence.Weighed;
+import dev.holdpoint.core.verdict.difference.LeafValues;
+import dev.holdpoint.core.verdict.evidence.AttributeReaders;
+import dev.holdpoint.core.verdict.evidence.CheckInput;
+import dev.holdpoint.core.verdict.evidence.ClassifiedChange;
+import dev.holdpoint.core.verdict.evidence.SecretStrings;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -42,24 +42,25 @@ final class SecretPublished implements Check {
     }
 
     @Override
-    public List<Finding> judge(Case seen) {
-        Hidden hidden = new Hidden(seen);
+    public List<Finding> judge(CheckInput seen) {
+        SecretStrings hidden = new SecretStrings(seen);
         if (hidden.isEmpty()) {
             return List.of();
         }
         List<Finding> found = new ArrayList<>();
-        for (Weighed one : seen.arriving()) {
+        for (ClassifiedChange one : seen.arriving()) {
             Map<String, Value> before =
-                    Leaves.of(one.action().before(), seen.terms().catalog());
+                    LeafValues.of(one.action().before(), seen.terms().catalog());
             Set<String> told = new HashSet<>(); // providers repeat tags and labels under other names
-            Map<String, Readers> known = new HashMap<>();
-            Leaves.of(one.action().after(), seen.terms().catalog()).forEach((path, value) -> {
-                Readers readers = known.computeIfAbsent(Readers.place(path), place -> Readers.of(one, place));
-                boolean people = readers == Readers.PEOPLE;
-                boolean marked = people || readers == Readers.COLLEAGUES;
+            Map<String, AttributeReaders> known = new HashMap<>();
+            LeafValues.of(one.action().after(), seen.terms().catalog()).forEach((path, value) -> {
+                AttributeReaders readers =
+                        known.computeIfAbsent(AttributeReaders.place(path), place -> AttributeReaders.of(one, place));
+                boolean people = readers == AttributeReaders.PEOPLE;
+                boolean marked = people || readers == AttributeReaders.COLLEAGUES;
                 Value old = before.getOrDefault(path, Value.nothing());
-                if (readers != Readers.NOBODY_ELSE && !value.bare().equals(old.bare())) {
-                    (readers == Readers.MACHINES && value instanceof Value.Secret
+                if (readers != AttributeReaders.NOBODY_ELSE && !value.bare().equals(old.bare())) {
+                    (readers == AttributeReaders.MACHINES && value instanceof Value.Secret
                                     ? hidden.within(value, old)
                                     : hidden.in(value, marked))
                             .filter(secret -> told.add(readers + secret))
@@ -68,7 +69,7 @@ final class SecretPublished implements Check {
                                             people,
                                             hidden.in(old, marked),
                                             secret,
-                                            "`" + Sentences.place(path) + "`")
+                                            "`" + FindingPhrases.place(path) + "`")
                                     .at(one.action())
                                     .requester(
                                             "Remove the value. Give programs a reference instead: a secret's ARN, `valueFrom`, or a mounted secret.",
@@ -84,7 +85,7 @@ final class SecretPublished implements Check {
                                     true,
                                     worst(seen, hidden, output.before()),
                                     secret,
-                                    "the output `" + Sentences.place(output.name()) + "`")
+                                    "the output `" + FindingPhrases.place(output.name()) + "`")
                             .at("output." + output.name())
                             .requester("Declare the output `sensitive = true`, or leave it out.")));
         }
@@ -92,13 +93,13 @@ final class SecretPublished implements Check {
     }
 
     /** The key of a tag is read as its value is. */
-    private static Optional<Finding> inKeys(Hidden hidden, Weighed one, Set<String> told) {
-        for (String labels : Readers.LABELS_AT) {
+    private static Optional<Finding> inKeys(SecretStrings hidden, ClassifiedChange one, Set<String> told) {
+        for (String labels : AttributeReaders.LABELS_AT) {
             Set<String> old = keys(one.action().before(), labels).collect(Collectors.toSet());
             Optional<String> secret = keys(one.action().after(), labels)
                     .filter(key -> !old.contains(key))
                     .flatMap(key -> hidden.in(new Value.Text(key), false).stream())
-                    .filter(word -> !told.contains(Readers.PEOPLE + word))
+                    .filter(word -> !told.contains(AttributeReaders.PEOPLE + word))
                     .min(Comparator.comparing(hidden::isName));
             if (secret.isPresent()) {
                 return Optional.of(judged(hidden, true, Optional.empty(), secret.get(), "a key of `" + labels + "`")
@@ -117,15 +118,15 @@ final class SecretPublished implements Check {
     }
 
     /** An output may hold many values, and beside the number of an account a password. */
-    private static Optional<String> worst(Case seen, Hidden hidden, Value output) {
-        return Leaves.of(output, seen.terms().catalog()).values().stream()
+    private static Optional<String> worst(CheckInput seen, SecretStrings hidden, Value output) {
+        return LeafValues.of(output, seen.terms().catalog()).values().stream()
                 .flatMap(value -> hidden.in(value, false).stream())
                 .min(Comparator.comparing(hidden::isName));
     }
 
     /** @param before the secret that stood there; a mere name opens no place for others */
     private static FindingDraft judged(
-            Hidden hidden, boolean people, Optional<String> before, String secret, String where) {
+            SecretStrings hidden, boolean people, Optional<String> before, String secret, String where) {
         boolean name = hidden.isName(secret);
         String saw = "a sensitive value is written to " + where
                 + (before.isPresent() ? ", replacing another one" : "")

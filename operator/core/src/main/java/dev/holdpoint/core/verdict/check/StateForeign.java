@@ -4,8 +4,8 @@ import dev.holdpoint.core.plan.PriorState;
 import dev.holdpoint.core.verdict.Finding;
 import dev.holdpoint.core.verdict.Rule;
 import dev.holdpoint.core.verdict.Tier;
-import dev.holdpoint.core.verdict.evidence.Case;
-import dev.holdpoint.core.verdict.evidence.Registered;
+import dev.holdpoint.core.verdict.evidence.CheckInput;
+import dev.holdpoint.core.verdict.evidence.StateFacts;
 import java.util.List;
 
 /** Refuses plans made on another state than the stack's registered one. */
@@ -24,21 +24,21 @@ final class StateForeign implements Check {
     }
 
     @Override
-    public List<Finding> judge(Case seen) {
+    public List<Finding> judge(CheckInput seen) {
         return switch (seen.registered()) {
-            case Registered.Unproven u -> List.of();
-            case Registered.None none -> {
+            case StateFacts.Unproven u -> List.of();
+            case StateFacts.None none -> {
                 boolean made = seen.madeOn()
                         .filter(state -> !state.lineage().isEmpty())
                         .isPresent();
                 yield seen.plan().prior().isEmpty() && !made ? List.of() : List.of(unregistered(seen));
             }
-            case Registered.At at ->
+            case StateFacts.At at ->
                 seen.madeOn().map(made -> compare(at, made)).orElseGet(() -> List.of(unproven()));
         };
     }
 
-    private static List<Finding> compare(Registered.At at, PriorState made) {
+    private static List<Finding> compare(StateFacts.At at, PriorState made) {
         if (!made.lineage().equals(at.state().lineage())) {
             return List.of(refuse(
                     made.lineage().isEmpty()
@@ -53,7 +53,7 @@ final class StateForeign implements Check {
         return List.of();
     }
 
-    private static Finding unregistered(Case seen) {
+    private static Finding unregistered(CheckInput seen) {
         return refuse("the plan was made on a state with " + seen.plan().prior().size()
                 + " resources, but no state is registered for this stack.");
     }

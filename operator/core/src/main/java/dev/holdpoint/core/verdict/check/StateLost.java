@@ -3,13 +3,13 @@ package dev.holdpoint.core.verdict.check;
 import dev.holdpoint.core.plan.Effect;
 import dev.holdpoint.core.verdict.Finding;
 import dev.holdpoint.core.verdict.FindingDraft;
+import dev.holdpoint.core.verdict.FindingPhrases;
 import dev.holdpoint.core.verdict.Rule;
-import dev.holdpoint.core.verdict.Sentences;
 import dev.holdpoint.core.verdict.Tier;
 import dev.holdpoint.core.verdict.catalog.Holds;
-import dev.holdpoint.core.verdict.evidence.Case;
-import dev.holdpoint.core.verdict.evidence.Registered;
-import dev.holdpoint.core.verdict.evidence.Weighed;
+import dev.holdpoint.core.verdict.evidence.CheckInput;
+import dev.holdpoint.core.verdict.evidence.ClassifiedChange;
+import dev.holdpoint.core.verdict.evidence.StateFacts;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -34,21 +34,21 @@ final class StateLost implements Check {
     }
 
     @Override
-    public List<Finding> judge(Case seen) {
+    public List<Finding> judge(CheckInput seen) {
         return switch (seen.registered()) {
-            case Registered.Unproven u ->
+            case StateFacts.Unproven u ->
                 seen.plan().prior().isEmpty() && creates(seen) > 0 ? unproven(seen) : List.of();
-            case Registered.None(boolean established) -> {
+            case StateFacts.None(boolean established) -> {
                 if (established && seen.plan().prior().isEmpty()) {
                     yield List.of(forgotten(seen));
                 }
                 yield first(seen);
             }
-            case Registered.At at -> missing(seen, at);
+            case StateFacts.At at -> missing(seen, at);
         };
     }
 
-    private static List<Finding> missing(Case seen, Registered.At at) {
+    private static List<Finding> missing(CheckInput seen, StateFacts.At at) {
         Set<String> registered = at.state().managed();
         Set<String> missing = new TreeSet<>();
         Map<String, String> moves = new HashMap<>();
@@ -76,7 +76,8 @@ final class StateLost implements Check {
         List<String> twice = seen.weighed().stream()
                 .filter(one -> one.action().effect() == Effect.CREATE
                         && missing.contains(one.action().address()))
-                .sorted(Comparator.comparing((Weighed one) -> one.facts().holds())
+                .sorted(Comparator.comparing(
+                                (ClassifiedChange one) -> one.facts().holds())
                         .thenComparing(one -> one.action().address()))
                 .map(one -> one.action().address()
                         + (one.facts().holds().stateful()
@@ -87,9 +88,9 @@ final class StateLost implements Check {
                 ? "the plan started from an empty state"
                 : "the plan started from a state with " + seen.plan().prior().size() + " resources";
         String doubled = twice.isEmpty()
-                ? "Missing: " + Sentences.list(missing) + "."
-                : Sentences.count(twice.size(), "existing resource", "existing resources") + " would be created twice: "
-                        + Sentences.first(twice) + ".";
+                ? "Missing: " + FindingPhrases.list(missing) + "."
+                : FindingPhrases.count(twice.size(), "existing resource", "existing resources")
+                        + " would be created twice: " + FindingPhrases.first(twice) + ".";
         return List.of(RULE.refuse(Tier.CRITICAL)
                 .saw("the state file is missing, not the infrastructure: " + registered.size()
                         + " resources are registered for this stack, " + start + ", and " + missing.size()
@@ -98,20 +99,20 @@ final class StateLost implements Check {
     }
 
     /** Nobody lost anything here: the newest state says that nothing is left. */
-    private static Finding again(Case seen) {
+    private static Finding again(CheckInput seen) {
         return RULE.ask(Tier.HIGH)
                 .saw("this stack had resources, its registered state is now empty, and the plan would create "
-                        + Sentences.count(creates(seen), "resource", "resources") + ".")
+                        + FindingPhrases.count(creates(seen), "resource", "resources") + ".")
                 .approvers(
                         "Approve only if everything in this stack was destroyed on purpose: the ledger names the change.",
                         "If any of its resources still exist, the requester writes `import` blocks for them.");
     }
 
-    private static Finding forgotten(Case seen) {
+    private static Finding forgotten(CheckInput seen) {
         return RULE.refuse(Tier.CRITICAL)
                 .saw("the state file is missing, not the infrastructure: this stack has had resources before, yet"
                         + " the plan started from an empty state and would create "
-                        + Sentences.count(creates(seen), "resource", "resources") + ".")
+                        + FindingPhrases.count(creates(seen), "resource", "resources") + ".")
                 .platform(steps());
     }
 
@@ -119,14 +120,14 @@ final class StateLost implements Check {
      * A stack for what exists already begins without a state as well, and its first plan would double everything. What holds
      * nothing, as {@code terraform_data}, exists nowhere but in a state.
      */
-    private static List<Finding> first(Case seen) {
+    private static List<Finding> first(CheckInput seen) {
         long outside = outside(seen);
         if (outside == 0) {
             return List.of();
         }
         return List.of(RULE.ask(Tier.HIGH)
                 .saw("this is the stack's first plan: no state is registered, so it would create "
-                        + Sentences.count(outside, "resource", "resources")
+                        + FindingPhrases.count(outside, "resource", "resources")
                         + " whether or not they already exist.")
                 .approvers(
                         "Check the cloud account: approve only if none of these resources exist yet.",
@@ -134,7 +135,7 @@ final class StateLost implements Check {
                                 + " change."));
     }
 
-    private static long outside(Case seen) {
+    private static long outside(CheckInput seen) {
         return seen.weighed().stream()
                 .filter(one -> one.action().effect() == Effect.CREATE)
                 .filter(one -> one.facts().holds() != Holds.NOTHING)
@@ -142,18 +143,18 @@ final class StateLost implements Check {
     }
 
     /** Whoever has a plan alone cannot tell a new stack from a lost state, and the second is how it begins. */
-    private static List<Finding> unproven(Case seen) {
+    private static List<Finding> unproven(CheckInput seen) {
         long outside = outside(seen);
         FindingDraft draft = outside == 0 ? RULE.note(Tier.NONE) : RULE.ask(Tier.HIGH);
         return List.of(draft.saw("the plan starts from an empty state and would create "
-                        + Sentences.count(creates(seen), "resource", "resources")
+                        + FindingPhrases.count(creates(seen), "resource", "resources")
                         + "; any that already exist would be duplicated.")
                 .requester(
                         "Give the current state (`--state FILE`, from `state pull`) to compare it with the plan.",
                         "If this is a new stack, tell the approvers."));
     }
 
-    private static long creates(Case seen) {
+    private static long creates(CheckInput seen) {
         return seen.plan().actions().stream()
                 .filter(action -> action.effect() == Effect.CREATE)
                 .count();

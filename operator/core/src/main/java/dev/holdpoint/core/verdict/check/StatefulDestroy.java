@@ -2,13 +2,13 @@ package dev.holdpoint.core.verdict.check;
 
 import dev.holdpoint.core.plan.Effect;
 import dev.holdpoint.core.verdict.Finding;
+import dev.holdpoint.core.verdict.FindingPhrases;
 import dev.holdpoint.core.verdict.Rule;
-import dev.holdpoint.core.verdict.Sentences;
 import dev.holdpoint.core.verdict.Tier;
 import dev.holdpoint.core.verdict.catalog.Holds;
-import dev.holdpoint.core.verdict.evidence.Case;
+import dev.holdpoint.core.verdict.evidence.CheckInput;
+import dev.holdpoint.core.verdict.evidence.ClassifiedChange;
 import dev.holdpoint.core.verdict.evidence.TestedBackup;
-import dev.holdpoint.core.verdict.evidence.Weighed;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,10 +41,10 @@ final class StatefulDestroy implements Check {
     }
 
     @Override
-    public List<Finding> judge(Case seen) {
+    public List<Finding> judge(CheckInput seen) {
         Optional<LocalDate> disposable = seen.disposable();
         List<Finding> found = new ArrayList<>();
-        for (Weighed one : seen.lost()) {
+        for (ClassifiedChange one : seen.lost()) {
             if (one.facts().holds().stateful()) {
                 found.add(disposable.map(until -> givenUp(one, until)).orElseGet(() -> judged(seen, one)));
             }
@@ -54,7 +54,7 @@ final class StatefulDestroy implements Check {
         return found;
     }
 
-    private static Finding judged(Case seen, Weighed one) {
+    private static Finding judged(CheckInput seen, ClassifiedChange one) {
         if (isCredential(one)) {
             return revoked(one);
         }
@@ -64,7 +64,7 @@ final class StatefulDestroy implements Check {
         return KeptCopy.of(seen, one).map(copy -> outlived(one, copy)).orElseGet(() -> finding(one));
     }
 
-    private static Finding outlived(Weighed one, TestedBackup copy) {
+    private static Finding outlived(ClassifiedChange one, TestedBackup copy) {
         return RULE.ask(Tier.CRITICAL)
                 .at(one.action())
                 .saw(effect(one) + " A backup was taken at " + copy.taken() + " (`" + copy.copy()
@@ -74,17 +74,17 @@ final class StatefulDestroy implements Check {
                         "Check that the backup outlives the resource: automatic backups are deleted with their database.");
     }
 
-    private static String effect(Weighed one) {
-        return Sentences.fate(one.action()) + " It stores "
+    private static String effect(ClassifiedChange one) {
+        return FindingPhrases.fate(one.action()) + " It stores "
                 + one.facts().holds().word() + ".";
     }
 
     /** A password is rotated by drawing another one; nobody knows whether something was encrypted with the old one. */
-    private static boolean isDrawnAnew(Weighed one) {
+    private static boolean isDrawnAnew(ClassifiedChange one) {
         return one.action().effect().isReplace() && DRAWN.contains(one.action().type());
     }
 
-    private static Finding drawnAnew(Weighed one) {
+    private static Finding drawnAnew(ClassifiedChange one) {
         return RULE.ask(Tier.HIGH)
                 .at(one.action())
                 .saw(
@@ -95,8 +95,8 @@ final class StatefulDestroy implements Check {
     }
 
     /** One release under a new name is an everyday change; many files at once may be all that there is. */
-    private static List<Finding> writtenOver(Case seen) {
-        List<Weighed> many = seen.weighed().stream()
+    private static List<Finding> writtenOver(CheckInput seen) {
+        List<ClassifiedChange> many = seen.weighed().stream()
                 .filter(one ->
                         one.renewed() && (one.renamed() || !one.facts().holds().stateful()))
                 .filter(one -> one.facts().holds() != Holds.NOTHING)
@@ -113,7 +113,7 @@ final class StatefulDestroy implements Check {
     }
 
     /** A provider that leaves a name behind deletes what stood there, older versions included; it may not have made them. */
-    private static List<Finding> oldNames(List<Weighed> renewed) {
+    private static List<Finding> oldNames(List<ClassifiedChange> renewed) {
         List<String> left = renewed.stream()
                 .filter(one -> one.renamed() && one.facts().holds().stateful())
                 .map(one -> one.action().address())
@@ -122,11 +122,11 @@ final class StatefulDestroy implements Check {
                 ? List.of()
                 : List.of(RULE.note(Tier.NONE)
                         .saw("the objects under the old names are deleted, with all their versions: "
-                                + Sentences.list(left) + ".")
+                                + FindingPhrases.list(left) + ".")
                         .approvers("Check whether anyone still needs them."));
     }
 
-    private static Finding givenUp(Weighed one, LocalDate until) {
+    private static Finding givenUp(ClassifiedChange one, LocalDate until) {
         return RULE.ask(Tier.NORMAL)
                 .at(one.action())
                 .saw(effect(one) + " The platform marked this stack as disposable until " + until + ".")
@@ -135,16 +135,16 @@ final class StatefulDestroy implements Check {
     }
 
     /** A key that leaked must go at once, and another one is made in a minute. What no state knows any more is not taken back. */
-    private static boolean isCredential(Weighed one) {
+    private static boolean isCredential(ClassifiedChange one) {
         return one.facts().traits().credential()
                 && one.facts().holds() != Holds.DATA
                 && one.action().effect() != Effect.FORGET;
     }
 
-    private static Finding revoked(Weighed one) {
+    private static Finding revoked(ClassifiedChange one) {
         return RULE.ask(Tier.HIGH)
                 .at(one.action())
-                .saw(Sentences.fate(one.action())
+                .saw(FindingPhrases.fate(one.action())
                         + " It is a credential: anyone who still uses it is locked out at once.")
                 .approvers(
                         "Ask who uses it, and whether they have another one already.",
@@ -158,13 +158,13 @@ final class StatefulDestroy implements Check {
         return restore.isEmpty() ? "" : " Recovery: " + restore + ".";
     }
 
-    private static Finding finding(Weighed one) {
+    private static Finding finding(ClassifiedChange one) {
         String first = switch (one.action().effect()) {
             case REPLACE_DESTROY_FIRST, REPLACE_CREATE_FIRST ->
                 "Revert the edit that forces the replacement"
                         + (one.action().replacePaths().isEmpty()
                                 ? "."
-                                : " (" + Sentences.quotedList(one.action().replacePaths()) + ").");
+                                : " (" + FindingPhrases.quotedList(one.action().replacePaths()) + ").");
             case DELETE, DEPOSED_DELETE ->
                 "Put its block back into the configuration. If it was only renamed, write a `moved` block from the old"
                         + " address to the new one.";

@@ -2,11 +2,11 @@ package dev.holdpoint.core.verdict.check;
 
 import dev.holdpoint.core.plan.Effect;
 import dev.holdpoint.core.verdict.Finding;
+import dev.holdpoint.core.verdict.FindingPhrases;
 import dev.holdpoint.core.verdict.Rule;
-import dev.holdpoint.core.verdict.Sentences;
 import dev.holdpoint.core.verdict.Tier;
-import dev.holdpoint.core.verdict.evidence.Case;
-import dev.holdpoint.core.verdict.evidence.Weighed;
+import dev.holdpoint.core.verdict.evidence.CheckInput;
+import dev.holdpoint.core.verdict.evidence.ClassifiedChange;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -25,9 +25,9 @@ final class TypeUnknown implements Check {
     }
 
     @Override
-    public List<Finding> judge(Case seen) {
+    public List<Finding> judge(CheckInput seen) {
         Set<String> types = new TreeSet<>();
-        for (Weighed one : seen.weighed()) {
+        for (ClassifiedChange one : seen.weighed()) {
             boolean made = one.judgedAs() == Effect.CREATE || one.judgedAs() == Effect.UPDATE;
             if (made && one.action().managed() && !one.facts().known()) {
                 types.add(one.action().type());
@@ -36,7 +36,7 @@ final class TypeUnknown implements Check {
         return types.isEmpty()
                 ? List.of()
                 : List.of(RULE.note(Tier.NONE)
-                        .saw(Finding.NOT_CHECKED + "risks specific to " + Sentences.list(types)
+                        .saw(Finding.NOT_CHECKED + "risks specific to " + FindingPhrases.list(types)
                                 + " (not in the catalog).")
                         .platform("Add the types to the policy's `catalog`, with what they store."));
     }

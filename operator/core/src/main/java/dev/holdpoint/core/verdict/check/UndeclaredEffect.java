@@ -2,12 +2,12 @@ package dev.holdpoint.core.verdict.check;
 
 import dev.holdpoint.core.plan.Effect;
 import dev.holdpoint.core.verdict.Finding;
+import dev.holdpoint.core.verdict.FindingPhrases;
 import dev.holdpoint.core.verdict.Intent;
 import dev.holdpoint.core.verdict.Rule;
-import dev.holdpoint.core.verdict.Sentences;
 import dev.holdpoint.core.verdict.Tier;
-import dev.holdpoint.core.verdict.evidence.Case;
-import dev.holdpoint.core.verdict.evidence.Weighed;
+import dev.holdpoint.core.verdict.evidence.CheckInput;
+import dev.holdpoint.core.verdict.evidence.ClassifiedChange;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
@@ -32,16 +32,16 @@ final class UndeclaredEffect implements Check {
     }
 
     @Override
-    public List<Finding> judge(Case seen) {
+    public List<Finding> judge(CheckInput seen) {
         return seen.intent().map(intent -> compare(seen, intent)).orElse(List.of());
     }
 
-    private static List<Finding> compare(Case seen, Intent intent) {
+    private static List<Finding> compare(CheckInput seen, Intent intent) {
         Map<String, Integer> left = new TreeMap<>();
         intent.allowances()
                 .forEach(one -> left.merge(key(one.kind(), one.type()), Math.max(0, one.atMost()), Math::addExact));
         Map<Intent.Kind, Set<String>> outside = new EnumMap<>(Intent.Kind.class);
-        for (Weighed one : seen.weighed()) {
+        for (ClassifiedChange one : seen.weighed()) {
             for (Intent.Kind kind : kinds(one)) {
                 if (!covered(one, kind, intent, left)) {
                     outside.computeIfAbsent(kind, k -> new TreeSet<>())
@@ -58,18 +58,18 @@ final class UndeclaredEffect implements Check {
         String word = kind.name().toLowerCase(Locale.ROOT);
         return RULE.refuse(Tier.HIGH)
                 .at(addresses.size() == 1 ? addresses.iterator().next() : "")
-                .saw("the plan would " + word + " " + Sentences.count(addresses.size(), "resource", "resources")
+                .saw("the plan would " + word + " " + FindingPhrases.count(addresses.size(), "resource", "resources")
                         + (intent.allowances().isEmpty()
                                 ? ", and nothing was declared: "
                                 : " beyond what was declared: ")
-                        + Sentences.list(addresses) + ".")
+                        + FindingPhrases.list(addresses) + ".")
                 .requester(
                         "Find out why the plan does this. If it is not intended, correct the files.",
                         "If it is intended, open the change again and declare it in `intent.effects`: `{effect: "
                                 + kind.name().charAt(0) + word.substring(1) + ", atMost: " + addresses.size() + "}`.");
     }
 
-    private static boolean covered(Weighed one, Intent.Kind kind, Intent intent, Map<String, Integer> left) {
+    private static boolean covered(ClassifiedChange one, Intent.Kind kind, Intent intent, Map<String, Integer> left) {
         if (intent.allowances().isEmpty()) {
             return switch (kind) {
                 case CREATE, UPDATE, IMPORT, MOVE -> true;
@@ -96,7 +96,7 @@ final class UndeclaredEffect implements Check {
         return kind + " " + type;
     }
 
-    private static List<Intent.Kind> kinds(Weighed one) {
+    private static List<Intent.Kind> kinds(ClassifiedChange one) {
         List<Intent.Kind> kinds = new ArrayList<>();
         switch (one.judgedAs()) {
             case CREATE -> kinds.add(Intent.Kind.CREATE);

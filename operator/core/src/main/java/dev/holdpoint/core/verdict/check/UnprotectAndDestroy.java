@@ -5,10 +5,10 @@ import dev.holdpoint.core.scan.QuietChange;
 import dev.holdpoint.core.verdict.Finding;
 import dev.holdpoint.core.verdict.Rule;
 import dev.holdpoint.core.verdict.Tier;
-import dev.holdpoint.core.verdict.evidence.Case;
-import dev.holdpoint.core.verdict.evidence.Gone;
-import dev.holdpoint.core.verdict.evidence.Lowered;
-import dev.holdpoint.core.verdict.evidence.Weighed;
+import dev.holdpoint.core.verdict.evidence.CheckInput;
+import dev.holdpoint.core.verdict.evidence.ClassifiedChange;
+import dev.holdpoint.core.verdict.evidence.LoweredProtection;
+import dev.holdpoint.core.verdict.evidence.RemovedResources;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -28,16 +28,16 @@ final class UnprotectAndDestroy implements Check {
     }
 
     @Override
-    public List<Finding> judge(Case seen) {
+    public List<Finding> judge(CheckInput seen) {
         List<Finding> found = new ArrayList<>();
-        Gone gone = seen.made().gone();
-        for (Weighed one : seen.weighed()) {
-            List<Lowered> all = Lowered.in(seen, one);
-            for (Lowered lowered : all) {
+        RemovedResources gone = seen.made().gone();
+        for (ClassifiedChange one : seen.weighed()) {
+            List<LoweredProtection> all = LoweredProtection.in(seen, one);
+            for (LoweredProtection lowered : all) {
                 if (lowered.keeps() && !lowered.ofContents() && !endsWithTheThing(gone, lowered)) {
                     gone.without(lowered).ifPresent(lost -> found.add(finding(lowered, lost)));
                     all.stream()
-                            .filter(Lowered::ofContents)
+                            .filter(LoweredProtection::ofContents)
                             .findFirst()
                             .ifPresent(emptied -> found.add(
                                     refuse(one, lowered.sentence() + " In the same plan " + emptied.sentence())));
@@ -60,7 +60,7 @@ final class UnprotectAndDestroy implements Check {
      * People lifted a guard for just this thing before the change was opened: that is the earlier decision. A module that others
      * use cannot lower its protection for one of them.
      */
-    private static boolean isLifted(Case seen, Weighed gone) {
+    private static boolean isLifted(CheckInput seen, ClassifiedChange gone) {
         return seen.terms().guards().stream()
                 .anyMatch(guard -> guard.lifted().containsKey(gone.action().address()));
     }
@@ -69,7 +69,7 @@ final class UnprotectAndDestroy implements Check {
      * The firewall before a load balancer ends with it: no cloud keeps the one without the other, so there are no two steps. What
      * comes back in another form would come back without, and what holds data has its protection to make sure of two steps.
      */
-    private static boolean endsWithTheThing(Gone gone, Lowered lowered) {
+    private static boolean endsWithTheThing(RemovedResources gone, LoweredProtection lowered) {
         return lowered.path().isEmpty()
                 && lowered.one().action().effect() == Effect.DELETE
                 && !lowered.holds().stateful()
@@ -80,11 +80,11 @@ final class UnprotectAndDestroy implements Check {
                                 && !thing.facts().holds().stateful());
     }
 
-    private static Finding finding(Lowered lowered, Weighed gone) {
+    private static Finding finding(LoweredProtection lowered, ClassifiedChange gone) {
         return refuse(lowered.one(), lowered.sentence(), gone);
     }
 
-    private static Finding refuse(Weighed at, String lowered, Weighed gone) {
+    private static Finding refuse(ClassifiedChange at, String lowered, ClassifiedChange gone) {
         return refuse(
                 at,
                 lowered + " The same plan would "
@@ -94,7 +94,7 @@ final class UnprotectAndDestroy implements Check {
                         + gone.action().address() + ".");
     }
 
-    private static Finding refuse(Weighed at, String saw) {
+    private static Finding refuse(ClassifiedChange at, String saw) {
         return RULE.refuse(Tier.CRITICAL)
                 .at(at.action())
                 .saw(saw)

@@ -1,7 +1,7 @@
 package dev.holdpoint.core.verdict.difference;
 
-import dev.holdpoint.core.scan.Snapshot;
-import dev.holdpoint.core.verdict.Sentences;
+import dev.holdpoint.core.scan.ConfigurationSnapshot;
+import dev.holdpoint.core.verdict.FindingPhrases;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -11,31 +11,32 @@ public final class ConfigurationDifference {
     private ConfigurationDifference() {}
 
     /** @param git what the tree has; {@code file} what the plan file holds */
-    public static String of(Snapshot git, Snapshot file) {
+    public static String of(ConfigurationSnapshot git, ConfigurationSnapshot file) {
         SortedMap<String, String> words = new TreeMap<>();
         TreeSet<String> calls = new TreeSet<>(git.modules().keySet());
         calls.addAll(file.modules().keySet());
         for (String call : calls) {
             String name = call.isEmpty() ? "" : "module." + call + " ";
-            Snapshot.Module mine = git.modules().get(call);
-            Snapshot.Module theirs = file.modules().get(call);
+            ConfigurationSnapshot.Module mine = git.modules().get(call);
+            ConfigurationSnapshot.Module theirs = file.modules().get(call);
             if (mine == null || theirs == null) {
-                words.put(Sentences.place(name.strip()), mine == null ? "is not in Git" : "is missing in the file");
+                words.put(
+                        FindingPhrases.place(name.strip()), mine == null ? "is not in Git" : "is missing in the file");
             } else if (!mine.folder().equals(theirs.folder())) {
-                words.put(Sentences.place(name.strip()), "comes from another folder");
+                words.put(FindingPhrases.place(name.strip()), "comes from another folder");
             } else {
                 TreeSet<String> files = new TreeSet<>(mine.files().keySet());
                 files.addAll(theirs.files().keySet());
                 files.removeIf(one -> mine.files().containsKey(one)
                         && mine.files().get(one).equals(theirs.files().get(one)));
                 files.forEach(one -> words.put(
-                        Sentences.place(name + one),
+                        FindingPhrases.place(name + one),
                         !mine.files().containsKey(one)
                                 ? "is not in Git"
                                 : theirs.files().containsKey(one) ? "differs" : "is missing in the file"));
             }
         }
-        return Sentences.first(words.entrySet().stream()
+        return FindingPhrases.first(words.entrySet().stream()
                 .map(one -> "`" + one.getKey() + "` " + one.getValue())
                 .toList());
     }

@@ -2,7 +2,7 @@ package dev.holdpoint.core.verdict.difference;
 
 import dev.holdpoint.core.plan.Value;
 import dev.holdpoint.core.text.Frozen;
-import dev.holdpoint.core.verdict.Sentences;
+import dev.holdpoint.core.verdict.FindingPhrases;
 import dev.holdpoint.core.verdict.catalog.Exposed;
 import dev.holdpoint.core.verdict.catalog.Traits;
 import java.util.List;
@@ -41,12 +41,12 @@ public final class GoogleRights {
         return Stream.concat(
                         members(after)
                                 .filter(member -> !members.contains(member) && isStranger(member, project))
-                                .map(member -> Sentences.quoted(member)
+                                .map(member -> FindingPhrases.quoted(member)
                                         + " gets a permission, and may not be an account of this project"),
                         // Whoever makes a dataset has to name an owner, and it is empty then.
                         owners(before.isEmpty() ? before : after)
                                 .filter(owner -> !owners.contains(owner))
-                                .map(owner -> Sentences.quoted(owner) + " becomes an owner"))
+                                .map(owner -> FindingPhrases.quoted(owner) + " becomes an owner"))
                 .toList();
     }
 

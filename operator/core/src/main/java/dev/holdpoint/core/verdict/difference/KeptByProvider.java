@@ -41,7 +41,7 @@ public final class KeptByProvider {
         if (!(before instanceof Value.Null)) {
             return name.equals(SKIPS) && after.equals(OFF);
         }
-        boolean protects = Telling.of(name) == Telling.GUARDS;
+        boolean protects = NameHeuristic.of(name) == NameHeuristic.GUARDS;
         return after.equals(OFF) ? !protects : OWN.matcher(name).matches() && !(after instanceof Value.Unknown);
     }
 }

@@ -1,7 +1,7 @@
 package dev.holdpoint.core.verdict.difference;
 
 import dev.holdpoint.core.plan.Value;
-import dev.holdpoint.core.verdict.Sentences;
+import dev.holdpoint.core.verdict.FindingPhrases;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.MatchResult;
@@ -46,11 +46,11 @@ public final class MajorVersion {
                                 word(before, name),
                                 after.at(name).getFirst()))
                         .findFirst()
-                        .map(name -> "`" + name + "` changes from " + Sentences.quoted(word(before, name)) + " to "
+                        .map(name -> "`" + name + "` changes from " + FindingPhrases.quoted(word(before, name)) + " to "
                                 + after.at(name)
                                         .getFirst()
                                         .plain()
-                                        .map(Sentences::quoted)
+                                        .map(FindingPhrases::quoted)
                                         .orElse("one that is known only after apply"))
                 : Optional.empty();
     }

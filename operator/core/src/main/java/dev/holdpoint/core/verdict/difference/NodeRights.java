@@ -1,7 +1,7 @@
 package dev.holdpoint.core.verdict.difference;
 
 import dev.holdpoint.core.plan.Value;
-import dev.holdpoint.core.verdict.Sentences;
+import dev.holdpoint.core.verdict.FindingPhrases;
 import dev.holdpoint.core.verdict.catalog.Catalog;
 import java.util.List;
 import java.util.Map;
@@ -36,12 +36,12 @@ public final class NodeRights {
      */
     public static Map<String, String> of(Catalog catalog, Value before, Value after) {
         Map<String, String> found = new TreeMap<>();
-        for (Brought brought : Brought.in(catalog, TELLING, before, after)) {
-            String name = Telling.snake(brought.path());
+        for (ChangedValues brought : ChangedValues.in(catalog, TELLING, before, after)) {
+            String name = NameHeuristic.snake(brought.path());
             RIGHTS.forEach((place, right) -> {
                 if (place.matcher(name).matches()) {
                     brought.more(right.asMatchPredicate())
-                            .ifPresent(word -> found.put(Sentences.place(brought.path()), word));
+                            .ifPresent(word -> found.put(FindingPhrases.place(brought.path()), word));
                 }
             });
         }

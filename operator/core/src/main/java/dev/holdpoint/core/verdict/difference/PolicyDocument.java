@@ -33,7 +33,7 @@ public record PolicyDocument(List<Statement> statements) {
      * @param actions lower case
      * @param allBut whether actions, resources or principals are those that are <em>not</em> meant
      * @param principals {@code KIND:NAME}; empty where the document belongs to somebody
-     * @param conditions operator and key → values; see {@link Conditions}
+     * @param conditions operator and key → values; see {@link PolicyConditions}
      */
     record Statement(
             boolean denies,
@@ -85,7 +85,7 @@ public record PolicyDocument(List<Statement> statements) {
         }
 
         /** Whether whatever this one is about, the other one is as well, and under no more conditions. */
-        boolean within(Effort effort, Statement wider) {
+        boolean within(ComparisonBudget effort, Statement wider) {
             return effort.allows(STEPS)
                     && denies == wider.denies
                     && allBut.equals(wider.allBut)
@@ -96,11 +96,11 @@ public record PolicyDocument(List<Statement> statements) {
                             : actions.equals(wider.actions)
                                     && resources.equals(wider.resources)
                                     && principals.equals(wider.principals))
-                    && Conditions.within(effort, conditions, wider.conditions, denies);
+                    && PolicyConditions.within(effort, conditions, wider.conditions, denies);
         }
 
-        private static boolean covered(Effort effort, Set<String> narrow, Set<String> wide) {
-            return narrow.isEmpty() == wide.isEmpty() && Conditions.covered(effort, narrow, wide);
+        private static boolean covered(ComparisonBudget effort, Set<String> narrow, Set<String> wide) {
+            return narrow.isEmpty() == wide.isEmpty() && PolicyConditions.covered(effort, narrow, wide);
         }
     }
 

@@ -3,13 +3,13 @@ package dev.holdpoint.core.verdict.difference;
 import dev.holdpoint.core.plan.Address;
 import dev.holdpoint.core.plan.Canonical;
 import dev.holdpoint.core.plan.Effect;
-import dev.holdpoint.core.plan.Held;
-import dev.holdpoint.core.plan.Leaves;
+import dev.holdpoint.core.plan.LeafDigests;
 import dev.holdpoint.core.plan.Plan;
 import dev.holdpoint.core.plan.PlannedAction;
-import dev.holdpoint.core.plan.Thing;
+import dev.holdpoint.core.plan.ResourceIdentity;
+import dev.holdpoint.core.plan.StateResource;
 import dev.holdpoint.core.plan.Value;
-import dev.holdpoint.core.verdict.Sentences;
+import dev.holdpoint.core.verdict.FindingPhrases;
 import dev.holdpoint.core.verdict.catalog.Catalog;
 import dev.holdpoint.core.verdict.catalog.TypeFacts;
 import java.util.ArrayList;
@@ -29,8 +29,8 @@ public final class StateDifference {
     private static final String DEPOSED = " (deposed ";
 
     private final Catalog catalog;
-    private final Map<String, Held> registered;
-    private final Map<String, Held> inside;
+    private final Map<String, StateResource> registered;
+    private final Map<String, StateResource> inside;
     private final Map<String, String> looked;
     private final boolean unreported;
     private final Map<String, PlannedAction> drift = new HashMap<>();
@@ -45,8 +45,8 @@ public final class StateDifference {
     public StateDifference(
             Plan plan,
             Catalog catalog,
-            Map<String, Held> registered,
-            Map<String, Held> inside,
+            Map<String, StateResource> registered,
+            Map<String, StateResource> inside,
             Map<String, String> looked,
             boolean foreign) {
         this.unreported = foreign && plan.drift().isEmpty();
@@ -69,10 +69,10 @@ public final class StateDifference {
     }
 
     /** The registered things under the addresses that the plan's moves give them. */
-    private Map<String, Held> moved(SortedMap<String, Held> registered) {
+    private Map<String, StateResource> moved(SortedMap<String, StateResource> registered) {
         Map<String, String> moves = new HashMap<>();
         actions.values().forEach(action -> action.previousAddress().ifPresent(old -> moves.put(old, action.address())));
-        Map<String, Held> now = new HashMap<>();
+        Map<String, StateResource> now = new HashMap<>();
         registered.forEach((address, held) -> {
             int deposed = isDeposed(address) ? address.lastIndexOf(DEPOSED) : address.length();
             String old = address.substring(0, deposed);
@@ -98,7 +98,7 @@ public final class StateDifference {
     public SortedMap<String, String> others() {
         SortedMap<String, String> found = new TreeMap<>();
         actions.forEach((address, action) -> {
-            Held held = inside.get(address);
+            StateResource held = inside.get(address);
             boolean compared = held != null
                     && !action.importing()
                     && (action.effect() == Effect.DELETE || !action.before().isEmpty());
@@ -110,21 +110,21 @@ public final class StateDifference {
     }
 
     /** What has no block any more is deleted by what stood registered, and not by what the refresh found. */
-    private boolean startsFrom(String address, Map<String, Leaves> before, Held now) {
+    private boolean startsFrom(String address, Map<String, LeafDigests> before, StateResource now) {
         if (before.equals(now.attributes())) {
             return true;
         }
-        Held was = registered.get(address);
+        StateResource was = registered.get(address);
         return actions.get(address).effect() == Effect.DELETE
                 && (was == null ? registered.isEmpty() : before.equals(was.attributes()));
     }
 
-    private static Map<String, Leaves> digests(Value attributes) {
+    private static Map<String, LeafDigests> digests(Value attributes) {
         return Canonical.digests(attributes);
     }
 
-    private void compare(String address, Held now) {
-        Held was = registered.get(address);
+    private void compare(String address, StateResource now) {
+        StateResource was = registered.get(address);
         if (was == null) {
             if (!isImported(address)) {
                 contradictions.put(address, "it is in the plan file's state, but not in the registered one.");
@@ -152,11 +152,11 @@ public final class StateDifference {
         } else if (name.isPresent()) {
             contradictions.put(
                     address,
-                    "the plan file's state has another " + Sentences.quoted(name.get())
+                    "the plan file's state has another " + FindingPhrases.quoted(name.get())
                             + " than the registered one, and a provider may look the resource up by it.");
         } else if (isExplained(address, was, now) || unreported) {
             return;
-        } else if (newer || Leaves.isLess(now.attributes(), was.attributes())) {
+        } else if (newer || LeafDigests.isLess(now.attributes(), was.attributes())) {
             rewritten.add(address);
         } else {
             contradictions.put(
@@ -168,7 +168,7 @@ public final class StateDifference {
      * @param newer in another form: some providers then write an id in another case, or a thing under another type; or a type
      *     whose next version, made outside, is the same thing with a longer name
      */
-    private static boolean isSameThing(Optional<Thing> was, Optional<Thing> now, boolean newer) {
+    private static boolean isSameThing(Optional<ResourceIdentity> was, Optional<ResourceIdentity> now, boolean newer) {
         return was.isEmpty()
                 || (now.isPresent()
                         && (was.get().is(now.get())
@@ -179,11 +179,11 @@ public final class StateDifference {
     }
 
     /** The refresh found just that, and started from what is registered. */
-    private boolean isExplained(String address, Held was, Held now) {
+    private boolean isExplained(String address, StateResource was, StateResource now) {
         PlannedAction found = drift.get(address);
         return found != null
                 && digests(found.after()).equals(now.attributes())
-                && Leaves.isLess(digests(found.before()), was.attributes());
+                && LeafDigests.isLess(digests(found.before()), was.attributes());
     }
 
     private boolean isGone(String address) {

@@ -26,7 +26,7 @@ public final class BackupTags {
     private BackupTags() {}
 
     /** Where such a tag goes or changes, for people; empty where all stay. */
-    public static Optional<String> lost(Weighed one) {
+    public static Optional<String> lost(ClassifiedChange one) {
         Holds holds = one.facts().holds();
         if (one.action().after().isEmpty() || (holds != Holds.DATA && holds != Holds.COMPUTE)) {
             return Optional.empty();

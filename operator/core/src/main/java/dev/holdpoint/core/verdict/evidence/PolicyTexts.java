@@ -4,8 +4,8 @@ import dev.holdpoint.core.plan.Value;
 import dev.holdpoint.core.verdict.catalog.Catalog;
 import dev.holdpoint.core.verdict.catalog.Holds;
 import dev.holdpoint.core.verdict.catalog.TypeFacts;
+import dev.holdpoint.core.verdict.difference.AttributePath;
 import dev.holdpoint.core.verdict.difference.PolicyDocument;
-import dev.holdpoint.core.verdict.difference.Way;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -36,10 +36,10 @@ public final class PolicyTexts {
     private static final Pattern AWS = Pattern.compile("aws(cc)?_.*");
 
     private final Catalog catalog;
-    private final Weighed one;
+    private final ClassifiedChange one;
     private final Map<String, List<Value>> all = new TreeMap<>();
 
-    private PolicyTexts(Catalog catalog, Weighed one) {
+    private PolicyTexts(Catalog catalog, ClassifiedChange one) {
         this.catalog = catalog;
         this.one = one;
     }
@@ -53,7 +53,7 @@ public final class PolicyTexts {
      * @param before without marks of what is sensitive
      * @param after likewise
      */
-    public static List<Change> changes(Catalog catalog, Weighed one, Value before, Value after) {
+    public static List<Change> changes(Catalog catalog, ClassifiedChange one, Value before, Value after) {
         Map<String, List<Value>> old = others(catalog, one, before, after);
         Map<String, List<Value>> now = others(catalog, one, after, before);
         one.facts().traits().policies().forEach(path -> {
@@ -69,7 +69,7 @@ public final class PolicyTexts {
     }
 
     /** Those that no catalog names, in attributes that the other side of the change has not, or otherwise. */
-    private static Map<String, List<Value>> others(Catalog catalog, Weighed one, Value thing, Value other) {
+    private static Map<String, List<Value>> others(Catalog catalog, ClassifiedChange one, Value thing, Value other) {
         PolicyTexts texts = new PolicyTexts(catalog, one);
         if (thing instanceof Value.Fields(var entries)) {
             Map<String, Value> there = other instanceof Value.Fields(var fields) ? fields : Map.of();
@@ -84,7 +84,8 @@ public final class PolicyTexts {
 
     private void enter(String path, Value value) {
         switch (value) {
-            case Value.Fields(var entries) -> entries.forEach((name, item) -> enter(Way.below(path, name), item));
+            case Value.Fields(var entries) ->
+                entries.forEach((name, item) -> enter(AttributePath.below(path, name), item));
             case Value.Many(var items) -> items.forEach(item -> enter(path, item));
             case Value.Text(var text) -> {
                 if (isRead(path) && isPolicy(text)) {

@@ -3,8 +3,8 @@ package dev.holdpoint.core.verdict.evidence;
 import dev.holdpoint.core.plan.Address;
 import dev.holdpoint.core.plan.Effect;
 import dev.holdpoint.core.plan.PlannedAction;
-import dev.holdpoint.core.plan.Thing;
-import dev.holdpoint.core.scan.WrittenThing;
+import dev.holdpoint.core.plan.ResourceIdentity;
+import dev.holdpoint.core.scan.DeclaredResource;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -22,7 +22,7 @@ public final class SecurityGroups {
     /** Places with a group that is there, and whose id nobody said. */
     private final Set<String> nameless = new HashSet<>();
 
-    public SecurityGroups(Case seen) {
+    public SecurityGroups(CheckInput seen) {
         for (PlannedAction action : seen.plan().actions()) {
             if (action.managed() && action.type().endsWith("_security_group") && stays(action.effect())) {
                 String place = Address.configured(action.address());
@@ -39,11 +39,12 @@ public final class SecurityGroups {
     }
 
     /** A plan keeps no values of what stays as it is. What moves has them, so the state is never asked by a new address. */
-    private static Optional<String> id(Case seen, PlannedAction action) {
-        Optional<Thing> thing = action.effect() == Effect.NOOP && seen.registered() instanceof Registered.At at
-                ? Optional.ofNullable(at.state().things().get(action.address()))
-                : Thing.of(action.type(), action.before());
-        return thing.map(Thing::id).filter(id -> !id.isEmpty());
+    private static Optional<String> id(CheckInput seen, PlannedAction action) {
+        Optional<ResourceIdentity> thing =
+                action.effect() == Effect.NOOP && seen.registered() instanceof StateFacts.At at
+                        ? Optional.ofNullable(at.state().things().get(action.address()))
+                        : ResourceIdentity.of(action.type(), action.before());
+        return thing.map(ResourceIdentity::id).filter(id -> !id.isEmpty());
     }
 
     /**
@@ -51,7 +52,7 @@ public final class SecurityGroups {
      *
      * @param joined ids of the groups that the thing is in
      */
-    public boolean isNewOr(WrittenThing.Named name, Set<String> joined) {
+    public boolean isNewOr(DeclaredResource.Named name, Set<String> joined) {
         return name.attribute().equals("id")
                 && old.containsKey(name.thing())
                 && !nameless.contains(name.thing())

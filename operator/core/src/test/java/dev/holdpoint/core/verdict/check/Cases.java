@@ -12,9 +12,9 @@ import dev.holdpoint.core.verdict.catalog.Holds;
 import dev.holdpoint.core.verdict.catalog.SafeSide;
 import dev.holdpoint.core.verdict.catalog.Traits;
 import dev.holdpoint.core.verdict.catalog.TypeFacts;
-import dev.holdpoint.core.verdict.evidence.Case;
+import dev.holdpoint.core.verdict.evidence.CheckInput;
+import dev.holdpoint.core.verdict.evidence.EffectivePolicy;
 import dev.holdpoint.core.verdict.evidence.Guard;
-import dev.holdpoint.core.verdict.evidence.Terms;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
@@ -106,7 +106,8 @@ public final class Cases {
     private final Set<String> prior = new TreeSet<>();
     private Plan.Engine engine = new Plan.Engine("1.2", "1.11.4", "");
     private Plan.Health health = new Plan.Health(Said.NO, Said.NOTHING, Said.YES, false);
-    private Terms terms = new Terms(true, List.of(), Terms.MassDestroy.DEFAULT, Terms.Permits.NONE, CATALOG);
+    private EffectivePolicy terms = new EffectivePolicy(
+            true, List.of(), EffectivePolicy.MassDestroy.DEFAULT, EffectivePolicy.Permits.NONE, CATALOG);
 
     public Cases() {
         for (int i = 0; i < 9; i++) {
@@ -205,7 +206,7 @@ public final class Cases {
     }
 
     private Cases stage(boolean production) {
-        terms = new Terms(production, terms.guards(), terms.massDestroy(), terms.permits(), terms.catalog())
+        terms = new EffectivePolicy(production, terms.guards(), terms.massDestroy(), terms.permits(), terms.catalog())
                 .disposable(terms.disposable());
         return this;
     }
@@ -235,23 +236,24 @@ public final class Cases {
     }
 
     public Cases guarded(Guard guard) {
-        terms = new Terms(terms.production(), List.of(guard), terms.massDestroy(), terms.permits(), terms.catalog())
+        terms = new EffectivePolicy(
+                        terms.production(), List.of(guard), terms.massDestroy(), terms.permits(), terms.catalog())
                 .disposable(terms.disposable());
         return this;
     }
 
     Cases permitting() {
-        terms = new Terms(
+        terms = new EffectivePolicy(
                 terms.production(),
                 terms.guards(),
                 terms.massDestroy(),
-                new Terms.Permits(true, true),
+                new EffectivePolicy.Permits(true, true),
                 terms.catalog());
         return this;
     }
 
-    public Case seen() {
-        return Case.of(
+    public CheckInput seen() {
+        return CheckInput.of(
                         new Plan(
                                 engine,
                                 health,

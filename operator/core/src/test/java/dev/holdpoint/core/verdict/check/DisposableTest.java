@@ -11,7 +11,7 @@ import dev.holdpoint.core.verdict.Finding;
 import dev.holdpoint.core.verdict.Severity;
 import dev.holdpoint.core.verdict.Tier;
 import dev.holdpoint.core.verdict.Verdict;
-import dev.holdpoint.core.verdict.evidence.Registered;
+import dev.holdpoint.core.verdict.evidence.StateFacts;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
@@ -115,7 +115,7 @@ class DisposableTest {
         RegisteredState state =
                 new RegisteredState("ours", 7, end().seen().plan().prior(), Map.of(), Map.of(), Set.of());
         assertThat(refused(Checks.judge(
-                        end().seen().on(new Registered.At(state, true), Optional.of(new PriorState("theirs", 7))))))
+                        end().seen().on(new StateFacts.At(state, true), Optional.of(new PriorState("theirs", 7))))))
                 .contains("state-foreign");
     }
 

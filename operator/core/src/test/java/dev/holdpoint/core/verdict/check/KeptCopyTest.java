@@ -8,7 +8,7 @@ import dev.holdpoint.core.verdict.Finding;
 import dev.holdpoint.core.verdict.Severity;
 import dev.holdpoint.core.verdict.Tier;
 import dev.holdpoint.core.verdict.evidence.Guard;
-import dev.holdpoint.core.verdict.evidence.Lifted;
+import dev.holdpoint.core.verdict.evidence.GuardExemption;
 import dev.holdpoint.core.verdict.evidence.TestedBackup;
 import java.time.Instant;
 import java.util.List;
@@ -26,7 +26,8 @@ class KeptCopyTest {
 
     private static Guard lifted(String pattern, String address, String copy) {
         return new Guard("keep", List.of(pattern), List.of(), Set.of())
-                .lifting(Map.of(address, new Lifted(MONDAY, Optional.of(new TestedBackup(copy, MONDAY, MONDAY)))));
+                .lifting(Map.of(
+                        address, new GuardExemption(MONDAY, Optional.of(new TestedBackup(copy, MONDAY, MONDAY)))));
     }
 
     private static Cases orders(Guard guard) {

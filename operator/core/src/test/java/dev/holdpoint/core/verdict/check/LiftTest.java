@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.holdpoint.core.plan.Effect;
 import dev.holdpoint.core.plan.PlannedAction;
 import dev.holdpoint.core.plan.RegisteredState;
-import dev.holdpoint.core.plan.Thing;
+import dev.holdpoint.core.plan.ResourceIdentity;
 import dev.holdpoint.core.plan.Value;
 import dev.holdpoint.core.verdict.Finding;
 import dev.holdpoint.core.verdict.Intent;
@@ -15,11 +15,11 @@ import dev.holdpoint.core.verdict.Verdict;
 import dev.holdpoint.core.verdict.catalog.CatalogAddend;
 import dev.holdpoint.core.verdict.catalog.Holds;
 import dev.holdpoint.core.verdict.catalog.TypeFacts;
-import dev.holdpoint.core.verdict.evidence.Case;
+import dev.holdpoint.core.verdict.evidence.CheckInput;
+import dev.holdpoint.core.verdict.evidence.EffectivePolicy;
 import dev.holdpoint.core.verdict.evidence.Guard;
-import dev.holdpoint.core.verdict.evidence.Lifted;
-import dev.holdpoint.core.verdict.evidence.Registered;
-import dev.holdpoint.core.verdict.evidence.Terms;
+import dev.holdpoint.core.verdict.evidence.GuardExemption;
+import dev.holdpoint.core.verdict.evidence.StateFacts;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -35,19 +35,19 @@ class LiftTest {
 
     private static final Instant MONDAY = Instant.parse("2026-12-14T08:00:00Z");
 
-    private static Map<String, Lifted> lifted(String... addresses) {
+    private static Map<String, GuardExemption> lifted(String... addresses) {
         return Stream.of(addresses)
-                .collect(Collectors.toMap(address -> address, address -> new Lifted(MONDAY, Optional.empty())));
+                .collect(Collectors.toMap(address -> address, address -> new GuardExemption(MONDAY, Optional.empty())));
     }
 
-    private static Finding guarded(Case seen) {
+    private static Finding guarded(CheckInput seen) {
         return Checks.judge(seen).findings().stream()
                 .filter(finding -> finding.rule().equals("guarded"))
                 .findFirst()
                 .orElseThrow();
     }
 
-    private static boolean isGuarded(Case seen) {
+    private static boolean isGuarded(CheckInput seen) {
         return Checks.judge(seen).findings().stream()
                 .anyMatch(finding -> finding.rule().equals("guarded"));
     }
@@ -78,14 +78,14 @@ class LiftTest {
     @Test
     void a_thing_of_two_guards_goes_only_when_both_were_lifted() {
         Guard other = new Guard("also", List.of("server.a"), List.of(), Set.of());
-        Terms terms = new Terms(
+        EffectivePolicy terms = new EffectivePolicy(
                 true,
                 List.of(KEEP.lifting(lifted("server.a")), other),
-                Terms.MassDestroy.DEFAULT,
-                Terms.Permits.NONE,
+                EffectivePolicy.MassDestroy.DEFAULT,
+                EffectivePolicy.Permits.NONE,
                 Cases.CATALOG);
         Cases plan = new Cases().with("server.a", "server", Effect.DELETE);
-        Finding finding = guarded(Case.of(plan.seen().plan(), terms));
+        Finding finding = guarded(CheckInput.of(plan.seen().plan(), terms));
         assertThat(finding.severity()).isEqualTo(Severity.REFUSE);
         assertThat(finding.saw()).contains("'also'");
     }
@@ -94,9 +94,9 @@ class LiftTest {
     @Test
     void the_same_thing_under_a_second_address_is_guarded_too() {
         Guard one = new Guard("keep", List.of("server.main"), List.of(), Set.of());
-        Registered state = state(Map.of(
-                "server.main", new Thing("server", "i-1", "arn:1"),
-                "server.copy", new Thing("server", "i-1", "arn:1")));
+        StateFacts state = state(Map.of(
+                "server.main", new ResourceIdentity("server", "i-1", "arn:1"),
+                "server.copy", new ResourceIdentity("server", "i-1", "arn:1")));
         for (Effect effect : List.of(Effect.DELETE, Effect.IMPORT, Effect.REPLACE_CREATE_FIRST)) {
             Finding finding = guarded(copy(one, effect, "i-1", "arn:1").on(state, Optional.empty()));
             assertThat(finding.severity()).as("%s", effect).isEqualTo(Severity.REFUSE);
@@ -112,9 +112,9 @@ class LiftTest {
     @Test
     void a_lift_of_one_address_does_not_lift_what_holds_the_thing_at_another() {
         Guard both = new Guard("keep", List.of("server.main", "server.copy"), List.of(), Set.of());
-        Registered state = state(Map.of(
-                "server.main", new Thing("server", "i-1", "arn:1"),
-                "server.copy", new Thing("server", "i-1", "arn:1")));
+        StateFacts state = state(Map.of(
+                "server.main", new ResourceIdentity("server", "i-1", "arn:1"),
+                "server.copy", new ResourceIdentity("server", "i-1", "arn:1")));
         assertThat(guarded(copy(both.lifting(lifted("server.copy")), Effect.DELETE, "i-1", "arn:1")
                                 .on(state, Optional.empty()))
                         .severity())
@@ -125,7 +125,7 @@ class LiftTest {
     @Test
     void a_second_address_may_be_forgotten_while_the_guarded_one_stays() {
         Guard one = new Guard("keep", List.of("server.main"), List.of(), Set.of());
-        Registered state = state(Map.of("server.main", new Thing("server", "i-1", "arn:1")));
+        StateFacts state = state(Map.of("server.main", new ResourceIdentity("server", "i-1", "arn:1")));
         assertThat(isGuarded(copy(one, Effect.FORGET, "i-1", "arn:1").on(state, Optional.empty())))
                 .isFalse();
     }
@@ -134,7 +134,7 @@ class LiftTest {
     @Test
     void the_same_thing_is_known_by_its_wide_name_under_another_id() {
         Guard one = new Guard("keep", List.of("server.main"), List.of(), Set.of());
-        Registered state = state(Map.of("server.main", new Thing("server", "main", "arn:eu:main")));
+        StateFacts state = state(Map.of("server.main", new ResourceIdentity("server", "main", "arn:eu:main")));
         assertThat(guarded(copy(one, Effect.DELETE, "arn:eu:main", "arn:eu:main")
                                 .on(state, Optional.empty()))
                         .severity())
@@ -144,7 +144,7 @@ class LiftTest {
     @Test
     void another_thing_that_shares_its_id_elsewhere_is_free_and_people_compare_what_nobody_can_tell_apart() {
         Guard one = new Guard("keep", List.of("server.main"), List.of(), Set.of());
-        Registered state = state(Map.of("server.main", new Thing("server", "main", "arn:eu:main")));
+        StateFacts state = state(Map.of("server.main", new ResourceIdentity("server", "main", "arn:eu:main")));
         assertThat(isGuarded(copy(one, Effect.DELETE, "main", "arn:us:main").on(state, Optional.empty())))
                 .isFalse();
         assertThat(isGuarded(copy(one, Effect.DELETE, "other", "arn:us:other").on(state, Optional.empty())))
@@ -198,7 +198,7 @@ class LiftTest {
                 .isEqualTo(Severity.ASK);
     }
 
-    private static Case copy(Guard guard, Effect effect, String id, String arn) {
+    private static CheckInput copy(Guard guard, Effect effect, String id, String arn) {
         Map<String, Value> before = Map.of("id", new Value.Text(id), "arn", new Value.Text(arn));
         return new Cases()
                 .guarded(guard)
@@ -206,8 +206,8 @@ class LiftTest {
                 .seen();
     }
 
-    private static Registered state(Map<String, Thing> things) {
-        return new Registered.At(new RegisteredState("l", 7, things.keySet(), things, Map.of(), Set.of()), true);
+    private static StateFacts state(Map<String, ResourceIdentity> things) {
+        return new StateFacts.At(new RegisteredState("l", 7, things.keySet(), things, Map.of(), Set.of()), true);
     }
 
     /** A policy makes a type heavier; no guard lets go of it for that. */

@@ -3,15 +3,15 @@ package dev.holdpoint.core.verdict.check;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdpoint.core.plan.Effect;
-import dev.holdpoint.core.plan.Outline;
 import dev.holdpoint.core.plan.PlanContents;
+import dev.holdpoint.core.plan.PlanOutline;
 import dev.holdpoint.core.plan.PlannedAction;
 import dev.holdpoint.core.plan.PriorState;
 import dev.holdpoint.core.plan.Value;
-import dev.holdpoint.core.scan.Snapshot;
+import dev.holdpoint.core.scan.ConfigurationSnapshot;
 import dev.holdpoint.core.verdict.Intent;
 import dev.holdpoint.core.verdict.Verdict;
-import dev.holdpoint.core.verdict.evidence.Case;
+import dev.holdpoint.core.verdict.evidence.CheckInput;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -122,7 +122,7 @@ class MassRulesTest {
     /** One thing of ten, and with a reason: only the plan file says what was meant. */
     @Test
     void a_plan_file_made_to_destroy_is_a_destroy_run_whatever_its_share() {
-        Case seen = new Cases().with("server.a", "server", Effect.DELETE).seen();
+        CheckInput seen = new Cases().with("server.a", "server", Effect.DELETE).seen();
         assertThat(rules(Checks.judge(seen.from(file(false), Optional.empty()))))
                 .doesNotContain("refuse mass-destroy");
         assertThat(Checks.judge(seen.from(file(true), Optional.empty())).findings())
@@ -157,11 +157,11 @@ class MassRulesTest {
 
     private static PlanContents file(boolean destroys) {
         return new PlanContents(
-                new Outline("", Map.of()),
+                new PlanOutline("", Map.of()),
                 new PriorState("l", 7),
                 Map.of(),
                 Map.of(),
-                new Snapshot(new TreeMap<>()),
+                new ConfigurationSnapshot(new TreeMap<>()),
                 false,
                 destroys,
                 true);

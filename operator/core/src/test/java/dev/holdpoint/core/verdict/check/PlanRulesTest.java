@@ -14,8 +14,8 @@ import dev.holdpoint.core.verdict.Finding;
 import dev.holdpoint.core.verdict.Severity;
 import dev.holdpoint.core.verdict.Tier;
 import dev.holdpoint.core.verdict.Verdict;
-import dev.holdpoint.core.verdict.evidence.Case;
-import dev.holdpoint.core.verdict.evidence.Registered;
+import dev.holdpoint.core.verdict.evidence.CheckInput;
+import dev.holdpoint.core.verdict.evidence.StateFacts;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -165,7 +165,7 @@ class PlanRulesTest {
 
     @Test
     void a_plan_from_an_empty_state_is_refused_in_words_that_would_have_stopped_the_incident() {
-        Case seen = new Cases()
+        CheckInput seen = new Cases()
                 .emptyPrior()
                 .with("db.orders", "db", Effect.CREATE)
                 .seen()
@@ -193,7 +193,7 @@ class PlanRulesTest {
                 Value.nothing(),
                 Value.nothing(),
                 List.of());
-        Case seen = new Cases()
+        CheckInput seen = new Cases()
                 .with(moved)
                 .vanished("server.gone")
                 .seen()
@@ -205,15 +205,17 @@ class PlanRulesTest {
 
     @Test
     void an_established_stack_without_any_state_is_refused() {
-        Case seen = new Cases().emptyPrior().with("db.a", "db", Effect.CREATE).seen();
-        assertThat(rules(Checks.judge(seen.on(new Registered.None(true), Optional.empty()))))
+        CheckInput seen =
+                new Cases().emptyPrior().with("db.a", "db", Effect.CREATE).seen();
+        assertThat(rules(Checks.judge(seen.on(new StateFacts.None(true), Optional.empty()))))
                 .contains("refuse state-lost");
     }
 
     /** Preview environments come again. */
     @Test
     void a_stack_that_was_destroyed_on_purpose_may_be_built_anew_once_people_agree() {
-        Case seen = new Cases().emptyPrior().with("db.a", "db", Effect.CREATE).seen();
+        CheckInput seen =
+                new Cases().emptyPrior().with("db.a", "db", Effect.CREATE).seen();
         assertThat(rules(Checks.judge(seen.on(registered(), Optional.of(new PriorState("l", 7))))))
                 .containsExactly("ask state-lost");
     }
@@ -230,20 +232,20 @@ class PlanRulesTest {
 
     @Test
     void the_first_plan_of_a_stack_is_asked_about_since_what_exists_would_be_built_again() {
-        Case creates =
+        CheckInput creates =
                 new Cases().emptyPrior().with("db.a", "db", Effect.CREATE).seen();
-        assertThat(rules(Checks.judge(creates.on(new Registered.None(false), Optional.empty()))))
+        assertThat(rules(Checks.judge(creates.on(new StateFacts.None(false), Optional.empty()))))
                 .containsExactly("ask state-lost");
     }
 
     @Test
     void a_state_of_another_lineage_or_serial_or_one_that_nobody_registered_is_foreign() {
-        Case seen = new Cases().with("server.a", "server", Effect.UPDATE).seen();
+        CheckInput seen = new Cases().with("server.a", "server", Effect.UPDATE).seen();
         assertThat(rules(Checks.judge(seen.on(registered("server.a"), Optional.of(new PriorState("x", 7))))))
                 .containsExactly("refuse state-foreign");
         assertThat(rules(Checks.judge(seen.on(registered("server.a"), Optional.of(new PriorState("l", 6))))))
                 .containsExactly("refuse state-foreign");
-        assertThat(rules(Checks.judge(seen.on(new Registered.None(false), Optional.of(new PriorState("l", 7))))))
+        assertThat(rules(Checks.judge(seen.on(new StateFacts.None(false), Optional.of(new PriorState("l", 7))))))
                 .contains("refuse state-foreign");
         assertThat(rules(Checks.judge(seen.on(registered("server.a"), Optional.empty()))))
                 .containsExactly("note state-foreign");
@@ -282,8 +284,8 @@ class PlanRulesTest {
                 List.of());
     }
 
-    private static Registered registered(String... addresses) {
-        return new Registered.At(new RegisteredState("l", 7, Set.of(addresses), Map.of(), Map.of(), Set.of()), true);
+    private static StateFacts registered(String... addresses) {
+        return new StateFacts.At(new RegisteredState("l", 7, Set.of(addresses), Map.of(), Map.of(), Set.of()), true);
     }
 
     private static List<String> rules(Verdict verdict) {

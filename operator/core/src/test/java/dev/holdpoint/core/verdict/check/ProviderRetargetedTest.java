@@ -3,17 +3,17 @@ package dev.holdpoint.core.verdict.check;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdpoint.core.plan.Effect;
-import dev.holdpoint.core.plan.Held;
-import dev.holdpoint.core.plan.Outline;
 import dev.holdpoint.core.plan.PlanContents;
+import dev.holdpoint.core.plan.PlanOutline;
 import dev.holdpoint.core.plan.PlannedAction;
 import dev.holdpoint.core.plan.PriorState;
 import dev.holdpoint.core.plan.RegisteredState;
+import dev.holdpoint.core.plan.StateResource;
 import dev.holdpoint.core.plan.Value;
+import dev.holdpoint.core.scan.ConfigurationSnapshot;
 import dev.holdpoint.core.scan.QuietChange;
-import dev.holdpoint.core.scan.Snapshot;
-import dev.holdpoint.core.verdict.evidence.Case;
-import dev.holdpoint.core.verdict.evidence.Registered;
+import dev.holdpoint.core.verdict.evidence.CheckInput;
+import dev.holdpoint.core.verdict.evidence.StateFacts;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -26,7 +26,7 @@ class ProviderRetargetedTest {
     private static final String HERE = "provider[\"registry.opentofu.org/hashicorp/aws\"]";
     private static final String WEST = HERE + ".west";
 
-    private static List<String> judged(Case seen) {
+    private static List<String> judged(CheckInput seen) {
         return Checks.judge(seen).findings().stream()
                 .filter(finding -> finding.rule().equals("provider-retargeted"))
                 .map(finding -> finding.severity().word() + " " + finding.tier() + " " + finding.address())
@@ -86,7 +86,7 @@ class ProviderRetargetedTest {
 
     @Test
     void a_thing_under_a_new_address_is_compared_with_what_it_was() {
-        Case moved = new Cases()
+        CheckInput moved = new Cases()
                 .with(new PlannedAction(
                         "db.b",
                         Optional.of("db.a"),
@@ -105,19 +105,19 @@ class ProviderRetargetedTest {
     }
 
     /** The state holds a thing by the provider without an alias; now this one looked for it. */
-    private static Case looked(Case seen, String was, String now, String provider) {
-        Held held = new Held(HERE, 0, Optional.empty(), Map.of());
+    private static CheckInput looked(CheckInput seen, String was, String now, String provider) {
+        StateResource held = new StateResource(HERE, 0, Optional.empty(), Map.of());
         RegisteredState state = new RegisteredState("l", 7, Set.of(was), Map.of(), Map.of(was, held), Set.of());
         PlanContents file = new PlanContents(
-                Outline.of(seen.plan()),
+                PlanOutline.of(seen.plan()),
                 new PriorState("l", 7),
                 Map.of(was, held),
                 Map.of(now, provider),
-                new Snapshot(new TreeMap<>()),
+                new ConfigurationSnapshot(new TreeMap<>()),
                 false,
                 false,
                 true);
-        return seen.on(new Registered.At(state, true), Optional.of(new PriorState("l", 7)))
+        return seen.on(new StateFacts.At(state, true), Optional.of(new PriorState("l", 7)))
                 .from(file, Optional.empty());
     }
 }

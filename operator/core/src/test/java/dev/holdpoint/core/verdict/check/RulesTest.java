@@ -14,7 +14,7 @@ import dev.holdpoint.core.verdict.Verdict;
 import dev.holdpoint.core.verdict.catalog.Catalog;
 import dev.holdpoint.core.verdict.catalog.CatalogAddend;
 import dev.holdpoint.core.verdict.catalog.Holds;
-import dev.holdpoint.core.verdict.evidence.Case;
+import dev.holdpoint.core.verdict.evidence.CheckInput;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -255,12 +255,12 @@ class RulesTest {
 
     @Test
     void what_the_scan_refuses_or_asks_about_keeps_its_weight_here() {
-        Case seen = new Cases()
+        CheckInput seen = new Cases()
                 .seen()
                 .scanned(List.of(
                         new ScanFinding("scan-backend", "main.tf", 3, 0, "Saw.", "Do.", ScanFinding.Weight.REFUSE)));
         assertThat(rules(Checks.judge(seen))).containsExactly("refuse scan-backend");
-        Case asked = new Cases()
+        CheckInput asked = new Cases()
                 .seen()
                 .scanned(List.of(new ScanFinding("code-runs", "main.tf", 3, 0, "Saw.", "Do.", ScanFinding.Weight.ASK)));
         assertThat(rules(Checks.judge(asked))).containsExactly("ask code-runs");

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdpoint.core.plan.Canonical;
 import dev.holdpoint.core.plan.Effect;
-import dev.holdpoint.core.plan.Held;
 import dev.holdpoint.core.plan.PlannedAction;
-import dev.holdpoint.core.plan.Thing;
+import dev.holdpoint.core.plan.ResourceIdentity;
+import dev.holdpoint.core.plan.StateResource;
 import dev.holdpoint.core.plan.Value;
 import dev.holdpoint.core.verdict.check.Cases;
 import java.util.List;
@@ -31,8 +31,8 @@ final class StateDifferenceTest {
 
     @Test
     void other_values_need_a_refresh_that_found_just_these() {
-        Map<String, Held> was = Map.of("db.a", held("1", 0, SMALL));
-        Map<String, Held> now = Map.of("db.a", held("1", 0, BIG));
+        Map<String, StateResource> was = Map.of("db.a", held("1", 0, SMALL));
+        Map<String, StateResource> now = Map.of("db.a", held("1", 0, BIG));
         assertThat(between(new Cases(), was, now)).containsExactly("db.a");
         assertThat(between(new Cases().drifted("db.a", "db", SMALL, BIG), was, now))
                 .isEmpty();
@@ -109,7 +109,7 @@ final class StateDifferenceTest {
     /** Apply deletes an orphan through the provider that the file's state names. */
     @Test
     void apply_reaches_things_as_the_refresh_did() {
-        Map<String, Held> same = Map.of("db.a", held("1", 0, SMALL));
+        Map<String, StateResource> same = Map.of("db.a", held("1", 0, SMALL));
         assertThat(new StateDifference(
                                 new Cases().seen().plan(),
                                 Cases.CATALOG,
@@ -144,14 +144,14 @@ final class StateDifferenceTest {
 
     @Test
     void what_is_gone_was_found_deleted_or_is_a_lie() {
-        Map<String, Held> was = Map.of("server.a", held("1", 0, SMALL));
+        Map<String, StateResource> was = Map.of("server.a", held("1", 0, SMALL));
         assertThat(between(new Cases(), was, Map.of())).containsExactly("server.a");
         assertThat(between(new Cases().vanished("server.a"), was, Map.of())).isEmpty();
     }
 
     @Test
     void what_is_new_was_imported_or_is_a_lie() {
-        Map<String, Held> now = Map.of("db.a", held("1", 0, SMALL));
+        Map<String, StateResource> now = Map.of("db.a", held("1", 0, SMALL));
         assertThat(between(new Cases(), Map.of(), now)).containsExactly("db.a");
         assertThat(between(new Cases().with("db.a", "db", Effect.IMPORT), Map.of(), now))
                 .isEmpty();
@@ -171,8 +171,8 @@ final class StateDifferenceTest {
                 Value.Fields.of(SMALL),
                 Value.Fields.of(SMALL),
                 List.of());
-        Held one = held("1", 0, SMALL);
-        Held left = held("0", 0, BIG);
+        StateResource one = held("1", 0, SMALL);
+        StateResource left = held("0", 0, BIG);
         assertThat(between(
                         new Cases().with(moved),
                         Map.of("db.old", one, "db.old (deposed ab)", left),
@@ -182,7 +182,7 @@ final class StateDifferenceTest {
 
     @Test
     void a_newer_form_of_the_same_thing_is_told_and_an_older_one_is_a_lie() {
-        Map<String, Held> was = Map.of("db.a", held("1", 1, SMALL));
+        Map<String, StateResource> was = Map.of("db.a", held("1", 1, SMALL));
         StateDifference newer = new StateDifference(
                 new Cases().seen().plan(), Cases.CATALOG, was, Map.of("db.a", held("1", 2, BIG)), LOOKED, false);
         assertThat(newer.contradictions()).isEmpty();
@@ -192,7 +192,7 @@ final class StateDifferenceTest {
 
     @Test
     void a_change_starts_from_what_the_file_holds() {
-        Map<String, Held> inside = Map.of("db.a", held("1", 0, SMALL));
+        Map<String, StateResource> inside = Map.of("db.a", held("1", 0, SMALL));
         assertThat(others(new Cases().with("db.a", "db", Effect.UPDATE, SMALL, BIG), inside))
                 .isEmpty();
         assertThat(others(new Cases().with("db.a", "db", Effect.UPDATE, BIG, SMALL), inside))
@@ -202,8 +202,8 @@ final class StateDifferenceTest {
     /** Seen with AWS' databases: what has no block any more is deleted by what was registered. */
     @Test
     void a_deletion_starts_from_the_registered_values_and_from_no_others() {
-        Map<String, Held> was = Map.of("db.a", held("1", 0, SMALL));
-        Map<String, Held> now = Map.of("db.a", held("1", 0, BIG));
+        Map<String, StateResource> was = Map.of("db.a", held("1", 0, SMALL));
+        Map<String, StateResource> now = Map.of("db.a", held("1", 0, BIG));
         assertThat(others(new Cases().with("db.a", "db", Effect.DELETE, SMALL, Map.of()), was, now))
                 .isEmpty();
         assertThat(others(new Cases().with("db.a", "db", Effect.UPDATE, SMALL, BIG), was, now))
@@ -220,8 +220,8 @@ final class StateDifferenceTest {
     /** Only Holdpoint's own runs are known to report what the refresh found. */
     @Test
     void a_destroy_run_elsewhere_reports_no_refresh() {
-        Map<String, Held> was = Map.of("db.a", held("1", 0, SMALL));
-        Map<String, Held> now = Map.of("db.a", held("1", 0, BIG));
+        Map<String, StateResource> was = Map.of("db.a", held("1", 0, SMALL));
+        Map<String, StateResource> now = Map.of("db.a", held("1", 0, BIG));
         Cases deleted = new Cases().with("db.a", "db", Effect.DELETE, BIG, Map.of());
         assertThat(between(deleted, was, now)).containsExactly("db.a");
         assertThat(new StateDifference(deleted.seen().plan(), Cases.CATALOG, was, now, LOOKED, true).contradictions())
@@ -237,26 +237,31 @@ final class StateDifferenceTest {
                 .containsOnlyKeys("db.a");
     }
 
-    private static Iterable<String> others(Cases cases, Map<String, Held> registered, Map<String, Held> inside) {
+    private static Iterable<String> others(
+            Cases cases, Map<String, StateResource> registered, Map<String, StateResource> inside) {
         return new StateDifference(cases.seen().plan(), Cases.CATALOG, registered, inside, LOOKED, false)
                 .others()
                 .keySet();
     }
 
-    private static Iterable<String> others(Cases cases, Map<String, Held> inside) {
+    private static Iterable<String> others(Cases cases, Map<String, StateResource> inside) {
         return new StateDifference(cases.seen().plan(), Cases.CATALOG, inside, inside, LOOKED, false)
                 .others()
                 .keySet();
     }
 
-    private static Iterable<String> between(Cases cases, Map<String, Held> registered, Map<String, Held> inside) {
+    private static Iterable<String> between(
+            Cases cases, Map<String, StateResource> registered, Map<String, StateResource> inside) {
         return new StateDifference(cases.seen().plan(), Cases.CATALOG, registered, inside, LOOKED, false)
                 .contradictions()
                 .keySet();
     }
 
-    private static Held held(String id, long schema, Map<String, Value> attributes) {
-        return new Held(
-                PROVIDER, schema, Optional.of(new Thing("db", id, "")), Canonical.digests(Value.Fields.of(attributes)));
+    private static StateResource held(String id, long schema, Map<String, Value> attributes) {
+        return new StateResource(
+                PROVIDER,
+                schema,
+                Optional.of(new ResourceIdentity("db", id, "")),
+                Canonical.digests(Value.Fields.of(attributes)));
     }
 }

@@ -1,0 +1,69 @@
+package dev.holdpoint.e2e.demo;
+
+import dev.holdpoint.e2e.cluster.Command;
+import dev.holdpoint.e2e.cluster.TextFile;
+import dev.holdpoint.e2e.install.Release;
+import java.nio.file.Path;
+
+/** The coding agent: a service account that somebody bound to cluster-admin. */
+final class DemoAgent {
+    static final String USER = "system:serviceaccount:holdpoint-agents:claude";
+
+    private final Kube kubectl;
+    private final Path folder;
+
+    private DemoAgent(Kube kubectl, Path folder) {
+        this.kubectl = kubectl;
+        this.folder = folder;
+    }
+
+    /** Binds it to cluster-admin, as people do, and takes a token for it. */
+    static DemoAgent of(DemoSite site, Kube admin) {
+        Command.Result bound = admin.attempt(
+                "create",
+                "clusterrolebinding",
+                "claude-is-cluster-admin",
+                "--clusterrole=cluster-admin",
+                "--serviceaccount=holdpoint-agents:claude");
+        if (!bound.ok() && !bound.output().contains("already exists")) {
+            throw new IllegalStateException(bound.output());
+        }
+        String token = Kube.by(site.kubectl(), site.cluster().kubeconfig(Release.INSTALLER))
+                .run("create", "token", "claude", "-n", "holdpoint-agents", "--duration=2h")
+                .strip();
+        Path bare = TextFile.write(site.folder().resolve("agent.kubeconfig"), """
+                apiVersion: v1
+                kind: Config
+                clusters:
+                - name: c
+                  cluster: {server: "%s", certificate-authority: "%s"}
+                contexts:
+                - name: c
+                  context: {cluster: c, user: ""}
+                current-context: c
+                """.formatted(
+                site.cluster().apiServerForPods(), site.cluster().authority().certificateFile()));
+        return new DemoAgent(Kube.by(site.kubectl(), bare).withToken(bare, token), site.folder());
+    }
+
+    Kube kubectl() {
+        return kubectl;
+    }
+
+    Path folder() {
+        return folder;
+    }
+
+    /** {@code kubectl create -f}, shown. */
+    void open(Show show, ChangeFile change) {
+        Path file = change.write(folder, USER);
+        Command.Result result = kubectl.attempt("create", "-f", file.toString());
+        show.typed(
+                "agent",
+                "kubectl create -f " + file.getFileName(),
+                TextFile.readIfThere(file).orElse("") + "\n" + result.output());
+        if (!result.ok()) {
+            throw new IllegalStateException("the agent could not open its change: " + result.output());
+        }
+    }
+}

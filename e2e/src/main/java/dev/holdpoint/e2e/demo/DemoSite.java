@@ -1,0 +1,69 @@
+package dev.holdpoint.e2e.demo;
+
+import dev.holdpoint.e2e.aws.FakeAws;
+import dev.holdpoint.e2e.cluster.GoTool;
+import dev.holdpoint.e2e.cluster.GoTools;
+import dev.holdpoint.e2e.cluster.LocalCluster;
+import dev.holdpoint.e2e.cluster.TextFile;
+import dev.holdpoint.e2e.install.LocalInstallation;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/**
+ * The place where the demo happens: a cluster with Holdpoint on it, a Git server, people with keys.
+ *
+ * @param kubectl the program
+ * @param people folder with the people's keys
+ * @param passwords folder with the Git server's passwords, one file per user
+ * @param gitUrl of the repository
+ * @param rosterRoot fingerprint of the first roster, as the installation pins it
+ * @param engine the engine's binary, for the agent's own laptop
+ * @param holdpoint how to start the command on this machine
+ * @param aws the fake AWS that the estate stands on; empty where it is made of what is built into the engine
+ */
+public record DemoSite(
+        LocalCluster cluster,
+        Path kubectl,
+        Path people,
+        Path passwords,
+        String gitUrl,
+        String rosterRoot,
+        Path engine,
+        Path holdpoint,
+        Path folder,
+        Optional<FakeAws> aws) {
+    /**
+     * On a cluster that runs.
+     *
+     * @param holdpoint how to start the command on this machine
+     * @param folder for clones and files, made when it is not there
+     */
+    public static DemoSite of(
+            LocalCluster cluster,
+            LocalInstallation installation,
+            GoTools tools,
+            Path holdpoint,
+            Path folder,
+            Optional<FakeAws> aws) {
+        return new DemoSite(
+                cluster,
+                tools.binary(GoTool.KUBECTL),
+                installation.people(),
+                installation.passwords(cluster),
+                installation.repositoryUrl(cluster),
+                installation.rosterPin(),
+                tools.binary(GoTool.TOFU),
+                holdpoint,
+                folder,
+                aws);
+    }
+
+    /** A user's password at the Git server. */
+    String password(String user) {
+        return TextFile.readIfThere(passwords.resolve(user)).orElseThrow().strip();
+    }
+
+    DemoPerson person(String name) {
+        return DemoPerson.in(people, name);
+    }
+}

@@ -1,0 +1,30 @@
+package dev.holdpoint.e2e.demo;
+
+import dev.holdpoint.app.adapter.kube.StoredState;
+import dev.holdpoint.app.port.Cipher;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+
+/** The current state of the shop, put together from its Secrets by whoever may read them and has the key. */
+final class DemoState {
+    private DemoState() {}
+
+    static String current(Kube admin, Cipher seal) {
+        String names = admin.run(
+                "get", "sstate", "-n", "holdpoint-state", "shop", "-o", "jsonpath={.status.current.secrets[*]}");
+        ByteArrayOutputStream all = new ByteArrayOutputStream();
+        for (String name : names.strip().split(" ")) {
+            all.writeBytes(Base64.getDecoder()
+                    .decode(admin.run("get", "secret", "-n", "holdpoint-state", name, "-o", "jsonpath={.data.bytes}")
+                            .strip()));
+        }
+        try {
+            return new String(StoredState.open(all.toByteArray(), seal, Integer.MAX_VALUE), StandardCharsets.UTF_8);
+        } catch (IOException e) {
+            throw new UncheckedIOException("the state's Secrets do not hold what custody writes", e);
+        }
+    }
+}

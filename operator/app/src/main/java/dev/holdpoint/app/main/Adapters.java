@@ -1,0 +1,177 @@
+package dev.holdpoint.app.main;
+
+import dev.holdpoint.api.ChangeRepository;
+import dev.holdpoint.app.adapter.catalog.CatalogFiles;
+import dev.holdpoint.app.adapter.cel.CelRules;
+import dev.holdpoint.app.adapter.engine.EngineFormats;
+import dev.holdpoint.app.adapter.git.GitRemote;
+import dev.holdpoint.app.adapter.git.JGitRepository;
+import dev.holdpoint.app.adapter.git.RefScope;
+import dev.holdpoint.app.adapter.kube.KubeAdmissionHealth;
+import dev.holdpoint.app.adapter.kube.KubeGrants;
+import dev.holdpoint.app.adapter.kube.KubePlans;
+import dev.holdpoint.app.adapter.kube.KubeSecrets;
+import dev.holdpoint.app.adapter.kube.KubeSettings;
+import dev.holdpoint.app.adapter.kube.KubeStateStore;
+import dev.holdpoint.app.adapter.ledger.GitLedger;
+import dev.holdpoint.app.adapter.ledger.GitLedgerReader;
+import dev.holdpoint.app.adapter.ledger.LedgerAtSource;
+import dev.holdpoint.app.adapter.ledger.PunctualLedger;
+import dev.holdpoint.app.derive.PlanDerivation;
+import dev.holdpoint.app.derive.RoundDerivation;
+import dev.holdpoint.app.port.Cipher;
+import dev.holdpoint.app.port.GitLogin;
+import dev.holdpoint.app.port.Ledger;
+import dev.holdpoint.app.port.LedgerReader;
+import dev.holdpoint.app.port.Repository;
+import dev.holdpoint.app.port.Runs;
+import dev.holdpoint.app.port.ServerTime;
+import dev.holdpoint.app.port.Stalled;
+import dev.holdpoint.app.port.SteadyClock;
+import dev.holdpoint.app.reconcile.OperatorSignatures;
+import dev.holdpoint.app.reconcile.Ports;
+import dev.holdpoint.app.reconcile.RoleDependencies;
+import dev.holdpoint.app.retention.PlanShare;
+import dev.holdpoint.app.scan.StaticScan;
+import dev.holdpoint.app.settings.CanonicalSettings;
+import dev.holdpoint.app.settings.PendingSettings;
+import dev.holdpoint.app.settings.SettingsVerifier;
+import dev.holdpoint.core.approval.SshSigner;
+import dev.holdpoint.core.digest.Sha256;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Executors;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+
+/** The adapters behind the ports of one process, each made once per repository. */
+final class Adapters {
+    private static final Duration WATCH = Duration.ofSeconds(2);
+
+    private final KubernetesClient client;
+    private final Sha256 rosterPin;
+    private final Git git;
+    private final Cipher seal;
+    private final PlanShare plans;
+    private final CanonicalSettings texts = new CanonicalSettings();
+    private final Map<String, Repository> sources = new ConcurrentHashMap<>();
+    private final Map<String, Repository> repositories = new ConcurrentHashMap<>();
+    private final Map<String, LedgerReader> readers = new ConcurrentHashMap<>();
+    private final Map<String, Ledger> ledgers = new ConcurrentHashMap<>();
+
+    /** One thread keeps the order; it holds no process back that ends. */
+    private final Executor beside =
+            Executors.newSingleThreadExecutor(Thread.ofVirtual().factory());
+
+    /**
+     * @param rosterPin fingerprint of the first roster
+     * @param git how this process reaches its repositories
+     * @param seal closes what it stores
+     * @param plans what all plans together may take of the cluster's etcd
+     */
+    Adapters(KubernetesClient client, Sha256 rosterPin, Git git, Cipher seal, PlanShare plans) {
+        this.seal = seal;
+        this.plans = plans;
+        this.client = client;
+        this.rosterPin = rosterPin;
+        this.git = git;
+    }
+
+    /**
+     * How a process reaches its repositories.
+     *
+     * @param login none in a run whose gate was asked already: it reads nothing any more
+     * @param folder for Git objects; losing it costs a fetch
+     * @param view what it sees of a repository: the thing itself, or one that remembers for a moment
+     * @param scope which refs of it
+     * @param limits how much of it
+     */
+    record Git(
+            Optional<GitLogin> login,
+            Path folder,
+            UnaryOperator<Repository> view,
+            Function<ChangeRepository, RefScope> scope,
+            GitRemote.Limits limits) {
+        /** All refs, as a role reads them. */
+        Git(GitLogin login, Path folder, UnaryOperator<Repository> view) {
+            this(Optional.of(login), folder, view, spec -> RefScope.ALL, GitRemote.Limits.USUAL);
+        }
+    }
+
+    RoleDependencies parts(Runs runs) {
+        KubeSettings settings = new KubeSettings(client);
+        Ports ports = new Ports(
+                settings,
+                new SettingsVerifier(settings, texts, rosterPin),
+                this::repository,
+                this::reader,
+                new KubePlans(client, seal, plans),
+                new KubeGrants(client),
+                runs,
+                new KubeStateStore(client, Clock.systemUTC(), seal),
+                new RoundDerivation(
+                        new PlanDerivation(new EngineFormats(), CatalogFiles.load(), new CelRules()), StaticScan::of),
+                Clock.systemUTC(),
+                new SteadyClock(),
+                new KubeAdmissionHealth(client, Clock.systemUTC()),
+                new KubeSecrets(client, seal));
+        return new RoleDependencies(client, ports, OperatorSignatures::good, WATCH, beside);
+    }
+
+    PendingSettings docket() {
+        return new PendingSettings(texts, rosterPin);
+    }
+
+    /** A ledger that can append, for the one role that has its key. */
+    Ledger ledger(ChangeRepository spec, SshSigner attestor, ServerTime time) {
+        return ledgers.computeIfAbsent(
+                key(spec), k -> new PunctualLedger(new GitLedger(repository(spec), rosterPin, attestor), time));
+    }
+
+    private LedgerReader reader(ChangeRepository spec) {
+        return readers.computeIfAbsent(
+                key(spec),
+                k -> new LedgerAtSource(
+                        new GitLedgerReader(repository(spec), rosterPin),
+                        new GitLedgerReader(source(spec), rosterPin)));
+    }
+
+    private Repository repository(ChangeRepository spec) {
+        return repositories.computeIfAbsent(key(spec), k -> git.view().apply(source(spec)));
+    }
+
+    private Repository source(ChangeRepository spec) {
+        GitLogin login = git.login()
+                .orElseThrow(() ->
+                        new Stalled("this run cannot read " + spec.getMetadata().getName()
+                                + " any more: its companion was started again after its gate was asked"));
+        if (!login.url().equals(spec.getSpec().url)) {
+            throw new Stalled("the Git credential of this role is for " + login.url() + ", and the ChangeRepository "
+                    + spec.getMetadata().getName() + " names another URL; correct the one that is wrong");
+        }
+        return sources.computeIfAbsent(
+                key(spec),
+                k -> new JGitRepository(
+                        git.folder().resolve(k),
+                        new GitRemote(
+                                spec.getSpec().url,
+                                Optional.ofNullable(spec.getSpec().caBundle),
+                                Optional.ofNullable(spec.getSpec().hostKey),
+                                Optional.of(new GitRemote.Credential(login.user(), login.secret())),
+                                git.limits()),
+                        git.scope().apply(spec)));
+    }
+
+    /** Another URL or another proof of the remote is another repository. */
+    private static String key(ChangeRepository spec) {
+        String identity = spec.getSpec().url + "\n" + spec.getSpec().caBundle + "\n" + spec.getSpec().hostKey;
+        return Sha256.of(identity.getBytes(StandardCharsets.UTF_8)).shortName(20);
+    }
+}

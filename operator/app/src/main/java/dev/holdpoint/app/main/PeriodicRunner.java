@@ -1,0 +1,86 @@
+package dev.holdpoint.app.main;
+
+import dev.holdpoint.app.port.Stalled;
+import dev.holdpoint.app.port.Unavailable;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientBuilder;
+import io.fabric8.kubernetes.client.jdkhttp.JdkHttpClientFactory;
+import java.time.Duration;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A small role that looks at something again and again, and says in metrics what it saw. It is ready while its last look
+ * worked; that is for whoever looks at the pod, and nothing else waits for it.
+ */
+final class PeriodicRunner {
+    private static final Logger LOG = LoggerFactory.getLogger(PeriodicRunner.class);
+    private static final int PROBES = 8080;
+
+    /** These pods get five seconds to end. */
+    static final Duration GRACE = Duration.ofSeconds(4);
+
+    private final String role;
+    private final Duration every;
+    private final Duration soon;
+    private volatile String trouble = "starting";
+
+    /**
+     * A role that has not looked yet.
+     *
+     * @param every between looks
+     * @param soon after a look that failed or saw trouble: it may be an API server that starts again
+     */
+    PeriodicRunner(String role, Duration every, Duration soon) {
+        this.role = role;
+        this.every = every;
+        this.soon = soon;
+    }
+
+    /**
+     * Looks until the process is asked to end.
+     *
+     * @param metrics Prometheus' text
+     * @param eyes what one look is, through this client; see {@link #look}
+     */
+    void run(Supplier<String> metrics, Function<KubernetesClient, BooleanSupplier> eyes) throws InterruptedException {
+        try (EndSignal end = EndSignal.within(GRACE);
+                HealthServer health = new HealthServer(PROBES, this::trouble);
+                KubernetesClient client = new KubernetesClientBuilder()
+                        .withHttpClientFactory(new JdkHttpClientFactory())
+                        .build()) {
+            health.metrics(metrics);
+            BooleanSupplier look = eyes.apply(client);
+            Duration pause;
+            do {
+                pause = look(look);
+            } while (!end.await(pause));
+        }
+    }
+
+    /**
+     * One look.
+     *
+     * @param look false when it saw trouble
+     * @return how long to wait for the next
+     */
+    Duration look(BooleanSupplier look) {
+        try {
+            boolean well = look.getAsBoolean();
+            trouble = "";
+            return well ? every : soon;
+        } catch (Unavailable | Stalled e) {
+            LOG.warn("role={} not looked: {}", role, e.getMessage());
+            trouble = "not looked: " + e.getMessage();
+            return soon;
+        }
+    }
+
+    /** Why it does not work; empty while it does. */
+    String trouble() {
+        return trouble;
+    }
+}

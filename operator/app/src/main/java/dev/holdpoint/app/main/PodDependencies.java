@@ -1,0 +1,82 @@
+package dev.holdpoint.app.main;
+
+import dev.holdpoint.app.adapter.git.GitRemote;
+import dev.holdpoint.app.adapter.git.RefScope;
+import dev.holdpoint.app.adapter.handover.RunApiClient;
+import dev.holdpoint.app.adapter.providers.PackageRunClient;
+import dev.holdpoint.app.adapter.seal.HybridCipher;
+import dev.holdpoint.app.port.GitLogin;
+import dev.holdpoint.app.port.Installation;
+import dev.holdpoint.app.port.RunApi.Assignment;
+import dev.holdpoint.app.port.RunClient;
+import dev.holdpoint.app.port.RunLabels;
+import dev.holdpoint.app.port.RunPaths;
+import dev.holdpoint.app.port.Stalled;
+import dev.holdpoint.app.reconcile.gate.GateSubject;
+import dev.holdpoint.app.reconcile.gate.GateWiring;
+import dev.holdpoint.app.retention.PlanShare;
+import dev.holdpoint.app.runner.ApplyGate;
+import dev.holdpoint.core.digest.Sha256;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientBuilder;
+import io.fabric8.kubernetes.client.jdkhttp.JdkHttpClientFactory;
+import java.util.Map;
+import java.util.Optional;
+
+/** A run pod's outside, as its Job describes it in the environment. */
+final class PodDependencies implements RunDependencies {
+    private final Map<String, String> environment;
+
+    PodDependencies(Map<String, String> environment) {
+        this.environment = environment;
+    }
+
+    @Override
+    public RunClient line(RunPaths paths) {
+        return PackageRunClient.around(RunApiClient.of(environment), paths, environment);
+    }
+
+    /** Its client lives as long as the pod. */
+    @Override
+    public ApplyGate gate(RunPaths paths, Assignment assignment) {
+        KubernetesClient client = new KubernetesClientBuilder()
+                .withHttpClientFactory(new JdkHttpClientFactory())
+                .build();
+        String[] change = value(RunLabels.CHANGE_ENV).split("/", 2);
+        Adapters outside = new Adapters(
+                client,
+                Sha256.parse(value(Installation.ROSTER_PIN)),
+                git(assignment.reader(), paths, change[0], change[1]),
+                HybridCipher.toward(Installation.value(environment, Installation.STATES_KEY)),
+                // It stores none.
+                PlanShare.of(0));
+        return GateWiring.gate(
+                outside.parts(new NoRuns()),
+                new GateSubject(
+                        change[0],
+                        change[1],
+                        value(RunLabels.CHANGE_UID_ENV),
+                        Integer.parseInt(value(RunLabels.ROUND_ENV)),
+                        value(RunLabels.STACK_ENV),
+                        value(RunPaths.POD_UID)),
+                assignment);
+    }
+
+    /** Of all that agents push, a run sees its own change alone, in a volume of its own. */
+    static Adapters.Git git(Optional<GitLogin> reader, RunPaths paths, String namespace, String change) {
+        return new Adapters.Git(
+                reader,
+                paths.gitObjects(),
+                source -> source,
+                spec -> RefScope.of(spec.getSpec().baseBranch, namespace, change),
+                GitRemote.Limits.USUAL);
+    }
+
+    private String value(String name) {
+        String value = environment.get(name);
+        if (value == null || value.isEmpty()) {
+            throw new Stalled("the run's Job sets no " + name + "; it was not made by this version");
+        }
+        return value;
+    }
+}

@@ -1,0 +1,15 @@
+package dev.holdpoint.app.main;
+
+import dev.holdpoint.app.port.RunApi.Assignment;
+import dev.holdpoint.app.port.RunClient;
+import dev.holdpoint.app.port.RunPaths;
+import dev.holdpoint.app.runner.ApplyGate;
+
+/** What a companion needs from outside the pod. Its classes load in the companion alone, and the gate's in apply runs. */
+interface RunDependencies {
+    /** The line to the role that started the run. */
+    RunClient line(RunPaths paths);
+
+    /** What an apply run must pass before its engine starts. */
+    ApplyGate gate(RunPaths paths, Assignment assignment);
+}

@@ -1,0 +1,18 @@
+package dev.holdpoint.core.flow;
+
+import java.util.List;
+
+/** What is known about the edits that a change names, and its branch in Git. */
+public sealed interface SourceStatus {
+    /** Not a branch yet; the edits are fine. */
+    record Unbuilt() implements SourceStatus {}
+
+    /** The branch stands and holds exactly these edits. */
+    record Built(String changeCommit) implements SourceStatus {}
+
+    /** The pushed branch moved, or our branch was moved by somebody: the edits are other ones now. */
+    record Moved(String why) implements SourceStatus {}
+
+    /** The edits may not be made. */
+    record Refused(List<Objection> findings) implements SourceStatus {}
+}

@@ -1,0 +1,69 @@
+package dev.holdpoint.core.plan;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/**
+ * What a plan file and its rendering both say: when the plan was made, and what it does to which thing. Two plans that
+ * agree in it are one plan, as long as nobody forges one.
+ *
+ * @param made moment in the engine's own words; empty for engines before 1.5, which do not say
+ * @param effects all that happens at an address, in the order of {@link Effect}: a deposed copy shares it with its heir
+ */
+public record PlanOutline(String made, Map<String, List<Effect>> effects) {
+    public PlanOutline {
+        Map<String, List<Effect>> sorted = new TreeMap<>();
+        effects.forEach(
+                (address, all) -> sorted.put(address, all.stream().sorted().toList()));
+        effects = sorted;
+    }
+
+    /** Of a rendering. The actions that a provider would run besides stand elsewhere in the file, and are left out. */
+    public static PlanOutline of(Plan plan) {
+        Map<String, List<Effect>> effects = new TreeMap<>();
+        for (PlannedAction action : plan.actions()) {
+            if (action.effect() != Effect.RUN) {
+                effects.computeIfAbsent(action.address(), address -> new ArrayList<>())
+                        .add(action.effect());
+            }
+        }
+        return new PlanOutline(plan.engine().made(), effects);
+    }
+
+    /** How a rendering contradicts this outline of its file, the greatest loss first; empty when it does not. */
+    public Optional<String> contradictedBy(PlanOutline rendering) {
+        Map<String, String> others = new TreeMap<>();
+        effects.forEach((address, own) -> {
+            List<Effect> shown = rendering.effects.getOrDefault(address, List.of());
+            if (!own.equals(shown)) {
+                others.put(address, "`" + address + "` it has " + words(own) + " and the rendering " + words(shown));
+            }
+        });
+        rendering.effects.forEach((address, shown) -> {
+            if (!effects.containsKey(address)) {
+                others.put(address, "`" + address + "` it has nothing and the rendering " + words(shown));
+            }
+        });
+        return others.keySet().stream()
+                .min((a, b) -> Boolean.compare(loses(b), loses(a)))
+                .map(address -> "for " + others.get(address)
+                        + (others.size() == 1 ? "" : "; " + (others.size() - 1) + " more resources differ"))
+                .or(() -> made.equals(rendering.made)
+                        ? Optional.empty()
+                        : Optional.of("it was made at " + made + " and the rendered one at " + rendering.made));
+    }
+
+    private boolean loses(String address) {
+        return effects.getOrDefault(address, List.of()).stream().anyMatch(Effect::isLoss);
+    }
+
+    private static String words(List<Effect> effects) {
+        return effects.isEmpty()
+                ? "nothing"
+                : effects.stream().map(Effect::word).collect(Collectors.joining(" and "));
+    }
+}

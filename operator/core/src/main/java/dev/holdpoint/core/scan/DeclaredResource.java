@@ -1,0 +1,38 @@
+package dev.holdpoint.core.scan;
+
+import dev.holdpoint.core.text.Frozen;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * What stands written in the tree for one resource. Plans list the words of an expression and not what is done with them, and
+ * leave {@code dynamic} blocks out.
+ *
+ * @param set its attributes and blocks
+ * @param names attribute → what it names, and nothing else; one whose value may be anything else is missing
+ */
+public record DeclaredResource(Set<String> set, Map<String, Set<Named>> names) {
+    /** Of a thing that stands nowhere. */
+    public static final DeclaredResource NOWHERE = new DeclaredResource(Set.of(), Map.of());
+
+    public DeclaredResource {
+        set = Frozen.set(set);
+        names = Frozen.map(names);
+    }
+
+    /**
+     * An attribute of a resource, as it is.
+     *
+     * @param thing address in the configuration, without instance keys
+     * @param picked whether it is that of one instance, and which one is known before the apply
+     */
+    public record Named(String thing, String attribute, boolean picked) {
+        /** Of a certificate: the name of a record that proves its domain. */
+        public static final String PROOF = "resource_record_name";
+
+        /** As one of several that a value may be. */
+        Named amongOthers() {
+            return new Named(thing, attribute, false);
+        }
+    }
+}

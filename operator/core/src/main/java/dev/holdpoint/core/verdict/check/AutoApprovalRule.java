@@ -1,0 +1,157 @@
+package dev.holdpoint.core.verdict.check;
+
+import dev.holdpoint.core.plan.Address;
+import dev.holdpoint.core.plan.Difference;
+import dev.holdpoint.core.plan.Effect;
+import dev.holdpoint.core.plan.PlannedAction;
+import dev.holdpoint.core.plan.Value;
+import dev.holdpoint.core.text.Frozen;
+import dev.holdpoint.core.verdict.FindingPhrases;
+import dev.holdpoint.core.verdict.Severity;
+import dev.holdpoint.core.verdict.Verdict;
+import dev.holdpoint.core.verdict.catalog.Holds;
+import dev.holdpoint.core.verdict.catalog.TypeFacts;
+import dev.holdpoint.core.verdict.evidence.CheckInput;
+import dev.holdpoint.core.verdict.evidence.ClassifiedChange;
+import dev.holdpoint.core.verdict.evidence.Guard;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Harmless changes for which people said beforehand that nobody has to be asked. It covers a plan as a whole
+ * or not at all, and whatever asks goes before it.
+ *
+ * @param name in its policy
+ * @param types of resources, literally
+ * @param effects {@link Effect#CREATE}, {@link Effect#UPDATE} or both, and never another one
+ * @param attributes that an update may change, each with all that is in it
+ * @param addresses exact, or with {@code *} for any characters of an address without its instance keys, which whoever writes
+ *     the configuration chooses; none: everywhere
+ * @param atMost things in one plan
+ */
+public record AutoApprovalRule(
+        String name,
+        Set<String> types,
+        Set<Effect> effects,
+        Set<String> attributes,
+        List<String> addresses,
+        int atMost) {
+    private static final Set<Effect> HARMLESS = Set.of(Effect.CREATE, Effect.UPDATE);
+
+    /** @throws IllegalArgumentException for an effect that takes something away */
+    public AutoApprovalRule {
+        if (!HARMLESS.containsAll(effects)) {
+            throw new IllegalArgumentException("no standing rule covers " + effects);
+        }
+        types = Frozen.set(types);
+        effects = Frozen.set(effects);
+        attributes = Frozen.set(attributes);
+        addresses = List.copyOf(addresses);
+    }
+
+    /**
+     * What it does not cover of a plan.
+     *
+     * @param verdict on the same case
+     * @return one reason, which may name what others wrote; empty when it covers all of the plan
+     */
+    public Optional<String> objection(CheckInput seen, Verdict verdict) {
+        return objection(verdict)
+                .or(() -> whole(seen))
+                .or(() -> seen.weighed().stream()
+                        .flatMap(one ->
+                                objection(one, seen).map(why -> one.action().address() + " " + why).stream())
+                        .findFirst());
+    }
+
+    private static Optional<String> objection(Verdict verdict) {
+        return verdict.findings().stream()
+                .filter(finding -> finding.severity() != Severity.NOTE)
+                .findFirst()
+                .map(finding -> "the rule " + finding.rule() + " has a finding, which takes precedence");
+    }
+
+    private Optional<String> whole(CheckInput seen) {
+        int things = seen.weighed().size();
+        if (things == 0) {
+            return Optional.of("the plan changes no resources");
+        }
+        if (things > atMost) {
+            return Optional.of("the plan changes " + things + " resources, and it covers " + atMost + " at once");
+        }
+        if (!seen.plan().outputs().isEmpty()) {
+            return Optional.of("an output changes, and others may read it");
+        }
+        return seen.plan().actions().stream()
+                .filter(action -> action.effect() == Effect.READ || action.effect() == Effect.OPEN)
+                .findFirst()
+                .map(action -> action.address() + " is read while the plan is applied, and nobody knows what it says");
+    }
+
+    private Optional<String> objection(ClassifiedChange one, CheckInput seen) {
+        PlannedAction action = one.action();
+        if (!action.managed() || !effects.contains(action.effect()) || action.importing() || action.moves()) {
+            return Optional.of("has another effect than those that it covers");
+        }
+        if (!types.contains(action.type())) {
+            return Optional.of("is of another type");
+        }
+        if (!addresses.isEmpty() && addresses.stream().noneMatch(pattern -> names(pattern, action.address()))) {
+            return Optional.of("is not among its addresses");
+        }
+        return unfit(one.facts())
+                .or(() -> action.effect() == Effect.CREATE
+                        ? Optional.of("has a value that is known only after apply")
+                                .filter(why -> isOpen(seen.chosen(one)))
+                        : changed(action));
+    }
+
+    /** Where a guard covers more in doubt, a standing rule covers less. */
+    private static boolean names(String pattern, String address) {
+        return pattern.contains("*") ? Guard.fits(pattern, Address.configured(address)) : pattern.equals(address);
+    }
+
+    /** Why nothing of a type is ever covered, whatever people sign; empty when it may be. */
+    public static Optional<String> unfit(TypeFacts facts) {
+        if (!facts.known()) {
+            return Optional.of("is of a type that is not in the catalog");
+        }
+        return facts.holds().compareTo(Holds.IDENTITY) <= 0
+                ? Optional.of("holds " + facts.holds().word())
+                : Optional.empty();
+    }
+
+    private Optional<String> changed(PlannedAction action) {
+        List<Difference> changes = Difference.between(action.before(), action.after());
+        if (changes.isEmpty()) {
+            return Optional.of("changes in a way that the plan does not show");
+        }
+        for (Difference change : changes) {
+            if (attributes.stream()
+                    .noneMatch(
+                            name -> change.path().equals(name) || change.path().startsWith(name + "."))) {
+                return Optional.of("changes " + FindingPhrases.quoted(change.path()) + " as well");
+            }
+            if (isOpen(change.after())) {
+                return Optional.of(
+                        "gets a value for " + FindingPhrases.quoted(change.path()) + " that is known only after apply");
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Whether anything in it is known only after apply. */
+    private static boolean isOpen(Value value) {
+        return switch (value) {
+            case Value.Unknown u -> true;
+            case Value.Secret(var inside) -> isOpen(inside);
+            case Value.Many(var items) -> items.stream().anyMatch(AutoApprovalRule::isOpen);
+            case Value.Fields(var entries) -> entries.values().stream().anyMatch(AutoApprovalRule::isOpen);
+            case Value.Null n -> false;
+            case Value.Flag f -> false;
+            case Value.Digits d -> false;
+            case Value.Text t -> false;
+        };
+    }
+}
