@@ -16,6 +16,21 @@
   <modules>
     <module>operator/api</module>
     <module>operator/core</module>
+    <module>operator/lib-ports</module>
+    <module>operator/lib-encryption</module>
+    <module>operator/lib-review</module>
+    <module>operator/lib-settings</module>
+    <module>operator/lib-git</module>
+    <module>operator/lib-forge</module>
+    <module>operator/lib-kubernetes</module>
+    <module>operator/lib-reconcile</module>
+    <module>operator/provider-cache</module>
+    <module>operator/admission</module>
+    <module>operator/retention</module>
+    <module>operator/controller</module>
+    <module>operator/attestor</module>
+    <module>operator/runner</module>
+    <module>operator/cli</module>
     <module>operator/app</module>
     <module>e2e</module>
   </modules>
@@ -46,6 +61,7 @@
     <errorprone.version>2.50.0</errorprone.version>
     <!-- Tests end before the optimizing JIT pays off: it took nearly half of their processor time. -->
     <test.compilers>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</test.compilers>
+    <test.forks>1</test.forks>
   </properties>
 
   <dependencyManagement>
@@ -130,32 +146,67 @@
         <type>pom</type>
         <scope>import</scope>
       </dependency>
+      <!-- The JDK's HTTP client replaces the excluded ones: the jar starts many times an hour. -->
       <dependency>
-        <groupId>dev.holdpoint</groupId>
-        <artifactId>holdpoint-api</artifactId>
-        <version>${project.version}</version>
+        <groupId>io.fabric8</groupId>
+        <artifactId>kubernetes-client</artifactId>
+        <version>${fabric8.version}</version>
+        <exclusions>
+          <exclusion>
+            <groupId>io.fabric8</groupId>
+            <artifactId>kubernetes-httpclient-vertx</artifactId>
+          </exclusion>
+        </exclusions>
       </dependency>
       <dependency>
-        <groupId>dev.holdpoint</groupId>
-        <artifactId>holdpoint-core</artifactId>
-        <version>${project.version}</version>
+        <groupId>io.javaoperatorsdk</groupId>
+        <artifactId>operator-framework</artifactId>
+        <version>${josdk.version}</version>
+        <exclusions>
+          <exclusion>
+            <groupId>io.fabric8</groupId>
+            <artifactId>kubernetes-httpclient-vertx</artifactId>
+          </exclusion>
+        </exclusions>
       </dependency>
       <dependency>
-        <groupId>dev.holdpoint</groupId>
-        <artifactId>holdpoint-core</artifactId>
-        <version>${project.version}</version>
-        <type>test-jar</type>
+        <groupId>software.amazon.awssdk</groupId>
+        <artifactId>kms</artifactId>
+        <version>${aws.version}</version>
+        <exclusions>
+          <exclusion>
+            <groupId>software.amazon.awssdk</groupId>
+            <artifactId>netty-nio-client</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>software.amazon.awssdk</groupId>
+            <artifactId>apache-client</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>software.amazon.awssdk</groupId>
+            <artifactId>apache5-client</artifactId>
+          </exclusion>
+        </exclusions>
       </dependency>
+      <!-- Exchanges a pod's service account token for AWS credentials. -->
       <dependency>
-        <groupId>dev.holdpoint</groupId>
-        <artifactId>holdpoint-app</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>dev.holdpoint</groupId>
-        <artifactId>holdpoint-app</artifactId>
-        <version>${project.version}</version>
-        <type>test-jar</type>
+        <groupId>software.amazon.awssdk</groupId>
+        <artifactId>sts</artifactId>
+        <version>${aws.version}</version>
+        <exclusions>
+          <exclusion>
+            <groupId>software.amazon.awssdk</groupId>
+            <artifactId>netty-nio-client</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>software.amazon.awssdk</groupId>
+            <artifactId>apache-client</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>software.amazon.awssdk</groupId>
+            <artifactId>apache5-client</artifactId>
+          </exclusion>
+        </exclusions>
       </dependency>
       <!-- Brings OASIS' schema of SARIF; a test validates what `check -o sarif` prints with it. -->
       <dependency>
@@ -335,6 +386,7 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>3.5.6</version>
           <configuration>
+            <forkCount>${test.forks}</forkCount>
             <failIfNoTests>false</failIfNoTests>
             <!-- One test by name runs with -am, and the modules before it have none of that name. -->
             <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
@@ -362,6 +414,21 @@
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-jar-plugin</artifactId>
           <version>3.5.0</version>
+          <executions>
+            <!-- Later modules use a module's test fixtures. Maven needs the jar even when tests are not compiled. -->
+            <execution>
+              <id>tests</id>
+              <goals>
+                <goal>test-jar</goal>
+              </goals>
+              <configuration>
+                <skip>false</skip>
+                <excludes>
+                  <exclude>dev/holdpoint/planted/**</exclude>
+                </excludes>
+              </configuration>
+            </execution>
+          </executions>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>

@@ -23,7 +23,7 @@ done
 # About 1 MiB of configuration like the one that tests compare with the engines' own parser.
 : >"$work/all.tf"
 while [ "$(wc -c <"$work/all.tf")" -lt 900000 ]; do
-  cat "$here"/operator/app/src/test/resources/scan/hcl/*.tf >>"$work/all.tf"
+  cat "$here"/operator/lib-review/src/test/resources/scan/hcl/*.tf >>"$work/all.tf"
 done
 
 echo "load average $(cut -d' ' -f1-3 /proc/loadavg), $(nproc) processors, $seconds s each"

@@ -2,7 +2,7 @@
 # Renders the reviews of three corpus plans in a forge's style, with headless Chromium. Needs node, npm and chromium.
 set -euo pipefail
 here="$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)"
-plans="$here/../../operator/app/src/test/resources/corpus"
+plans="$here/../../operator/lib-review/src/test/resources/corpus"
 work="$(mktemp -d)"
 trap 'rm -rf "$work"' EXIT
 cd "$work"

@@ -1,4 +1,4 @@
-# Generated from operator/app (package policy). Edit the rules there, then: mvn -pl operator/app -am test -Dtest=PolicyTextTest -Dholdpoint.write
+# Generated from operator/admission. Edit the rules there, then: mvn -pl operator/admission -am test -Dtest=PolicyTextTest -Dholdpoint.write
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy

@@ -1,4 +1,4 @@
-# Generated from operator/app (package policy). Edit the rules there, then: mvn -pl operator/app -am test -Dtest=PolicyTextTest -Dholdpoint.write
+# Generated from operator/admission. Edit the rules there, then: mvn -pl operator/admission -am test -Dtest=PolicyTextTest -Dholdpoint.write
 # ${installer}, ${agent}, ${image}, ${rosterPin}, ${joiner} and ${mutator} stand for what the installation chooses: ./holdpoint policies --values FILE renders them.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization

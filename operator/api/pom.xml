@@ -8,7 +8,7 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>holdpoint-api</artifactId>
-  <name>Holdpoint API: the words users write</name>
+  <description>The CRDs as Java classes.</description>
   <dependencies>
     <dependency>
       <groupId>io.fabric8</groupId>
@@ -24,4 +24,13 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
+  <build>
+    <resources>
+      <!-- The canary compares a cluster's CRDs with these, and the CLI validates settings files against them. -->
+      <resource>
+        <directory>../../crds</directory>
+        <targetPath>crds</targetPath>
+      </resource>
+    </resources>
+  </build>
 </project>

@@ -8,27 +8,6 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>holdpoint-core</artifactId>
-  <name>Holdpoint core: the rules</name>
+  <description>Pure decisions: scan, verdict, approvals, ledger, state machines.</description>
   <!-- No dependencies: core knows the JDK alone. -->
-  <build>
-    <plugins>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-jar-plugin</artifactId>
-        <executions>
-          <!-- The scenarios sign with the same device as the verifier's own tests. -->
-          <execution>
-            <id>tests</id>
-            <goals>
-              <goal>test-jar</goal>
-            </goals>
-            <!-- Made even when tests are not compiled: Maven wants it wherever e2e is built. -->
-            <configuration>
-              <skip>false</skip>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-    </plugins>
-  </build>
 </project>

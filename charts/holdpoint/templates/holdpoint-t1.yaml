@@ -1,6 +1,6 @@
 {{- if ne .Values.profile "static" }}
 {{- /* Generated from manifests/. Edit there, then: mvn -pl e2e -am test -Dtest=ChartTest -Dholdpoint.write */ -}}
-# Generated from operator/app (package policy). Edit the rules there, then: mvn -pl operator/app -am test -Dtest=PolicyTextTest -Dholdpoint.write
+# Generated from operator/admission. Edit the rules there, then: mvn -pl operator/admission -am test -Dtest=PolicyTextTest -Dholdpoint.write
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy

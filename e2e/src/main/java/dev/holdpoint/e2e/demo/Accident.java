@@ -1,12 +1,12 @@
 package dev.holdpoint.e2e.demo;
 
-import dev.holdpoint.app.adapter.seal.HybridCipher;
 import dev.holdpoint.e2e.aws.FakeAws;
 import dev.holdpoint.e2e.aws.LinkedMirror;
 import dev.holdpoint.e2e.cluster.Command;
 import dev.holdpoint.e2e.cluster.FileTree;
 import dev.holdpoint.e2e.cluster.TextFile;
 import dev.holdpoint.e2e.install.StatesKey;
+import dev.holdpoint.encryption.HybridCipher;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;

@@ -1,13 +1,13 @@
 package dev.holdpoint.e2e.forge;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.holdpoint.app.adapter.git.Trust;
 import dev.holdpoint.e2e.cluster.Authority;
 import dev.holdpoint.e2e.cluster.ClusterTrouble;
 import dev.holdpoint.e2e.cluster.Command;
 import dev.holdpoint.e2e.cluster.Daemons;
 import dev.holdpoint.e2e.cluster.TextFile;
 import dev.holdpoint.e2e.cluster.Wait;
+import dev.holdpoint.git.Trust;
 import java.net.http.HttpClient;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

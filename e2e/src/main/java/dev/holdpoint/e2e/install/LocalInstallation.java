@@ -1,8 +1,8 @@
 package dev.holdpoint.e2e.install;
 
-import dev.holdpoint.app.policy.PolicyValues;
-import dev.holdpoint.app.policy.Profile;
-import dev.holdpoint.app.policy.RuleText;
+import dev.holdpoint.admission.policy.PolicyValues;
+import dev.holdpoint.admission.policy.Profile;
+import dev.holdpoint.admission.policy.RuleText;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.e2e.aws.FakeAws;
 import dev.holdpoint.e2e.aws.FakeKms;

@@ -1,10 +1,10 @@
 package dev.holdpoint.e2e.install;
 
-import dev.holdpoint.app.policy.AdmissionPolicy;
-import dev.holdpoint.app.policy.Policies;
-import dev.holdpoint.app.policy.PolicyText;
-import dev.holdpoint.app.policy.PolicyValues;
-import dev.holdpoint.app.policy.Profile;
+import dev.holdpoint.admission.policy.AdmissionPolicy;
+import dev.holdpoint.admission.policy.Policies;
+import dev.holdpoint.admission.policy.PolicyText;
+import dev.holdpoint.admission.policy.PolicyValues;
+import dev.holdpoint.admission.policy.Profile;
 import dev.holdpoint.e2e.cluster.ClientIdentity;
 import dev.holdpoint.e2e.cluster.LocalCluster;
 import dev.holdpoint.e2e.cluster.Wait;

@@ -2,7 +2,7 @@ package dev.holdpoint.e2e.attacks;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdpoint.app.adapter.kube.SecretReaders;
+import dev.holdpoint.admission.canary.SecretReaders;
 import dev.holdpoint.e2e.cluster.ClusterExtension;
 import dev.holdpoint.e2e.cluster.TestCluster;
 import org.junit.jupiter.api.AfterAll;

@@ -2,9 +2,9 @@ package dev.holdpoint.e2e.attacks;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdpoint.app.policy.AdmissionPolicy;
-import dev.holdpoint.app.policy.Policies;
-import dev.holdpoint.app.policy.PolicyValues;
+import dev.holdpoint.admission.policy.AdmissionPolicy;
+import dev.holdpoint.admission.policy.Policies;
+import dev.holdpoint.admission.policy.PolicyValues;
 import dev.holdpoint.core.testing.Seeds;
 import dev.holdpoint.e2e.cluster.ClusterExtension;
 import dev.holdpoint.e2e.cluster.TestCluster;

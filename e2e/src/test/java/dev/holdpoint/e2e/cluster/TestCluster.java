@@ -1,8 +1,8 @@
 package dev.holdpoint.e2e.cluster;
 
-import dev.holdpoint.app.policy.PolicyText;
-import dev.holdpoint.app.policy.PolicyValues;
-import dev.holdpoint.app.policy.Profile;
+import dev.holdpoint.admission.policy.PolicyText;
+import dev.holdpoint.admission.policy.PolicyValues;
+import dev.holdpoint.admission.policy.Profile;
 import dev.holdpoint.e2e.install.Release;
 import io.fabric8.kubernetes.api.model.NamespaceBuilder;
 import io.fabric8.kubernetes.client.Config;

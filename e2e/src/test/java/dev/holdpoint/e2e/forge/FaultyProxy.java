@@ -3,7 +3,7 @@ package dev.holdpoint.e2e.forge;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
-import dev.holdpoint.app.adapter.git.Trust;
+import dev.holdpoint.git.Trust;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

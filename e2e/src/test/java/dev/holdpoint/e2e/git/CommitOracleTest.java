@@ -3,12 +3,12 @@ package dev.holdpoint.e2e.git;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.holdpoint.app.adapter.git.JGitRepository;
-import dev.holdpoint.app.port.CommitDraft;
-import dev.holdpoint.app.port.CommitDraft.FileWrite;
-import dev.holdpoint.app.port.RefMove;
 import dev.holdpoint.core.approval.SignedCommit;
 import dev.holdpoint.e2e.cluster.Command;
+import dev.holdpoint.git.JGitRepository;
+import dev.holdpoint.ports.CommitDraft;
+import dev.holdpoint.ports.CommitDraft.FileWrite;
+import dev.holdpoint.ports.RefMove;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,8 +1,8 @@
 package dev.holdpoint.e2e.git;
 
-import dev.holdpoint.app.intake.OperatorIdentity;
-import dev.holdpoint.app.port.CommitDraft;
-import dev.holdpoint.app.port.CommitDraft.FileWrite;
+import dev.holdpoint.ports.CommitDraft;
+import dev.holdpoint.ports.CommitDraft.FileWrite;
+import dev.holdpoint.reconcile.commits.OperatorIdentity;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;

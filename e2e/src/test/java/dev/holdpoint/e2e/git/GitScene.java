@@ -1,12 +1,12 @@
 package dev.holdpoint.e2e.git;
 
-import dev.holdpoint.app.adapter.git.GitRemote;
-import dev.holdpoint.app.adapter.git.JGitRepository;
-import dev.holdpoint.app.intake.OperatorIdentity;
-import dev.holdpoint.app.port.CommitDraft;
 import dev.holdpoint.core.approval.SshPrivateKey;
 import dev.holdpoint.e2e.cluster.Authority;
 import dev.holdpoint.e2e.cluster.Command;
+import dev.holdpoint.git.GitRemote;
+import dev.holdpoint.git.JGitRepository;
+import dev.holdpoint.ports.CommitDraft;
+import dev.holdpoint.reconcile.commits.OperatorIdentity;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;

@@ -2,12 +2,12 @@ package dev.holdpoint.e2e.git;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdpoint.app.adapter.git.GitRemote;
-import dev.holdpoint.app.adapter.git.JGitRepository;
-import dev.holdpoint.app.adapter.git.RefScope;
-import dev.holdpoint.app.port.Refs;
-import dev.holdpoint.app.port.Unavailable;
-import dev.holdpoint.app.port.UntrustedRef;
+import dev.holdpoint.git.GitRemote;
+import dev.holdpoint.git.JGitRepository;
+import dev.holdpoint.git.RefScope;
+import dev.holdpoint.ports.Refs;
+import dev.holdpoint.ports.Unavailable;
+import dev.holdpoint.ports.UntrustedRef;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,12 +3,12 @@ package dev.holdpoint.e2e.git;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.holdpoint.app.adapter.git.JGitRepository;
-import dev.holdpoint.app.port.CommitDraft.FileWrite;
-import dev.holdpoint.app.port.Stalled;
 import dev.holdpoint.core.change.EditFinding;
 import dev.holdpoint.core.change.Tree;
 import dev.holdpoint.core.change.TreeEntry;
+import dev.holdpoint.git.JGitRepository;
+import dev.holdpoint.ports.CommitDraft.FileWrite;
+import dev.holdpoint.ports.Stalled;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

@@ -2,12 +2,12 @@ package dev.holdpoint.e2e.git;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdpoint.app.adapter.git.JGitRepository;
-import dev.holdpoint.app.port.CommitDraft.FileWrite;
-import dev.holdpoint.app.port.PushResult;
-import dev.holdpoint.app.port.RefMove;
-import dev.holdpoint.app.port.Refs;
-import dev.holdpoint.app.port.UntrustedRef;
+import dev.holdpoint.git.JGitRepository;
+import dev.holdpoint.ports.CommitDraft.FileWrite;
+import dev.holdpoint.ports.PushResult;
+import dev.holdpoint.ports.RefMove;
+import dev.holdpoint.ports.Refs;
+import dev.holdpoint.ports.UntrustedRef;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

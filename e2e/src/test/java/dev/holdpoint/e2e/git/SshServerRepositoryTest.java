@@ -1,7 +1,7 @@
 package dev.holdpoint.e2e.git;
 
-import dev.holdpoint.app.adapter.git.JGitRepository;
-import dev.holdpoint.app.adapter.git.SshGit;
+import dev.holdpoint.git.JGitRepository;
+import dev.holdpoint.git.SshGit;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

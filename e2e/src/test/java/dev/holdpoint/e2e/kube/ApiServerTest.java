@@ -1,8 +1,8 @@
 package dev.holdpoint.e2e.kube;
 
-import dev.holdpoint.app.shop.ApiServerContract;
 import dev.holdpoint.e2e.cluster.ClusterExtension;
 import dev.holdpoint.e2e.cluster.TestCluster;
+import dev.holdpoint.testing.ApiServerContract;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.extension.ExtendWith;
 

@@ -2,8 +2,8 @@ package dev.holdpoint.e2e.kube;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdpoint.app.adapter.kube.DoctorChecks;
-import dev.holdpoint.app.adapter.kube.OwnAccess;
+import dev.holdpoint.cli.doctor.DoctorChecks;
+import dev.holdpoint.cli.doctor.OwnAccess;
 import dev.holdpoint.e2e.cluster.ClientIdentity;
 import dev.holdpoint.e2e.cluster.ClusterExtension;
 import dev.holdpoint.e2e.cluster.Command;

@@ -3,14 +3,14 @@ package dev.holdpoint.e2e.kube;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.holdpoint.app.adapter.kube.KubeGrants;
-import dev.holdpoint.app.port.Grants;
-import dev.holdpoint.app.port.Grants.Grant;
-import dev.holdpoint.app.port.Stalled;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.e2e.cluster.ClusterExtension;
 import dev.holdpoint.e2e.cluster.PaperPods;
 import dev.holdpoint.e2e.cluster.TestCluster;
+import dev.holdpoint.kubernetes.KubeGrants;
+import dev.holdpoint.ports.Grants;
+import dev.holdpoint.ports.Grants.Grant;
+import dev.holdpoint.ports.Stalled;
 import java.util.UUID;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;

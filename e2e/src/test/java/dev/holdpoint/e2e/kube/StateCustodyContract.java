@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.holdpoint.api.StackState;
 import dev.holdpoint.api.StateVersion;
-import dev.holdpoint.app.port.Stalled;
-import dev.holdpoint.app.port.StateStore;
-import dev.holdpoint.app.port.StateStore.Claim;
-import dev.holdpoint.app.port.StateStore.NewState;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.e2e.cluster.OnlyInFull;
+import dev.holdpoint.ports.Stalled;
+import dev.holdpoint.ports.StateStore;
+import dev.holdpoint.ports.StateStore.Claim;
+import dev.holdpoint.ports.StateStore.NewState;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.Random;

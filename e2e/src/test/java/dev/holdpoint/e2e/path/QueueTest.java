@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.holdpoint.api.ChangeStatus;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.StackStateStatus;
-import dev.holdpoint.app.port.RunKind;
 import dev.holdpoint.e2e.cluster.OnlyInFull;
+import dev.holdpoint.ports.RunKind;
 import org.junit.jupiter.api.Test;
 
 /** Two approved changes on one stack. */

@@ -3,10 +3,10 @@ package dev.holdpoint.e2e.path;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdpoint.api.StateVersion;
-import dev.holdpoint.app.port.RunEndpoint;
-import dev.holdpoint.app.port.RunKind;
-import dev.holdpoint.app.port.RunLabels;
-import dev.holdpoint.app.port.RunPaths;
+import dev.holdpoint.ports.RunEndpoint;
+import dev.holdpoint.ports.RunKind;
+import dev.holdpoint.ports.RunLabels;
+import dev.holdpoint.ports.RunPaths;
 import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.io.IOException;

@@ -3,9 +3,9 @@ package dev.holdpoint.e2e.path;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdpoint.api.Phase;
-import dev.holdpoint.app.port.RunKind;
-import dev.holdpoint.app.port.RunLabels;
 import dev.holdpoint.e2e.cluster.OnlyInFull;
+import dev.holdpoint.ports.RunKind;
+import dev.holdpoint.ports.RunLabels;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.util.ArrayList;
 import java.util.List;

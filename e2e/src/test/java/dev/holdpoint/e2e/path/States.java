@@ -3,7 +3,7 @@ package dev.holdpoint.e2e.path;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.holdpoint.app.adapter.kube.KubeStateStore;
+import dev.holdpoint.kubernetes.storage.KubeStateStore;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 

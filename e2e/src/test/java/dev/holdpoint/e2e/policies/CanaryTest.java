@@ -2,20 +2,20 @@ package dev.holdpoint.e2e.policies;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdpoint.admission.canary.Canary;
+import dev.holdpoint.admission.policy.AdmissionPolicy;
+import dev.holdpoint.admission.policy.Policies;
+import dev.holdpoint.admission.policy.Profile;
+import dev.holdpoint.admission.policy.RuleText;
+import dev.holdpoint.admission.policy.RuleTrouble;
 import dev.holdpoint.api.BreakGlass;
 import dev.holdpoint.api.BreakGlassSpec;
-import dev.holdpoint.app.adapter.kube.Canary;
-import dev.holdpoint.app.adapter.kube.KubeAdmissionHealth;
-import dev.holdpoint.app.policy.AdmissionPolicy;
-import dev.holdpoint.app.policy.Policies;
-import dev.holdpoint.app.policy.Profile;
-import dev.holdpoint.app.policy.RuleText;
-import dev.holdpoint.app.policy.RuleTrouble;
-import dev.holdpoint.app.port.AdmissionHealth;
 import dev.holdpoint.e2e.cluster.ClusterExtension;
 import dev.holdpoint.e2e.cluster.PaperPods;
 import dev.holdpoint.e2e.cluster.TestCluster;
 import dev.holdpoint.e2e.cluster.Wait;
+import dev.holdpoint.kubernetes.KubeAdmissionHealth;
+import dev.holdpoint.ports.AdmissionHealth;
 import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;

@@ -1,11 +1,11 @@
 package dev.holdpoint.e2e.policies;
 
-import dev.holdpoint.app.adapter.kube.KubeGrants;
-import dev.holdpoint.app.port.Grants;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.e2e.cluster.ClusterExtension;
 import dev.holdpoint.e2e.cluster.RunJobs;
 import dev.holdpoint.e2e.cluster.TestCluster;
+import dev.holdpoint.kubernetes.KubeGrants;
+import dev.holdpoint.ports.Grants;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.api.model.batch.v1.JobBuilder;
 import io.fabric8.kubernetes.api.model.rbac.Role;

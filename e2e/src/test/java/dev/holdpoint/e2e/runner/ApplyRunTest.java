@@ -2,18 +2,18 @@ package dev.holdpoint.e2e.runner;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdpoint.app.adapter.engine.PlanFile;
-import dev.holdpoint.app.port.RunApi.Assignment;
-import dev.holdpoint.app.port.RunApi.Delivery;
-import dev.holdpoint.app.port.RunKind;
-import dev.holdpoint.app.port.StateHead;
-import dev.holdpoint.app.runner.ApplyGate;
-import dev.holdpoint.app.runner.EngineRun;
-import dev.holdpoint.app.shop.MemoryGate;
 import dev.holdpoint.core.apply.ApplyOutcome;
 import dev.holdpoint.core.apply.ApplyOutcome.Applied;
 import dev.holdpoint.core.apply.ApplyOutcome.NothingDone;
 import dev.holdpoint.core.apply.ApplyOutcome.PartlyDone;
+import dev.holdpoint.ports.RunApi.Assignment;
+import dev.holdpoint.ports.RunApi.Delivery;
+import dev.holdpoint.ports.RunKind;
+import dev.holdpoint.ports.StateHead;
+import dev.holdpoint.review.engine.PlanFile;
+import dev.holdpoint.runner.ApplyGate;
+import dev.holdpoint.runner.EngineRun;
+import dev.holdpoint.testing.MemoryGate;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -2,10 +2,10 @@ package dev.holdpoint.e2e.runner;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdpoint.app.adapter.engine.PlanFile;
-import dev.holdpoint.app.port.StateHead;
-import dev.holdpoint.app.shop.MemoryGate;
 import dev.holdpoint.core.apply.ApplyOutcome;
+import dev.holdpoint.ports.StateHead;
+import dev.holdpoint.review.engine.PlanFile;
+import dev.holdpoint.testing.MemoryGate;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

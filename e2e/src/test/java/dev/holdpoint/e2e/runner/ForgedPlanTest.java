@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assumptions.assumeFalse;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.holdpoint.api.EngineName;
-import dev.holdpoint.app.adapter.engine.EngineFormats;
-import dev.holdpoint.app.adapter.engine.PlanFile;
-import dev.holdpoint.app.derive.Formats.PlanFileReading;
+import dev.holdpoint.review.derive.Formats.PlanFileReading;
+import dev.holdpoint.review.engine.EngineFormats;
+import dev.holdpoint.review.engine.PlanFile;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -2,12 +2,12 @@ package dev.holdpoint.e2e.runner;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdpoint.app.port.RunApi.Assignment;
-import dev.holdpoint.app.port.RunApi.Delivery;
-import dev.holdpoint.app.port.RunApi.Diagnostic;
-import dev.holdpoint.app.port.RunKind;
-import dev.holdpoint.app.runner.EngineRun;
-import dev.holdpoint.app.shop.MemoryGate;
+import dev.holdpoint.ports.RunApi.Assignment;
+import dev.holdpoint.ports.RunApi.Delivery;
+import dev.holdpoint.ports.RunApi.Diagnostic;
+import dev.holdpoint.ports.RunKind;
+import dev.holdpoint.runner.EngineRun;
+import dev.holdpoint.testing.MemoryGate;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -208,8 +208,8 @@ class HostilePlanRunTest {
 
         run(pod);
 
-        assertThat(dev.holdpoint.app.adapter.engine.PlanFile.open(pod.plan()))
-                .isInstanceOf(dev.holdpoint.app.adapter.engine.PlanFile.Opening.Opened.class);
+        assertThat(dev.holdpoint.review.engine.PlanFile.open(pod.plan()))
+                .isInstanceOf(dev.holdpoint.review.engine.PlanFile.Opening.Opened.class);
     }
 
     @ParameterizedTest

@@ -3,9 +3,9 @@ package dev.holdpoint.e2e.runner;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdpoint.app.cli.StateCli;
-import dev.holdpoint.app.reconcile.ShopWorld;
-import dev.holdpoint.app.shop.Shop;
+import dev.holdpoint.cli.StateCli;
+import dev.holdpoint.reconcile.ShopWorld;
+import dev.holdpoint.testing.Shop;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,10 +2,10 @@ package dev.holdpoint.e2e.runner;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdpoint.app.port.RunApi.Delivery;
-import dev.holdpoint.app.port.RunKind;
-import dev.holdpoint.app.runner.EngineRun;
-import dev.holdpoint.app.shop.MemoryGate;
+import dev.holdpoint.ports.RunApi.Delivery;
+import dev.holdpoint.ports.RunKind;
+import dev.holdpoint.runner.EngineRun;
+import dev.holdpoint.testing.MemoryGate;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,12 +1,12 @@
 package dev.holdpoint.e2e.runner;
 
 import dev.holdpoint.api.EngineName;
-import dev.holdpoint.app.port.RunApi.Assignment;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.e2e.cluster.Cache;
 import dev.holdpoint.e2e.cluster.Conda;
 import dev.holdpoint.e2e.cluster.Progress;
 import dev.holdpoint.e2e.image.EngineProgram;
+import dev.holdpoint.ports.RunApi.Assignment;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

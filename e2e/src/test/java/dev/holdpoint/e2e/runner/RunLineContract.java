@@ -2,10 +2,10 @@ package dev.holdpoint.e2e.runner;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdpoint.app.port.RunApi.Assignment;
-import dev.holdpoint.app.port.RunApi.Delivery;
-import dev.holdpoint.app.port.RunApi.Receipt;
-import dev.holdpoint.app.port.RunClient;
+import dev.holdpoint.ports.RunApi.Assignment;
+import dev.holdpoint.ports.RunApi.Delivery;
+import dev.holdpoint.ports.RunApi.Receipt;
+import dev.holdpoint.ports.RunClient;
 import java.io.IOException;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

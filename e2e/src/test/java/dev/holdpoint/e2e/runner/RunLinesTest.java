@@ -1,13 +1,13 @@
 package dev.holdpoint.e2e.runner;
 
-import dev.holdpoint.app.adapter.handover.RunApiClient;
-import dev.holdpoint.app.adapter.handover.RunApiServer;
-import dev.holdpoint.app.port.RunApi;
-import dev.holdpoint.app.port.RunClient;
-import dev.holdpoint.app.port.RunEndpoint;
-import dev.holdpoint.app.port.RunKind;
-import dev.holdpoint.app.shop.MemoryGate;
-import dev.holdpoint.app.shop.MemoryRunApi;
+import dev.holdpoint.ports.RunApi;
+import dev.holdpoint.ports.RunClient;
+import dev.holdpoint.ports.RunEndpoint;
+import dev.holdpoint.ports.RunKind;
+import dev.holdpoint.runner.transport.RunApiClient;
+import dev.holdpoint.runner.transport.RunApiServer;
+import dev.holdpoint.testing.MemoryGate;
+import dev.holdpoint.testing.MemoryRunApi;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package dev.holdpoint.e2e.runner;
 
-import dev.holdpoint.app.shop.Processes;
+import dev.holdpoint.testing.Processes;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 

@@ -2,13 +2,13 @@ package dev.holdpoint.e2e.runner;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdpoint.app.port.RunApi.Assignment;
-import dev.holdpoint.app.port.RunApi.Delivery;
-import dev.holdpoint.app.port.RunKind;
-import dev.holdpoint.app.port.RunPaths;
-import dev.holdpoint.app.port.StateHead;
-import dev.holdpoint.app.shop.MemoryGate;
 import dev.holdpoint.core.apply.ApplyOutcome.Applied;
+import dev.holdpoint.ports.RunApi.Assignment;
+import dev.holdpoint.ports.RunApi.Delivery;
+import dev.holdpoint.ports.RunKind;
+import dev.holdpoint.ports.RunPaths;
+import dev.holdpoint.ports.StateHead;
+import dev.holdpoint.testing.MemoryGate;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

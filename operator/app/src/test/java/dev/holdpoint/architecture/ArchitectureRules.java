@@ -12,20 +12,59 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.syntax.elements.GivenClassesConjunction;
 import io.fabric8.kubernetes.client.CustomResource;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** The rules of the architecture, over any root package, so that they can also be run over planted violations. */
 final class ArchitectureRules {
     /** Left to right as data flows; imports point left. */
     private static final List<String> STAGES = List.of(
-            "text", "digest", "intake", "change", "scan", "plan", "verdict", "approval", "apply", "record", "flow");
+            "text", "digest", "intake", "change", "scan", "plan", "verdict", "approval", "apply", "ledger", "flow");
 
-    /** The same inside the verdict, whose own words stand in no part of it. */
-    private static final List<String> VERDICT = List.of("", "catalog", "difference", "evidence", "check");
+    /** The same inside the verdict; the empty name is the package {@code verdict} itself. */
+    private static final List<String> VERDICT = List.of(
+            "",
+            "catalog",
+            "attributes",
+            "kubernetes",
+            "input",
+            "network",
+            "iam",
+            "dataloss",
+            "secrets",
+            "planfile",
+            "check");
+
+    /** Code that decides; it reaches the outside through {@code ports} alone. */
+    private static final String[] DECIDING = {
+        "ports..",
+        "review.derive..",
+        "review.text..",
+        "review.scan..",
+        "settings..",
+        "reconcile..",
+        "controller..",
+        "attestor..",
+        "runner",
+        "runner.gate..",
+        "admission.policy.."
+    };
+
+    private static final String[] ADAPTERS = {
+        "git..",
+        "forge..",
+        "kubernetes..",
+        "encryption..",
+        "providercache..",
+        "review.engine..",
+        "review.catalog..",
+        "review.cel..",
+        "runner.transport..",
+        "admission.canary.."
+    };
 
     private final String root;
 
@@ -43,24 +82,31 @@ final class ArchitectureRules {
         rules.put("api is data", apiIsData());
         rules.put("only wiring and commands name an adapter", adaptersAreNamedByWiring());
         rules.put("adapters do not know each other's callers", adaptersPointInward());
-        rules.put("JGit has one home", home("org.eclipse.jgit..", "adapter.git..", "cli..", "main.."));
-        rules.put("SSH has one home", home("org.apache.sshd..", "adapter.git.."));
-        rules.put("picocli has one home", home("picocli..", "cli..", "main.."));
-        rules.put("CEL has one home", home("dev.cel..", "adapter.cel.."));
-        rules.put("Tink has one home", home("com.google.crypto.tink..", "adapter.seal.."));
-        rules.put("the AWS SDK has one home", home("software.amazon.awssdk..", "adapter.kms.."));
-        rules.put("the operator SDK has one home", home("io.javaoperatorsdk..", "reconcile..", "main.."));
+        rules.put("JGit has one home", home("org.eclipse.jgit..", "git..", "cli..", "app.."));
+        rules.put("SSH has one home", home("org.apache.sshd..", "git.."));
+        rules.put("picocli has one home", home("picocli..", "cli..", "app.."));
+        rules.put("CEL has one home", home("dev.cel..", "review.cel.."));
+        rules.put("Tink has one home", home("com.google.crypto.tink..", "encryption"));
+        rules.put("the AWS SDK has one home", home("software.amazon.awssdk..", "encryption.kms.."));
+        rules.put("the operator SDK has one home", home("io.javaoperatorsdk..", "reconcile..", "app.."));
         rules.put(
                 "Jackson has its homes",
                 home(
                         "com.fasterxml.jackson..",
-                        "adapter..",
+                        "forge..",
+                        "git..",
+                        "kubernetes..",
+                        "providercache..",
+                        "admission..",
+                        "retention..",
                         "cli..",
-                        "policy..",
-                        "port..",
-                        "review..",
-                        "scan..",
-                        "settings.."));
+                        "ports..",
+                        "review.engine..",
+                        "review.catalog..",
+                        "review.cel..",
+                        "review.text..",
+                        "review.scan..",
+                        "settings"));
         rules.put("the Kubernetes client has its homes", kubernetesClient());
         rules.put("no cycles", noCycles());
         rules.put("no cycles between packages of one part", noCyclesWithin());
@@ -132,9 +178,9 @@ final class ArchitectureRules {
                         root + ".core.scan..",
                         root + ".core.plan..",
                         root + ".core.verdict..",
-                        root + ".app.adapter.engine..",
-                        root + ".app.derive..",
-                        root + ".app.review..")
+                        root + ".review.engine..",
+                        root + ".review.derive..",
+                        root + ".review.text..")
                 .should()
                 .accessTargetWhere(DescribedPredicate.describe(
                         "tables that probe linearly; use Frozen",
@@ -178,21 +224,24 @@ final class ArchitectureRules {
     private ArchRule adaptersAreNamedByWiring() {
         return noClasses()
                 .that()
-                .resideInAPackage(root + ".app..")
-                .and()
-                .resideOutsideOfPackages(root + ".app.adapter..", root + ".app.main..", root + ".app.cli..")
+                .resideInAnyPackage(packages(DECIDING))
                 .should()
                 .dependOnClassesThat()
-                .resideInAPackage(root + ".app.adapter..");
+                .resideInAnyPackage(packages(ADAPTERS));
     }
 
     private ArchRule adaptersPointInward() {
         return noClasses()
                 .that()
-                .resideInAPackage(root + ".app.adapter..")
+                .resideInAnyPackage(packages(ADAPTERS))
                 .should()
                 .dependOnClassesThat()
-                .resideInAnyPackage(root + ".app.reconcile..", root + ".app.main..", root + ".app.cli..");
+                .resideInAnyPackage(
+                        packages("reconcile..", "controller..", "attestor..", "runner.gate..", "cli..", "app.."));
+    }
+
+    private String[] packages(String... names) {
+        return Stream.of(names).map(name -> root + "." + name).toArray(String[]::new);
     }
 
     private ArchRule home(String library, String... homes) {
@@ -201,36 +250,42 @@ final class ArchitectureRules {
 
     /** Our kinds extend CustomResource, so whoever reads a kind touches that one class. */
     private ArchRule kubernetesClient() {
-        return outside("adapter.kube..", "reconcile..", "settings..", "cli..", "main..")
+        return outside(
+                        "kubernetes..",
+                        "admission.canary..",
+                        "retention..",
+                        "reconcile..",
+                        "controller..",
+                        "attestor..",
+                        "runner.gate..",
+                        "settings",
+                        "cli..",
+                        "app..")
                 .should()
                 .dependOnClassesThat(
                         resideInAPackage("io.fabric8.kubernetes.client..").and(not(type(CustomResource.class))));
     }
 
     private GivenClassesConjunction outside(String... homes) {
-        List<String> packages = new ArrayList<>();
-        for (String home : homes) {
-            packages.add(root + ".app." + home);
-        }
         return noClasses()
                 .that()
-                .resideInAPackage(root + ".app..")
+                .resideOutsideOfPackages(packages("api..", "core.."))
                 .and()
-                .resideOutsideOfPackages(packages.toArray(String[]::new));
+                .resideOutsideOfPackages(packages(homes));
     }
 
     private ArchRule noCycles() {
-        return slices().matching(root + ".(*).(*)..").should().beFreeOfCycles();
+        return slices().matching(root + ".(*)..").should().beFreeOfCycles();
     }
 
-    /** Each package by itself, such as the roles within {@code reconcile}. */
+    /** Each package by itself, such as those within {@code reconcile}. */
     private ArchRule noCyclesWithin() {
         return slices().matching(root + ".(**)").should().beFreeOfCycles();
     }
 
-    /** What two of them need lies beside them. */
+    /** Each of them verifies the others' work, so shared code belongs in a library module. */
     private ArchRule rolesApart() {
-        return slices().matching(root + ".app.reconcile.(controller|attestor|gate)..")
+        return slices().matching(root + ".(controller|attestor|runner)..")
                 .should()
                 .notDependOnEachOther();
     }

@@ -1,10 +1,10 @@
 package dev.holdpoint.app.main;
 
-import dev.holdpoint.app.port.Repository;
-import dev.holdpoint.app.port.RunEndpoint;
-import dev.holdpoint.app.reconcile.RoleDependencies;
-import dev.holdpoint.app.reconcile.attestor.AttestorWiring;
+import dev.holdpoint.attestor.AttestorWiring;
 import dev.holdpoint.core.approval.SshSigner;
+import dev.holdpoint.ports.Repository;
+import dev.holdpoint.ports.RunEndpoint;
+import dev.holdpoint.reconcile.RoleDependencies;
 import java.util.Map;
 import picocli.CommandLine.Command;
 

@@ -1,8 +1,8 @@
 package dev.holdpoint.app.main;
 
-import dev.holdpoint.app.adapter.kube.Canary;
-import dev.holdpoint.app.policy.RuleTrouble;
-import dev.holdpoint.app.port.Installation;
+import dev.holdpoint.admission.canary.Canary;
+import dev.holdpoint.admission.policy.RuleTrouble;
+import dev.holdpoint.ports.Installation;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,6 +1,6 @@
 package dev.holdpoint.app.main;
 
-import dev.holdpoint.app.cli.Exit;
+import dev.holdpoint.cli.Exit;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;

@@ -1,16 +1,16 @@
 package dev.holdpoint.app.main;
 
-import dev.holdpoint.app.cli.CheckCommand;
-import dev.holdpoint.app.cli.OutputCommand;
-import dev.holdpoint.app.cli.PoliciesCommand;
-import dev.holdpoint.app.cli.ReviewCommand;
-import dev.holdpoint.app.cli.ScanCommand;
-import dev.holdpoint.app.cli.SettingsCommand;
-import dev.holdpoint.app.cli.StateCommand;
-import dev.holdpoint.app.cli.VerifyCommand;
-import dev.holdpoint.app.cli.VoteCommand;
-import dev.holdpoint.app.cli.VoteToolsCommand;
-import dev.holdpoint.app.cli.WhyCommand;
+import dev.holdpoint.cli.CheckCommand;
+import dev.holdpoint.cli.OutputCommand;
+import dev.holdpoint.cli.PoliciesCommand;
+import dev.holdpoint.cli.ReviewCommand;
+import dev.holdpoint.cli.ScanCommand;
+import dev.holdpoint.cli.SettingsCommand;
+import dev.holdpoint.cli.StateCommand;
+import dev.holdpoint.cli.VerifyCommand;
+import dev.holdpoint.cli.VoteCommand;
+import dev.holdpoint.cli.VoteToolsCommand;
+import dev.holdpoint.cli.WhyCommand;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,14 +1,14 @@
 package dev.holdpoint.app.main;
 
-import dev.holdpoint.app.adapter.kube.DoctorChecks;
-import dev.holdpoint.app.adapter.kube.OwnAccess;
-import dev.holdpoint.app.adapter.workstation.Login;
-import dev.holdpoint.app.cli.Exit;
-import dev.holdpoint.app.cli.Results;
-import dev.holdpoint.app.cli.Workstation;
-import dev.holdpoint.app.port.Stalled;
-import dev.holdpoint.app.port.Unavailable;
+import dev.holdpoint.cli.Exit;
+import dev.holdpoint.cli.Results;
+import dev.holdpoint.cli.Workstation;
+import dev.holdpoint.cli.doctor.DoctorChecks;
+import dev.holdpoint.cli.doctor.OwnAccess;
+import dev.holdpoint.cli.workstation.Login;
 import dev.holdpoint.core.approval.Roster;
+import dev.holdpoint.ports.Stalled;
+import dev.holdpoint.ports.Unavailable;
 import io.fabric8.kubernetes.api.model.NamedContext;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;

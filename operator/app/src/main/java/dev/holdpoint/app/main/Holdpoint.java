@@ -1,9 +1,9 @@
 package dev.holdpoint.app.main;
 
-import dev.holdpoint.app.cli.CheckCommand;
-import dev.holdpoint.app.cli.Exit;
-import dev.holdpoint.app.port.Stalled;
-import dev.holdpoint.app.port.Unavailable;
+import dev.holdpoint.cli.CheckCommand;
+import dev.holdpoint.cli.Exit;
+import dev.holdpoint.ports.Stalled;
+import dev.holdpoint.ports.Unavailable;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;

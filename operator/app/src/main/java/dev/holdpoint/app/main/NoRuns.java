@@ -1,8 +1,8 @@
 package dev.holdpoint.app.main;
 
-import dev.holdpoint.app.port.RunKind;
-import dev.holdpoint.app.port.RunRequest;
-import dev.holdpoint.app.port.Runs;
+import dev.holdpoint.ports.RunKind;
+import dev.holdpoint.ports.RunRequest;
+import dev.holdpoint.ports.Runs;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;

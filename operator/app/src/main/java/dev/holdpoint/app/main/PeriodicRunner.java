@@ -1,7 +1,7 @@
 package dev.holdpoint.app.main;
 
-import dev.holdpoint.app.port.Stalled;
-import dev.holdpoint.app.port.Unavailable;
+import dev.holdpoint.ports.Stalled;
+import dev.holdpoint.ports.Unavailable;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.fabric8.kubernetes.client.jdkhttp.JdkHttpClientFactory;

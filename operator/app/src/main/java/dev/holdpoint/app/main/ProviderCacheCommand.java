@@ -1,9 +1,9 @@
 package dev.holdpoint.app.main;
 
-import dev.holdpoint.app.adapter.providers.CacheServer;
-import dev.holdpoint.app.adapter.providers.DownloadingCache;
-import dev.holdpoint.app.adapter.providers.PackageServer;
-import dev.holdpoint.app.adapter.providers.PackageStore;
+import dev.holdpoint.providercache.CacheServer;
+import dev.holdpoint.providercache.DownloadingCache;
+import dev.holdpoint.providercache.PackageServer;
+import dev.holdpoint.providercache.PackageStore;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;

@@ -1,8 +1,8 @@
 package dev.holdpoint.app.main;
 
-import dev.holdpoint.app.port.GitLogin;
-import dev.holdpoint.app.port.RunApi;
-import dev.holdpoint.app.port.RunKind;
+import dev.holdpoint.ports.GitLogin;
+import dev.holdpoint.ports.RunApi;
+import dev.holdpoint.ports.RunKind;
 import java.util.Optional;
 
 /**

@@ -1,8 +1,8 @@
 package dev.holdpoint.app.main;
 
-import dev.holdpoint.app.adapter.kube.KubeRetention;
-import dev.holdpoint.app.port.Installation;
-import dev.holdpoint.app.retention.StorageUsage;
+import dev.holdpoint.kubernetes.storage.StorageUsage;
+import dev.holdpoint.ports.Installation;
+import dev.holdpoint.retention.KubeRetention;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;

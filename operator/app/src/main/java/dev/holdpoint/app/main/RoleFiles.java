@@ -1,14 +1,14 @@
 package dev.holdpoint.app.main;
 
-import dev.holdpoint.app.adapter.kms.AwsKms;
-import dev.holdpoint.app.adapter.seal.HybridCipher;
-import dev.holdpoint.app.port.Cipher;
-import dev.holdpoint.app.port.GitLogin;
-import dev.holdpoint.app.port.Installation;
-import dev.holdpoint.app.port.Stalled;
 import dev.holdpoint.core.approval.Parsed;
 import dev.holdpoint.core.approval.SshPrivateKey;
 import dev.holdpoint.core.approval.SshSigner;
+import dev.holdpoint.encryption.HybridCipher;
+import dev.holdpoint.encryption.kms.AwsKms;
+import dev.holdpoint.ports.Cipher;
+import dev.holdpoint.ports.GitLogin;
+import dev.holdpoint.ports.Installation;
+import dev.holdpoint.ports.Stalled;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

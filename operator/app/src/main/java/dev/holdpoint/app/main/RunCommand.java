@@ -1,10 +1,10 @@
 package dev.holdpoint.app.main;
 
-import dev.holdpoint.app.adapter.engine.TofuEngine;
-import dev.holdpoint.app.port.RunKind;
-import dev.holdpoint.app.port.RunPaths;
-import dev.holdpoint.app.runner.EngineRun;
-import dev.holdpoint.app.runner.Sidecar;
+import dev.holdpoint.ports.RunKind;
+import dev.holdpoint.ports.RunPaths;
+import dev.holdpoint.review.engine.TofuEngine;
+import dev.holdpoint.runner.EngineRun;
+import dev.holdpoint.runner.Sidecar;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,9 +1,9 @@
 package dev.holdpoint.app.main;
 
-import dev.holdpoint.app.port.RunApi.Assignment;
-import dev.holdpoint.app.port.RunClient;
-import dev.holdpoint.app.port.RunPaths;
-import dev.holdpoint.app.runner.ApplyGate;
+import dev.holdpoint.ports.RunApi.Assignment;
+import dev.holdpoint.ports.RunClient;
+import dev.holdpoint.ports.RunPaths;
+import dev.holdpoint.runner.ApplyGate;
 
 /** What a companion needs from outside the pod. Its classes load in the companion alone, and the gate's in apply runs. */
 interface RunDependencies {

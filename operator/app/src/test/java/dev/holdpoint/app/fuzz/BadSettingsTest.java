@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
-import dev.holdpoint.app.cli.CheckCommand;
-import dev.holdpoint.app.cli.Cli;
-import dev.holdpoint.app.cli.Exit;
+import dev.holdpoint.cli.CheckCommand;
+import dev.holdpoint.cli.Cli;
+import dev.holdpoint.cli.Exit;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -49,7 +49,8 @@ class BadSettingsTest {
             .replace("BACKUP", "copy: nightly, taken: '2026-12-02T00:00:00Z', restored: '2026-12-01T00:00:00Z'");
 
     private static final String PLAN = Path.of(
-                    System.getProperty("holdpoint.root"), "operator/app/src/test/resources/plans/one-update.json")
+                    System.getProperty("holdpoint.root"),
+                    "operator/lib-review/src/test/resources/plans/one-update.json")
             .toString();
 
     @TempDir

@@ -3,9 +3,11 @@ package dev.holdpoint.app.fuzz;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
-import dev.holdpoint.app.scan.StaticScan;
 import dev.holdpoint.core.change.Tree;
 import dev.holdpoint.core.change.TreeEntry;
+import dev.holdpoint.review.scan.StaticScan;
+import dev.holdpoint.testing.TimeLimit;
+import dev.holdpoint.testing.Tries;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Random;

@@ -2,8 +2,10 @@ package dev.holdpoint.app.fuzz;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdpoint.app.adapter.engine.EngineFormats;
-import dev.holdpoint.app.derive.Formats.PlanFileReading;
+import dev.holdpoint.review.derive.Formats.PlanFileReading;
+import dev.holdpoint.review.engine.EngineFormats;
+import dev.holdpoint.testing.TimeLimit;
+import dev.holdpoint.testing.Tries;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;

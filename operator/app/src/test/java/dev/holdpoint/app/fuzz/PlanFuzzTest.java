@@ -2,10 +2,12 @@ package dev.holdpoint.app.fuzz;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdpoint.app.cli.CheckCommand;
-import dev.holdpoint.app.cli.Cli;
-import dev.holdpoint.app.cli.Exit;
-import dev.holdpoint.app.review.Corpus;
+import dev.holdpoint.cli.CheckCommand;
+import dev.holdpoint.cli.Cli;
+import dev.holdpoint.cli.Exit;
+import dev.holdpoint.review.text.Corpus;
+import dev.holdpoint.testing.TimeLimit;
+import dev.holdpoint.testing.Tries;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;

@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.holdpoint.app.review.Corpus;
-import dev.holdpoint.app.review.ReviewModel;
 import dev.holdpoint.core.verdict.Finding;
 import dev.holdpoint.core.verdict.Severity;
+import dev.holdpoint.review.text.Corpus;
+import dev.holdpoint.review.text.ReviewModel;
+import dev.holdpoint.testing.TimeLimit;
+import dev.holdpoint.testing.Tries;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;

@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
-import dev.holdpoint.app.cli.CheckCommand;
-import dev.holdpoint.app.cli.Cli;
-import dev.holdpoint.app.cli.Exit;
-import dev.holdpoint.app.cli.SettingsVerifyCommand;
+import dev.holdpoint.cli.CheckCommand;
+import dev.holdpoint.cli.Cli;
+import dev.holdpoint.cli.Exit;
+import dev.holdpoint.cli.SettingsVerifyCommand;
+import dev.holdpoint.testing.TimeLimit;
+import dev.holdpoint.testing.Tries;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -66,7 +68,8 @@ class SettingsFuzzTest {
             Map.entry("--roster", demo("10-roster.yaml")));
 
     private static final String PLAN = Path.of(
-                    System.getProperty("holdpoint.root"), "operator/app/src/test/resources/plans/one-update.json")
+                    System.getProperty("holdpoint.root"),
+                    "operator/lib-review/src/test/resources/plans/one-update.json")
             .toString();
 
     /** One of the demo's documents, with keys whose other halves nobody has. */

@@ -2,9 +2,11 @@ package dev.holdpoint.app.fuzz;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdpoint.app.cli.Cli;
-import dev.holdpoint.app.cli.Exit;
-import dev.holdpoint.app.cli.ReviewCommand;
+import dev.holdpoint.cli.Cli;
+import dev.holdpoint.cli.Exit;
+import dev.holdpoint.cli.ReviewCommand;
+import dev.holdpoint.testing.TimeLimit;
+import dev.holdpoint.testing.Tries;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -31,7 +33,8 @@ class SwollenPlansTest {
 
     @BeforeAll
     static void read() throws IOException {
-        places = Swollen.below(Path.of(System.getProperty("holdpoint.root"), "operator/app/src/test/resources/plans"));
+        places = Swollen.below(
+                Path.of(System.getProperty("holdpoint.root"), "operator/lib-review/src/test/resources/plans"));
     }
 
     private void review(Swollen place, Swollen.Before before, int times) {

@@ -2,7 +2,7 @@ package dev.holdpoint.app.main;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdpoint.app.policy.RuleTrouble;
+import dev.holdpoint.admission.policy.RuleTrouble;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;

@@ -2,7 +2,7 @@ package dev.holdpoint.app.main;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdpoint.app.policy.RuleTrouble;
+import dev.holdpoint.admission.policy.RuleTrouble;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -2,8 +2,8 @@ package dev.holdpoint.app.main;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdpoint.app.port.RunKind;
-import dev.holdpoint.app.port.RunPaths;
+import dev.holdpoint.ports.RunKind;
+import dev.holdpoint.ports.RunPaths;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;

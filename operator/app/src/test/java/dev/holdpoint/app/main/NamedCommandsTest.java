@@ -2,6 +2,7 @@ package dev.holdpoint.app.main;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdpoint.testing.ProjectFolders;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -28,8 +29,7 @@ class NamedCommandsTest {
     /** The texts of the program: sources without their comments, and resources. */
     private static Stream<Path> files() throws IOException {
         List<Path> files = new ArrayList<>();
-        for (String module : List.of("api", "core", "app")) {
-            Path main = Path.of(System.getProperty("holdpoint.root"), "operator", module, "src", "main");
+        for (Path main : ProjectFolders.inEachModule("src/main")) {
             try (Stream<Path> below = Files.walk(main)) {
                 below.filter(Files::isRegularFile).forEach(files::add);
             }

@@ -1,6 +1,6 @@
 package dev.holdpoint.app.main;
 
-import dev.holdpoint.app.shop.Processes;
+import dev.holdpoint.testing.Processes;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;

@@ -2,8 +2,8 @@ package dev.holdpoint.app.main;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdpoint.app.port.Stalled;
-import dev.holdpoint.app.port.Unavailable;
+import dev.holdpoint.ports.Stalled;
+import dev.holdpoint.ports.Unavailable;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 

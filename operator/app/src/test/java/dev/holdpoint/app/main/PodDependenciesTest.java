@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdpoint.api.ChangeRepository;
 import dev.holdpoint.api.RepositorySpec;
-import dev.holdpoint.app.adapter.git.GitRemote;
-import dev.holdpoint.app.adapter.git.RefScope;
-import dev.holdpoint.app.port.GitLogin;
-import dev.holdpoint.app.port.RunPaths;
+import dev.holdpoint.git.GitRemote;
+import dev.holdpoint.git.RefScope;
+import dev.holdpoint.ports.GitLogin;
+import dev.holdpoint.ports.RunPaths;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

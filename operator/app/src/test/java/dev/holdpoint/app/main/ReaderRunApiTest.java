@@ -2,9 +2,9 @@ package dev.holdpoint.app.main;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdpoint.app.port.GitLogin;
-import dev.holdpoint.app.port.RunApi;
-import dev.holdpoint.app.port.RunKind;
+import dev.holdpoint.ports.GitLogin;
+import dev.holdpoint.ports.RunApi;
+import dev.holdpoint.ports.RunKind;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.params.ParameterizedTest;

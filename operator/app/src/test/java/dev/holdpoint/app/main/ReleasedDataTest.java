@@ -2,10 +2,10 @@ package dev.holdpoint.app.main;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdpoint.app.cli.Cli;
-import dev.holdpoint.app.cli.SettingsCommand;
-import dev.holdpoint.app.cli.VerifyCommand;
-import dev.holdpoint.app.shop.Processes;
+import dev.holdpoint.cli.Cli;
+import dev.holdpoint.cli.SettingsCommand;
+import dev.holdpoint.cli.VerifyCommand;
+import dev.holdpoint.testing.Processes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

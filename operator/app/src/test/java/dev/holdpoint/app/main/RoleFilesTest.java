@@ -3,11 +3,11 @@ package dev.holdpoint.app.main;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.holdpoint.app.adapter.seal.CipherKeys;
-import dev.holdpoint.app.port.Cipher;
-import dev.holdpoint.app.port.GitLogin;
-import dev.holdpoint.app.port.Stalled;
-import dev.holdpoint.app.shop.Processes;
+import dev.holdpoint.encryption.CipherKeys;
+import dev.holdpoint.ports.Cipher;
+import dev.holdpoint.ports.GitLogin;
+import dev.holdpoint.ports.Stalled;
+import dev.holdpoint.testing.Processes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

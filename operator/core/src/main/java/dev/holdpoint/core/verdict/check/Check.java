@@ -2,7 +2,7 @@ package dev.holdpoint.core.verdict.check;
 
 import dev.holdpoint.core.verdict.Finding;
 import dev.holdpoint.core.verdict.Rule;
-import dev.holdpoint.core.verdict.evidence.CheckInput;
+import dev.holdpoint.core.verdict.input.CheckInput;
 import java.util.List;
 
 /** One rule. A new rule is one class and one line in {@link Checks}. */

@@ -5,7 +5,7 @@ import dev.holdpoint.core.verdict.Rule;
 import dev.holdpoint.core.verdict.Severity;
 import dev.holdpoint.core.verdict.Tier;
 import dev.holdpoint.core.verdict.Verdict;
-import dev.holdpoint.core.verdict.evidence.CheckInput;
+import dev.holdpoint.core.verdict.input.CheckInput;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

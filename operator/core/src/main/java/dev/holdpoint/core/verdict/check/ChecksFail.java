@@ -5,7 +5,7 @@ import dev.holdpoint.core.verdict.Finding;
 import dev.holdpoint.core.verdict.FindingPhrases;
 import dev.holdpoint.core.verdict.Rule;
 import dev.holdpoint.core.verdict.Tier;
-import dev.holdpoint.core.verdict.evidence.CheckInput;
+import dev.holdpoint.core.verdict.input.CheckInput;
 import java.util.List;
 
 /** The engines warn of a failed {@code check} and go on; nobody reads the warnings of a run. */

@@ -5,7 +5,7 @@ import dev.holdpoint.core.verdict.CustomFinding;
 import dev.holdpoint.core.verdict.Finding;
 import dev.holdpoint.core.verdict.FindingDraft;
 import dev.holdpoint.core.verdict.Rule;
-import dev.holdpoint.core.verdict.evidence.CheckInput;
+import dev.holdpoint.core.verdict.input.CheckInput;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

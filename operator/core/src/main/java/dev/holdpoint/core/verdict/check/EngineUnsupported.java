@@ -6,7 +6,7 @@ import dev.holdpoint.core.verdict.FindingDraft;
 import dev.holdpoint.core.verdict.FindingPhrases;
 import dev.holdpoint.core.verdict.Rule;
 import dev.holdpoint.core.verdict.Tier;
-import dev.holdpoint.core.verdict.evidence.CheckInput;
+import dev.holdpoint.core.verdict.input.CheckInput;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;

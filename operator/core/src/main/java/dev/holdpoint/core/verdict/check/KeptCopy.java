@@ -1,9 +1,9 @@
 package dev.holdpoint.core.verdict.check;
 
-import dev.holdpoint.core.verdict.evidence.CheckInput;
-import dev.holdpoint.core.verdict.evidence.ClassifiedChange;
-import dev.holdpoint.core.verdict.evidence.ReferenceTarget;
-import dev.holdpoint.core.verdict.evidence.TestedBackup;
+import dev.holdpoint.core.verdict.input.CheckInput;
+import dev.holdpoint.core.verdict.input.ClassifiedChange;
+import dev.holdpoint.core.verdict.input.ReferenceTarget;
+import dev.holdpoint.core.verdict.input.TestedBackup;
 import java.util.Comparator;
 import java.util.Objects;
 import java.util.Optional;

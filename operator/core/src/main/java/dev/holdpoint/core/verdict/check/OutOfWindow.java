@@ -3,7 +3,7 @@ package dev.holdpoint.core.verdict.check;
 import dev.holdpoint.core.verdict.Finding;
 import dev.holdpoint.core.verdict.Rule;
 import dev.holdpoint.core.verdict.Tier;
-import dev.holdpoint.core.verdict.evidence.CheckInput;
+import dev.holdpoint.core.verdict.input.CheckInput;
 import java.util.List;
 
 /** Refuses plans outside a change window or during a freeze. */

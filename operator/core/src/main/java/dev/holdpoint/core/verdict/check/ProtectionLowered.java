@@ -6,11 +6,11 @@ import dev.holdpoint.core.verdict.Finding;
 import dev.holdpoint.core.verdict.FindingPhrases;
 import dev.holdpoint.core.verdict.Rule;
 import dev.holdpoint.core.verdict.Tier;
-import dev.holdpoint.core.verdict.evidence.CheckInput;
-import dev.holdpoint.core.verdict.evidence.ClassifiedChange;
-import dev.holdpoint.core.verdict.evidence.LoweredProtection;
-import dev.holdpoint.core.verdict.evidence.RemovedResources;
-import dev.holdpoint.core.verdict.evidence.WeakenedAttributes;
+import dev.holdpoint.core.verdict.dataloss.LoweredProtection;
+import dev.holdpoint.core.verdict.dataloss.RemovedResources;
+import dev.holdpoint.core.verdict.dataloss.WeakenedAttributes;
+import dev.holdpoint.core.verdict.input.CheckInput;
+import dev.holdpoint.core.verdict.input.ClassifiedChange;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -48,7 +48,7 @@ final class ProtectionLowered implements Check {
             }
             found.addAll(byName(seen, one));
         }
-        RemovedResources gone = seen.made().gone();
+        RemovedResources gone = RemovedResources.of(seen);
         seen.quiet().orElse(List.of()).forEach(change -> {
             if (change instanceof QuietChange.Loosened(var provider, var setting)) {
                 found.add(RULE.ask(Tier.HIGH)

@@ -4,8 +4,8 @@ import dev.holdpoint.core.plan.PriorState;
 import dev.holdpoint.core.verdict.Finding;
 import dev.holdpoint.core.verdict.Rule;
 import dev.holdpoint.core.verdict.Tier;
-import dev.holdpoint.core.verdict.evidence.CheckInput;
-import dev.holdpoint.core.verdict.evidence.StateFacts;
+import dev.holdpoint.core.verdict.input.CheckInput;
+import dev.holdpoint.core.verdict.input.StateFacts;
 import java.util.List;
 
 /** Refuses plans made on another state than the stack's registered one. */

@@ -5,10 +5,10 @@ import dev.holdpoint.core.scan.QuietChange;
 import dev.holdpoint.core.verdict.Finding;
 import dev.holdpoint.core.verdict.Rule;
 import dev.holdpoint.core.verdict.Tier;
-import dev.holdpoint.core.verdict.evidence.CheckInput;
-import dev.holdpoint.core.verdict.evidence.ClassifiedChange;
-import dev.holdpoint.core.verdict.evidence.LoweredProtection;
-import dev.holdpoint.core.verdict.evidence.RemovedResources;
+import dev.holdpoint.core.verdict.dataloss.LoweredProtection;
+import dev.holdpoint.core.verdict.dataloss.RemovedResources;
+import dev.holdpoint.core.verdict.input.CheckInput;
+import dev.holdpoint.core.verdict.input.ClassifiedChange;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -30,7 +30,7 @@ final class UnprotectAndDestroy implements Check {
     @Override
     public List<Finding> judge(CheckInput seen) {
         List<Finding> found = new ArrayList<>();
-        RemovedResources gone = seen.made().gone();
+        RemovedResources gone = RemovedResources.of(seen);
         for (ClassifiedChange one : seen.weighed()) {
             List<LoweredProtection> all = LoweredProtection.in(seen, one);
             for (LoweredProtection lowered : all) {

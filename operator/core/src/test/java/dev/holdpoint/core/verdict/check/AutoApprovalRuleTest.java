@@ -12,7 +12,7 @@ import dev.holdpoint.core.verdict.Finding;
 import dev.holdpoint.core.verdict.Severity;
 import dev.holdpoint.core.verdict.Tier;
 import dev.holdpoint.core.verdict.Verdict;
-import dev.holdpoint.core.verdict.evidence.CheckInput;
+import dev.holdpoint.core.verdict.input.CheckInput;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

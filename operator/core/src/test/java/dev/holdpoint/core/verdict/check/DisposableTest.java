@@ -11,7 +11,7 @@ import dev.holdpoint.core.verdict.Finding;
 import dev.holdpoint.core.verdict.Severity;
 import dev.holdpoint.core.verdict.Tier;
 import dev.holdpoint.core.verdict.Verdict;
-import dev.holdpoint.core.verdict.evidence.StateFacts;
+import dev.holdpoint.core.verdict.input.StateFacts;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;

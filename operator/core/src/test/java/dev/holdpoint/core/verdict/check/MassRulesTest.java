@@ -11,7 +11,7 @@ import dev.holdpoint.core.plan.Value;
 import dev.holdpoint.core.scan.ConfigurationSnapshot;
 import dev.holdpoint.core.verdict.Intent;
 import dev.holdpoint.core.verdict.Verdict;
-import dev.holdpoint.core.verdict.evidence.CheckInput;
+import dev.holdpoint.core.verdict.input.CheckInput;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -2,5 +2,5 @@ package dev.holdpoint.planted.core.verdict.catalog;
 
 /** Planted: what is known of types may not know how two of them differ. */
 public final class TypeThatDiffers {
-    public dev.holdpoint.planted.core.verdict.difference.DifferenceOfACase difference;
+    public dev.holdpoint.planted.core.verdict.attributes.DifferenceOfACase difference;
 }

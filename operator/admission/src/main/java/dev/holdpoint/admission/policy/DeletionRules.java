@@ -1,0 +1,231 @@
+package dev.holdpoint.admission.policy;
+
+import dev.holdpoint.admission.policy.AdmissionPolicy.Named;
+import dev.holdpoint.admission.policy.AdmissionPolicy.Resources;
+import dev.holdpoint.admission.policy.AdmissionPolicy.Validation;
+import java.util.List;
+
+/** D: what protects does not vanish by one hand. */
+final class DeletionRules {
+    /** All kinds but InfrastructureChange. */
+    static final List<String> PROTECTIVE = List.of(
+            "infrastructurestacks",
+            "changerepositories",
+            "changepolicies",
+            "approverrosters",
+            "deletionguards",
+            "stackstates",
+            "infrastructureplans",
+            "breakglasses");
+
+    private static final String EXCEPTION = "holdpoint.dev/confirmed-by";
+
+    /** Whoever confirmed a deletion said nothing about what was applied since, nor about what the object says since. */
+    private static final Named MARK = new Named(
+            "mark",
+            "request.resource.resource == 'stackstates' ? " + Cel.FENCE
+                    + " : string(oldObject.metadata.?generation.orValue(0)) + ':'");
+
+    private DeletionRules() {}
+
+    private static List<Resources> protective(String operation) {
+        return List.of(new Resources(Cel.GROUP, PROTECTIVE, List.of(operation)));
+    }
+
+    /** D1: one object, named. */
+    static AdmissionPolicy byName() {
+        return AdmissionPolicy.always(
+                "d1",
+                "deletecollection: everything of a kind in one request",
+                protective("DELETE"),
+                List.of(),
+                List.of(new Validation(
+                        "has(request.name) && request.name != ''",
+                        "holdpoint/D1: what protects is deleted one by one and by name; deletecollection is refused")));
+    }
+
+    /** D2: two people, and both of the group. */
+    static AdmissionPolicy twoPeople() {
+        return AdmissionPolicy.always(
+                "d2",
+                "one person, the garbage collector or an operator's bug deleting what protects",
+                protective("DELETE"),
+                List.of(
+                        MARK,
+                        new Named("confirmed", Cel.confirmation("oldObject")),
+                        new Named(
+                                "plan",
+                                "request.resource.resource == 'infrastructureplans' && " + Cel.account("retention"))),
+                List.of(new Validation(
+                        // Of what is going already, a second request deletes no more.
+                        "variables.plan || oldObject.metadata.?deletionTimestamp.hasValue() || (" + Cel.BREAK_GLASS
+                                + " && variables.confirmed != ''"
+                                + " && variables.confirmed.startsWith(variables.mark)"
+                                + " && variables.confirmed != variables.mark + request.userInfo.username)",
+                        "holdpoint/D2: deleting this takes two people of the group holdpoint-breakglass: one"
+                                + " annotates it with " + Cel.CONFIRMATION
+                                + "=<metadata.generation>:<their own user name>, for a StackState"
+                                + " <status.fence>:<their own user name>, another one deletes it; what was edited or"
+                                + " applied since is confirmed anew")));
+    }
+
+    /** D3: a confirmation speaks for its writer only. */
+    static AdmissionPolicy ownConfirmation() {
+        return AdmissionPolicy.always(
+                "d3",
+                "confirming a deletion in somebody else's name",
+                protective("UPDATE"),
+                List.of(
+                        MARK,
+                        new Named("before", Cel.confirmation("oldObject")),
+                        new Named("after", Cel.confirmation("object"))),
+                List.of(new Validation(
+                        "variables.after == variables.before || variables.after == ''"
+                                + " || (variables.after == variables.mark + request.userInfo.username && "
+                                + Cel.BREAK_GLASS
+                                + " && !oldObject.?status.?lock.hasValue())",
+                        "holdpoint/D3: " + Cel.CONFIRMATION
+                                + " names its own writer only, a person of the group holdpoint-breakglass; write"
+                                + " <metadata.generation>:<your own user name>, on a StackState"
+                                + " <status.fence>:<your own user name>, while no run holds its lock")));
+    }
+
+    /** B1: an exception is two people's: who confirms it says so in their own name, and did not make it. */
+    static AdmissionPolicy secondPerson() {
+        return AdmissionPolicy.always(
+                "b1",
+                "an exception that one person makes alone",
+                List.of(new Resources(Cel.GROUP, List.of("breakglasses"), List.of("CREATE", "UPDATE"))),
+                List.of(
+                        new Named("before", "oldObject == null ? '' : " + exception("oldObject")),
+                        new Named("after", exception("object"))),
+                List.of(new Validation(
+                        "variables.after == variables.before || (request.operation == 'UPDATE' && " + Cel.BREAK_GLASS
+                                + " && variables.after == request.userInfo.username"
+                                + " && object.spec.requester != request.userInfo.username)",
+                        "holdpoint/B1: " + EXCEPTION + " names its own writer, a second person of the group"
+                                + " holdpoint-breakglass: not who made the exception; ask another one")));
+    }
+
+    private static String exception(String object) {
+        return object + ".metadata.?annotations['" + EXCEPTION + "'].orValue('')";
+    }
+
+    /** D4: an object with a dead owner is collected in half a second. */
+    static AdmissionPolicy noOwners() {
+        return AdmissionPolicy.always(
+                "d4",
+                "an ownerReference that makes the garbage collector delete what protects",
+                protective("UPDATE"),
+                List.of(),
+                List.of(
+                        new Validation(
+                                Cel.none("ownerReferences"),
+                                "holdpoint/D4: what protects has no ownerReferences: the garbage collector follows them; leave them out")));
+    }
+
+    /** D6: nothing is born half deleted. */
+    static AdmissionPolicy cleanBirth() {
+        return AdmissionPolicy.always(
+                "d6",
+                "planting an owner or a confirmation at creation",
+                protective("CREATE"),
+                List.of(),
+                List.of(
+                        new Validation(
+                                Cel.none("ownerReferences"),
+                                "holdpoint/D6: what protects has no ownerReferences: the garbage collector follows them; leave them out"),
+                        new Validation(
+                                Cel.confirmation("object") + " == ''",
+                                "holdpoint/D6: " + Cel.CONFIRMATION
+                                        + " is written onto an existing object, by a person; create it without")));
+    }
+
+    /** D5: a finalizer of ours is the last word about an object. */
+    static AdmissionPolicy ownFinalizers() {
+        return AdmissionPolicy.always(
+                "d5",
+                "stripping a finalizer, so that an object vanishes before it was tidied up behind",
+                protective("UPDATE"),
+                List.of(
+                        Cel.controller(),
+                        new Named(
+                                "kept",
+                                "oldObject.metadata.?finalizers.orValue([]).filter(f, f.startsWith('holdpoint.dev/'))"
+                                        + ".all(f, f in object.metadata.?finalizers.orValue([]))")),
+                List.of(new Validation(
+                        "variables.kept || variables.controller",
+                        "holdpoint/D5: finalizers of holdpoint.dev/ are taken off by the controller alone, when it has"
+                                + " tidied up; wait for it")));
+    }
+
+    /** D7: bytes of states and plans. */
+    static AdmissionPolicy stateBytes() {
+        return AdmissionPolicy.always(
+                        "d7",
+                        "losing or swapping the bytes of a state or a plan",
+                        List.of(new Resources("", List.of("secrets"), List.of("CREATE", "UPDATE", "DELETE"))),
+                        List.of(
+                                Cel.POD,
+                                Cel.controller(),
+                                new Named(
+                                        "apply",
+                                        "request.userInfo.username.startsWith('" + Cel.APPLY_ACCOUNTS
+                                                + "') && variables.pod != ''"),
+                                // The account of a stack has its name (S1).
+                                new Named(
+                                        "stack",
+                                        "request.userInfo.username.replace('" + Cel.APPLY_ACCOUNTS + "', '')")),
+                        List.of(
+                                new Validation(
+                                        "request.operation != 'CREATE'"
+                                                + " || (variables.controller && object.type == 'holdpoint.dev/plan')"
+                                                + " || (variables.controller && object.type == 'holdpoint.dev/outputs' && object.metadata.name.startsWith('outputs-'))"
+                                                + " || (object.type == 'holdpoint.dev/candidate' && object.metadata.name.startsWith('import-') && !request.userInfo.username.startsWith('system:serviceaccount:holdpoint-'))"
+                                                + " || (variables.apply && object.type in ['holdpoint.dev/state',"
+                                                + " 'holdpoint.dev/candidate'])",
+                                        "holdpoint/D7: in holdpoint-state the controller stores plans and apply runs store"
+                                                + " states; people upload states with `holdpoint state import`;"
+                                                + " nobody else stores anything; put yours into a namespace of your own"),
+                                new Validation(
+                                        // A run that finds a name taken believes that its bytes are there: it can read
+                                        // none.
+                                        "request.operation != 'CREATE' || !variables.apply"
+                                                + " || (object.metadata.?labels[?'holdpoint.dev/stack'].orValue('') == variables.stack"
+                                                + " && object.metadata.name.matches('^' + object.type.replace('holdpoint.dev/', '')"
+                                                + " + '-' + variables.stack.replace('.', '[.]') + '-[a-z0-9]+-[0-9]+$'))",
+                                        "holdpoint/D7: an apply run stores for its own stack alone; name the Secret"
+                                                + " TYPE-STACK-DIGEST-NUMBER and label it holdpoint.dev/stack=STACK"),
+                                new Validation(
+                                        "request.operation != 'CREATE' || (object.?immutable.orValue(false) && "
+                                                + Cel.none("ownerReferences") + ")",
+                                        "holdpoint/D7: a Secret in holdpoint-state is immutable and has no owner; set immutable and leave ownerReferences out"),
+                                new Validation(
+                                        // Written again as it is, it is encrypted with the API server's new key.
+                                        "request.operation != 'UPDATE' || " + Cel.unchanged(),
+                                        "holdpoint/D7: a Secret in holdpoint-state never changes; a new version is a new Secret"),
+                                new Validation(
+                                        "request.operation != 'DELETE' || (oldObject.?type.orValue('') in"
+                                                + " ['holdpoint.dev/plan', 'holdpoint.dev/candidate'] && "
+                                                + Cel.account("retention") + ")",
+                                        "holdpoint/D7: states in holdpoint-state stay for ever, and retention alone deletes plans and"
+                                                + " candidates that nobody needs any more; leave them to it")))
+                .in(List.of(Cel.STATE));
+    }
+
+    /** D8: an order that is about to be applied, is being applied or is not merged yet stays visible. */
+    static AdmissionPolicy noVanishingOrder() {
+        return AdmissionPolicy.always(
+                "d8",
+                "deleting a change while its order is out",
+                List.of(new Resources(Cel.GROUP, List.of("infrastructurechanges"), List.of("DELETE"))),
+                List.of(),
+                List.of(new Validation(
+                        "!(oldObject.?status.?phase.orValue('') in ['Approved', 'Applying'])"
+                                + " && (oldObject.?status.?phase.orValue('') != 'Applied'"
+                                + " || oldObject.?status.?outcome.?merged.orValue('') != '')",
+                        "holdpoint/D8: this change is Approved or Applying, or Applied and not merged yet: its stack would"
+                                + " wait for it for ever. Withdraw it (spec.withdrawal) or wait for its end; an applied one"
+                                + " that cannot be merged is merged by hand")));
+    }
+}

@@ -1,0 +1,52 @@
+package dev.holdpoint.admission.policy;
+
+import java.util.List;
+
+/** All rules, in the order of the enforcement design; {@link PolicyText} writes them for either profile. */
+public final class Policies {
+    private Policies() {}
+
+    /** The rules of one installation. */
+    public static List<AdmissionPolicy> of(PolicyValues values) {
+        return List.of(
+                GuardRules.rules(values),
+                MutatorRules.mutators(values),
+                GuardRules.kinds(values),
+                GuardRules.builtIn(),
+                GuardRules.canary(),
+                GuardRules.surroundings(values),
+                GuardRules.permissions(values),
+                GuardRules.keys(),
+                SettingsRules.installerWrites(values),
+                SettingsRules.plans(),
+                DeletionRules.byName(),
+                DeletionRules.twoPeople(),
+                DeletionRules.ownConfirmation(),
+                DeletionRules.secondPerson(),
+                DeletionRules.noOwners(),
+                DeletionRules.ownFinalizers(),
+                DeletionRules.cleanBirth(),
+                DeletionRules.stateBytes(),
+                DeletionRules.noVanishingOrder(),
+                AgentRules.jail(values),
+                AgentRules.trueIdentity(),
+                ChangeStatusRule.policy(),
+                StateLockRules.holder(),
+                StateLockRules.unlock(),
+                GrantRules.grants(values),
+                RunRules.jobs(values),
+                RunRules.pods(values),
+                RunRules.life(),
+                GrantRules.applyRuns(),
+                SystemRules.workloads(values),
+                SystemRules.placement(),
+                IdentityRules.tokens(values),
+                IdentityRules.tokenSecrets(),
+                IdentityRules.certificates(values),
+                IdentityRules.bootstrapTokens(values),
+                IdentityRules.mappedPeople(values),
+                GuardRules.noStepIn(),
+                // Last, since whoever installs sees by this one that all before it are in force.
+                GuardRules.namespaces(values));
+    }
+}

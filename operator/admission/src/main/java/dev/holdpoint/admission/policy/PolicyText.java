@@ -1,0 +1,119 @@
+package dev.holdpoint.admission.policy;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
+import com.fasterxml.jackson.dataformat.yaml.YAMLGenerator;
+import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import dev.holdpoint.admission.policy.AdmissionPolicy.Named;
+import dev.holdpoint.admission.policy.AdmissionPolicy.Resources;
+import dev.holdpoint.admission.policy.AdmissionPolicy.Validation;
+import dev.holdpoint.api.Holdpoint;
+import java.io.UncheckedIOException;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** Rules as YAML for the API server: a ValidatingAdmissionPolicy and its binding each. */
+public final class PolicyText {
+    private static final YAMLMapper YAML = new YAMLMapper(YAMLFactory.builder()
+            .disable(YAMLGenerator.Feature.SPLIT_LINES)
+            .enable(YAMLGenerator.Feature.MINIMIZE_QUOTES)
+            .enable(YAMLGenerator.Feature.LITERAL_BLOCK_STYLE)
+            .enable(YAMLGenerator.Feature.INDENT_ARRAYS_WITH_INDICATOR)
+            .build());
+
+    private PolicyText() {}
+
+    /** All rules of an installation as one stream of YAML documents. */
+    public static String yaml(PolicyValues values, Profile profile) {
+        return Policies.of(values).stream().map(policy -> yaml(policy, profile)).collect(Collectors.joining());
+    }
+
+    /** One rule and its binding. */
+    public static String yaml(AdmissionPolicy policy, Profile profile) {
+        return write(policyObject(policy, profile)) + write(bindingObject(policy, profile));
+    }
+
+    private static String write(ObjectNode object) {
+        try {
+            return YAML.writeValueAsString(object);
+        } catch (JsonProcessingException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static ObjectNode object(String kind, AdmissionPolicy policy, Profile profile) {
+        ObjectNode object = YAML.createObjectNode();
+        object.put("apiVersion", "admissionregistration.k8s.io/v1").put("kind", kind);
+        ObjectNode metadata = object.putObject("metadata").put("name", profile.name(policy));
+        if (profile == Profile.API) {
+            // No rule may judge whoever deletes rules. One that is deleted stays in force until this is taken off: a
+            // `kubectl
+            // delete -f` takes nothing away.
+            metadata.putArray("finalizers").add(Holdpoint.GROUP + "/uninstall");
+        }
+        metadata.putObject("labels").put("app.kubernetes.io/part-of", "holdpoint");
+        metadata.putObject("annotations").put("holdpoint.dev/stops", policy.stops());
+        return object;
+    }
+
+    private static ObjectNode policyObject(AdmissionPolicy policy, Profile profile) {
+        ObjectNode object = object("ValidatingAdmissionPolicy", policy, profile);
+        ObjectNode spec = object.putObject("spec").put("failurePolicy", "Fail");
+        ObjectNode match = spec.putObject("matchConstraints").put("matchPolicy", "Equivalent");
+        // What the API server would add by itself is said here, so that what is applied is what is stored.
+        ObjectNode where = match.putObject("namespaceSelector");
+        if (!policy.namespaces().isEmpty()) {
+            ObjectNode named = where.putArray("matchExpressions")
+                    .addObject()
+                    .put("key", "kubernetes.io/metadata.name")
+                    .put("operator", "In");
+            list(named, "values", policy.namespaces());
+        }
+        match.putObject("objectSelector");
+        ArrayNode rules = match.putArray("resourceRules");
+        policy.resources().forEach(resources -> rule(rules.addObject(), resources));
+        named(spec, "matchConditions", policy.when());
+        named(spec, "variables", policy.variables());
+        ArrayNode validations = spec.putArray("validations");
+        for (Validation validation : policy.validations()) {
+            validations
+                    .addObject()
+                    .put("expression", validation.cel())
+                    .put("message", validation.message())
+                    .put("reason", "Forbidden");
+        }
+        return object;
+    }
+
+    private static void rule(ObjectNode rule, Resources resources) {
+        list(rule, "apiGroups", List.of(resources.group()));
+        list(rule, "apiVersions", List.of("*"));
+        list(rule, "operations", resources.operations());
+        list(rule, "resources", resources.plurals());
+        rule.put("scope", "*");
+    }
+
+    private static void list(ObjectNode parent, String name, List<String> values) {
+        ArrayNode array = parent.putArray(name);
+        values.forEach(array::add);
+    }
+
+    private static void named(ObjectNode spec, String field, List<Named> expressions) {
+        if (expressions.isEmpty()) {
+            return;
+        }
+        ArrayNode array = spec.putArray(field);
+        for (Named named : expressions) {
+            array.addObject().put("name", named.name()).put("expression", named.cel());
+        }
+    }
+
+    private static ObjectNode bindingObject(AdmissionPolicy policy, Profile profile) {
+        ObjectNode object = object("ValidatingAdmissionPolicyBinding", policy, profile);
+        ObjectNode spec = object.putObject("spec").put("policyName", profile.name(policy));
+        list(spec, "validationActions", List.of("Deny", "Audit"));
+        return object;
+    }
+}

@@ -1,0 +1,23 @@
+package dev.holdpoint.admission.policy;
+
+/** Where the rules live. What they say is the same. */
+public enum Profile {
+    /** As objects of the API: every cluster from 1.30 on. Whoever may write admission objects can switch them off. */
+    API(""),
+    /**
+     * As files beside the API server, which it reads by itself (KEP-5793, {@code ManifestBasedAdmissionControlConfig}): no
+     * request changes them, whoever sends it. For clusters whose control plane is one's own, from 1.36 on.
+     */
+    STATIC(".static.k8s.io");
+
+    private final String suffix;
+
+    Profile(String suffix) {
+        this.suffix = suffix;
+    }
+
+    /** Name of a policy and of its binding; a denial carries it. The API server reserves the suffix for files. */
+    public String name(AdmissionPolicy policy) {
+        return policy.name() + suffix;
+    }
+}

@@ -1,0 +1,157 @@
+package dev.holdpoint.admission.policy;
+
+import dev.holdpoint.admission.policy.AdmissionPolicy.Named;
+import dev.holdpoint.admission.policy.AdmissionPolicy.Validation;
+import java.util.stream.Stream;
+
+/**
+ * What the pod of a run looks like, as one text for the Job's template and for the pod. Pod Security does the rest
+ * ({@code restricted}: no root, no privileges). The names are those of {@code RunPaths} and {@code RunLabels}, and
+ * the attack suite holds them to the Jobs that the controller really writes.
+ */
+final class RunShape {
+    /** Containers with the installed image. */
+    private static final String OURS = "['companion', 'render', 'engine-run']";
+
+    /** What may come from the pod itself into the companion's environment. */
+    private static final String FIELDS = """
+            {'HOLDPOINT_DESK': "metadata.annotations['holdpoint.dev/desk']",
+             'HOLDPOINT_DESK_PIN': "metadata.annotations['holdpoint.dev/desk-pin']",
+             'HOLDPOINT_POD_UID': 'metadata.uid',
+             'HOLDPOINT_POD_NAME': 'metadata.name',
+             'HOLDPOINT_POD_NAMESPACE': 'metadata.namespace',
+             'HOLDPOINT_CHANGE': "metadata.annotations['holdpoint.dev/change']",
+             'HOLDPOINT_CHANGE_UID': "metadata.labels['holdpoint.dev/change-uid']",
+             'HOLDPOINT_ROUND': "metadata.labels['holdpoint.dev/round']",
+             'HOLDPOINT_STACK': "metadata.labels['holdpoint.dev/stack']",
+             'HOLDPOINT_ORDER': "metadata.annotations['holdpoint.dev/order']",
+             'HOLDPOINT_PLAN_DIGEST': "metadata.annotations['holdpoint.dev/plan-digest']"}""";
+
+    /** Where each volume is mounted in our own containers. */
+    private static final String PLACES = """
+            {'work': '/work', 'companion': '/companion', 'git-objects': '/git-objects',
+             'handover-token': '/var/run/holdpoint', 'cloud-token': '/var/run/holdpoint-cloud',
+             'api-token': '/var/run/secrets/kubernetes.io/serviceaccount',
+             'engine': '/engine', 'providers': '/providers', 'own-engine-run': '/engine-own', 'own-render': '/engine-own',
+             'provider-downloads': '/provider-downloads',
+             'tmp-companion': '/tmp', 'tmp-engine-run': '/tmp', 'tmp-render': '/tmp'}""";
+
+    /** How the controller writes them: a desk is an address and no name, which somebody else could answer for. */
+    private static final String FORMS = """
+            {'holdpoint.dev/desk': '^https://([0-9.]+|[[][0-9a-f:.]+[]]):[0-9]{1,5}$',
+             'holdpoint.dev/desk-pin': '^[0-9a-f]{64}$',
+             'holdpoint.dev/plan-digest': '^[0-9a-f]{64}$',
+             'holdpoint.dev/order': '^[1-9][0-9]{0,17}$',
+             'holdpoint.dev/change': '^[a-z0-9.-]+/[a-z0-9.-]+$'}""";
+
+    private RunShape() {}
+
+    /**
+     * @param judged whether this request brings a pod
+     * @param pod the pod or its template
+     */
+    static Stream<Named> variables(String judged, String pod) {
+        return Stream.of(
+                new Named("kind", "request.namespace.replace('holdpoint-runs-', '')"),
+                new Named("pod", judged + " ? dyn(" + pod + ") : dyn({'spec': {'containers': []}})"),
+                new Named(
+                        "containers", "variables.pod.spec.?initContainers.orValue([]) + variables.pod.spec.containers"),
+                new Named("volumes", "variables.pod.spec.?volumes.orValue([])"),
+                new Named("notes", "variables.pod.?metadata.?annotations.orValue({})"));
+    }
+
+    /** @param id of the rule that asks */
+    static Stream<Validation> validations(String id, PolicyValues values) {
+        return Stream.of(
+                        new Validation(
+                                "variables.notes.all(k, variables.notes[k].matches(" + FORMS + "[?k].orValue('.*')))",
+                                "its annotations name a desk by address and pin, and an order by number"),
+                        new Validation(
+                                "variables.containers.all(c, !(c.name in " + OURS + ") || (c.image in "
+                                        + Cel.strings(values.images()) + """
+                                  && !has(c.command) && c.?args.orValue([])
+                                  == ['run', string(variables.kind), '--as', string(c.name == 'engine-run' ? 'wrapper' : c.name)]))""",
+                                "companion, render and engine-run have the installed image, by digest, and its arguments"),
+                        new Validation(
+                                "variables.containers.all(c, c.name in " + OURS + """
+                                 || ((c.name == 'engine' || c.name.startsWith('provider-'))
+                                  && c.image.matches('@sha256:[0-9a-f]{64}$') && !has(c.args)
+                                  && c.?command.orValue([]) in [
+                                    ['/bin/cp', '/engine/tofu', '/etc/hostname', '/engine-volume/'],
+                                    ['/bin/cp', '/engine/terraform', '/etc/hostname', '/engine-volume/'],
+                                    ['/bin/cp', '-R', '/providers/.', '/providers-volume/']]))""",
+                                "every other container is engine or provider-*, an image by digest that copies its files"
+                                        + " and does nothing else"),
+                        new Validation(
+                                """
+                                variables.containers.all(c, !has(c.envFrom) && !has(c.lifecycle) && !has(c.workingDir)
+                                  && !has(c.livenessProbe) && !has(c.readinessProbe) && !has(c.startupProbe))""",
+                                "nothing else runs in its containers: no probes, no hooks, no environment from elsewhere"),
+                        new Validation(
+                                "variables.containers.all(c, c.?env.orValue([]).all(e, (c.name in " + OURS
+                                        + " && " + PodIdentity.VARIABLE + ") || (c.name == 'companion' && (e.name =="
+                                        + " 'HOLDPOINT_ROSTER_PIN' ? e.?value.orValue('') == '" + values.rosterPin()
+                                        + "' : e.name == 'HOLDPOINT_STATES_KEY' ? !has(e.valueFrom) && e.?value.orValue('') == '"
+                                        + values.statesKey()
+                                        + "' : e.?valueFrom.?fieldRef.?fieldPath.orValue('') == " + FIELDS
+                                        + "[?e.name].orValue('-')))))",
+                                "the environment is the companion's, from the pod itself, and the installed pin and key;"
+                                        + " other containers have none"),
+                        new Validation(
+                                "variables.volumes.all(v, has(v.projected) ? v.projected.?sources.orValue([]) != null && v.projected.sources.all(s, v.name == 'api-token'"
+                                        + " ? variables.kind == 'apply' && " + PodIdentity.API_TOKEN
+                                        + " : v.name == 'handover-token'"
+                                        + " ? s.?serviceAccountToken.?audience.orValue('') == 'holdpoint-handover'"
+                                        + " : " + PodIdentity.CLOUD_TOKEN + ")"
+                                        + " : has(v.emptyDir) && v.name in " + PLACES + ")",
+                                "its volumes are memory, disk, and tokens for its desk and its cloud; it mounts no Secret"),
+                        new Validation(
+                                "variables.containers.all(c, !(c.name in " + OURS
+                                        + ") || c.?volumeMounts.orValue([]).all(m, !has(m.subPath) && !has(m.subPathExpr) && ("
+                                        + PLACES
+                                        + "[?m.name].orValue('') == m.mountPath || (!(m.name in " + PLACES
+                                        + ") && " + PodIdentity.TOKEN_PLACE + "))))",
+                                "each volume has its place"),
+                        new Validation(
+                                """
+                                variables.containers.all(c, c.name == 'companion' || c.?volumeMounts.orValue([]).all(m,
+                                  !(m.name in ['handover-token', 'api-token', 'git-objects', 'companion'])
+                                    && (!(m.name.startsWith('own-') || m.name.startsWith('tmp-'))
+                                      || m.name.endsWith('-' + c.name))))""",
+                                "tokens and what Git gave are the companion's alone, and no container reaches another one's own"),
+                        new Validation("""
+                                variables.containers.all(c, c.name in ['companion', 'render', 'engine-run']
+                                  || c.?volumeMounts.orValue([]).all(m,
+                                    [m.name, m.mountPath] in [['engine', '/engine-volume'], ['providers', '/providers-volume']]))""", "what brings files sees the volume that it fills, and nothing else"),
+                        new Validation(
+                                """
+                                size(variables.containers) == 0 || (
+                                  variables.pod.spec.?automountServiceAccountToken.orValue(true) == false
+                                  && variables.pod.spec.?restartPolicy.orValue('') == 'Never'
+                                  && !variables.pod.spec.?shareProcessNamespace.orValue(false)
+                                  && !variables.pod.spec.?hostNetwork.orValue(false)
+                                  && !variables.pod.spec.?hostPID.orValue(false)
+                                  && !variables.pod.spec.?hostIPC.orValue(false)
+                                  && variables.containers.all(c, c.?ports.orValue([]).all(p, !has(p.hostPort)))
+                                  && !has(variables.pod.spec.nodeName) && !has(variables.pod.spec.nodeSelector)
+                                  && !has(variables.pod.spec.affinity) && !has(variables.pod.spec.hostAliases)
+                                  && !has(variables.pod.spec.dnsConfig)
+                                  && (variables.kind != 'apply' || (!has(variables.pod.spec.activeDeadlineSeconds)
+                                    && variables.pod.spec.?terminationGracePeriodSeconds.orValue(0) >= 120)))""",
+                                "its pod mounts no token by itself, is tried once, shares no processes and nothing of its"
+                                        + " node, asks the cluster for addresses, finds its node by the scheduler, and an"
+                                        + " apply has the time it needs"),
+                        // Of an apply rule R3 asks it.
+                        new Validation(
+                                """
+                                size(variables.containers) == 0 || variables.kind == 'apply'
+                                  || variables.pod.spec.?serviceAccountName.orValue('') == (variables.kind == 'render' ? 'render'
+                                    : variables.pod.?metadata.?labels[?'holdpoint.dev/stack'].orValue('-'))""",
+                                "a render run works under the account that may do nothing, and a plan run under that of its"
+                                        + " stack"))
+                .map(part -> new Validation(
+                        part.cel(),
+                        "holdpoint/" + id + ": this is no run of Holdpoint: " + part.message()
+                                + "; open a change, and the controller starts its runs"));
+    }
+}

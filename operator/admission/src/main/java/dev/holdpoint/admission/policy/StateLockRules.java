@@ -1,0 +1,97 @@
+package dev.holdpoint.admission.policy;
+
+import dev.holdpoint.admission.policy.AdmissionPolicy.Named;
+import dev.holdpoint.admission.policy.AdmissionPolicy.Resources;
+import dev.holdpoint.admission.policy.AdmissionPolicy.Validation;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** L2 and L3: who may take, use and free the lock of a stack. What a lock is, is the kind's own rules (L1). */
+final class StateLockRules {
+    private static final List<Resources> STATUS =
+            List.of(new Resources(Cel.GROUP, List.of("stackstates/status"), List.of("CREATE", "UPDATE")));
+
+    /** Whoever confirms a forced unlock writes fence and user name here; rule L3. */
+    private static final String UNLOCK = "holdpoint.dev/unlock-confirmed-by";
+
+    private StateLockRules() {}
+
+    /** L2: the holder writes; the attestor tidies up behind runs that are gone; nobody else. */
+    static AdmissionPolicy holder() {
+        return AdmissionPolicy.always(
+                "l2",
+                "anyone else, and another stack's run, writing lock or state",
+                STATUS,
+                List.of(
+                        Cel.POD,
+                        Cel.attestor(),
+                        new Named(
+                                "holder",
+                                "has(oldObject.status) && has(oldObject.status.lock) ? oldObject.status.lock.holder"
+                                        + " : object.?status.?lock.?holder.orValue('')"),
+                        new Named(
+                                "apply",
+                                "variables.pod != '' && variables.holder == variables.pod"
+                                        + " && request.userInfo.username == '" + Cel.APPLY_ACCOUNTS
+                                        + "' + oldObject.spec.applyAccount"),
+                        new Named(
+                                "tidies",
+                                "variables.attestor && "
+                                        + same("fence", "lastOrder", "lineage", "current", "established")
+                                        + " && (!object.?status.?lock.hasValue() || " + same("lock") + ")"
+                                        + " && (!object.?status.?unmerged.hasValue() || " + same("unmerged") + ")"),
+                        new Named("said", confirmed("oldObject")),
+                        new Named(
+                                "unlocks",
+                                Cel.BREAK_GLASS + " && variables.said.startsWith(" + Cel.FENCE
+                                        + ") && variables.said != "
+                                        + Cel.FENCE
+                                        + " + request.userInfo.username && !object.?status.?lock.hasValue() && "
+                                        + same(
+                                                "fence",
+                                                "lastOrder",
+                                                "lineage",
+                                                "current",
+                                                "established",
+                                                "unmerged",
+                                                "ledger"))),
+                List.of(
+                        new Validation(
+                                "variables.apply || variables.tidies || variables.unlocks",
+                                "holdpoint/L2: lock and state are written by the apply pod that holds the lock, under its"
+                                        + " stack's own account; the attestor may only clear the holder, clear unmerged"
+                                        + " and raise the ledger head. To free a lock by force takes two people of the group"
+                                        + " holdpoint-breakglass: one annotates this object with " + UNLOCK
+                                        + "=<fence>:<their own user name>, another one clears status.lock"),
+                        new Validation(
+                                "variables.attestor || " + same("ledger"),
+                                "holdpoint/L2: the ledger head is raised by the attestor alone; it follows the branch holdpoint-ledger")));
+    }
+
+    /** L3: what one person confirms is one holding of the lock, by its fence; another one frees it under L2. */
+    static AdmissionPolicy unlock() {
+        return AdmissionPolicy.always(
+                "l3",
+                "confirming a forced unlock in somebody else's name, or for whoever holds the lock next",
+                List.of(new Resources(Cel.GROUP, List.of("stackstates"), List.of("CREATE", "UPDATE"))),
+                List.of(new Named("said", confirmed("object"))),
+                List.of(new Validation(
+                        "variables.said == '' || (oldObject != null && variables.said == " + confirmed("oldObject")
+                                + ") || (oldObject != null && " + Cel.BREAK_GLASS
+                                + " && oldObject.?status.?lock.hasValue()"
+                                + " && variables.said == " + Cel.FENCE + " + request.userInfo.username)",
+                        "holdpoint/L3: " + UNLOCK + " is <fence>:<your own user name>, written by a person of the group"
+                                + " holdpoint-breakglass while the lock is held; the fence is status.fence")));
+    }
+
+    private static String confirmed(String object) {
+        return object + ".metadata.?annotations['" + UNLOCK + "'].orValue('')";
+    }
+
+    private static String same(String... fields) {
+        return Stream.of(fields)
+                .map(field -> "object.?status.?" + field + " == oldObject.?status.?" + field)
+                .collect(Collectors.joining(" && "));
+    }
+}

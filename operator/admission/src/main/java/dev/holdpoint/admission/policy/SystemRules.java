@@ -1,0 +1,99 @@
+package dev.holdpoint.admission.policy;
+
+import dev.holdpoint.admission.policy.AdmissionPolicy.Named;
+import dev.holdpoint.admission.policy.AdmissionPolicy.Resources;
+import dev.holdpoint.admission.policy.AdmissionPolicy.Validation;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** R4: whoever runs a pod under the attestor's account is the attestor. */
+final class SystemRules {
+    private static final List<String> WRITES = List.of("CREATE", "UPDATE");
+
+    private SystemRules() {}
+
+    static AdmissionPolicy workloads(PolicyValues values) {
+        return AdmissionPolicy.always(
+                        "r4",
+                        "borrowing the identity of attestor or controller",
+                        List.of(
+                                new Resources(
+                                        "apps",
+                                        List.of(
+                                                "deployments",
+                                                "deployments/scale",
+                                                "replicasets",
+                                                "replicasets/scale",
+                                                "statefulsets",
+                                                "daemonsets"),
+                                        WRITES),
+                                new Resources("batch", List.of("jobs", "cronjobs"), WRITES),
+                                new Resources("", List.of("pods", "replicationcontrollers"), WRITES),
+                                new Resources("apps", List.of("deployments"), List.of("DELETE"))),
+                        Stream.concat(origin(), SystemShape.variables("variables.kind == 'pods' && !variables.same"))
+                                .toList(),
+                        Stream.concat(installed(values), SystemShape.validations(values))
+                                .toList())
+                .in(List.of(Cel.SYSTEM));
+    }
+
+    private static Stream<Named> origin() {
+        return Stream.of(
+                new Named("now", "object == null ? dyn({'metadata': {}}) : dyn(object)"),
+                new Named("was", "oldObject == null ? dyn({}) : dyn(oldObject)"),
+                new Named("kind", "request.resource.resource"),
+                // Status and finalizers are the business of Kubernetes.
+                new Named(
+                        "same",
+                        "request.operation == 'UPDATE' && variables.now.?spec == variables.was.?spec"
+                                + " && variables.now.metadata.?ownerReferences =="
+                                + " variables.was.?metadata.?ownerReferences"
+                                // By its labels a pod is its ReplicaSet's, and whoever calls the desk finds it.
+                                + " && (!(variables.kind in ['pods', 'replicasets']) || variables.now.metadata.?labels =="
+                                + " variables.was.?metadata.?labels)"),
+                new Named("made", """
+                                variables.kind == 'replicasets' ? %s && %s
+                                  : variables.kind == 'jobs' ? %s && %s
+                                  : variables.kind == 'pods' ? (%s && %s) || (%s && %s)
+                                  : false""".formatted(
+                                Cel.system("deployment-controller"),
+                                Cel.ownedBy("variables.now", "Deployment"),
+                                Cel.system("cronjob-controller"),
+                                Cel.ownedBy("variables.now", "CronJob"),
+                                Cel.system("replicaset-controller"),
+                                Cel.ownedBy("variables.now", "ReplicaSet"),
+                                Cel.system("job-controller"),
+                                Cel.ownedBy("variables.now", "Job"))));
+    }
+
+    private static Stream<Validation> installed(PolicyValues values) {
+        return Stream.of(
+                new Validation(
+                        "!(variables.kind in ['deployments', 'cronjobs']) || variables.same || "
+                                + Cel.installer(values),
+                        "holdpoint/R4: what runs in holdpoint-system is installed, changed and restarted by"
+                                + " the installer alone; have it install what you want changed"),
+                new Validation(
+                        "request.operation != 'DELETE'",
+                        "holdpoint/R4: what runs in holdpoint-system is not deleted, not by the installer either;"
+                                + " have it scale it to 0 (kubectl scale), or see docs/uninstall.md"),
+                new Validation(
+                        "variables.kind in ['deployments', 'cronjobs'] || variables.same || variables.made",
+                        "holdpoint/R4: pods in holdpoint-system are made by Kubernetes from what the installer"
+                                + " installed, and never change: whoever runs one there is the attestor; run yours in another namespace"));
+    }
+
+    /** R4, the other way to somebody's pod: bring it onto a node of one's own. */
+    static AdmissionPolicy placement() {
+        return AdmissionPolicy.always(
+                        "r4b",
+                        "placing a pod of ours on a node of somebody's choice, which gets its token",
+                        List.of(new Resources("", List.of("pods/binding", "bindings"), List.of("CREATE"))),
+                        List.of(),
+                        List.of(new Validation(
+                                "request.userInfo.username in ['system:kube-scheduler', 'eks:fargate-scheduler']",
+                                "holdpoint/R4B: pods of Holdpoint are placed by the scheduler alone: their node gets their"
+                                        + " tokens; delete it if it must go elsewhere")))
+                .in(Cel.PODS);
+    }
+}

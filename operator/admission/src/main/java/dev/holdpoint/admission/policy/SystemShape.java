@@ -1,0 +1,96 @@
+package dev.holdpoint.admission.policy;
+
+import dev.holdpoint.admission.policy.AdmissionPolicy.Named;
+import dev.holdpoint.admission.policy.AdmissionPolicy.Validation;
+import java.util.stream.Stream;
+
+/**
+ * What a pod of operator, attestor, canary or retention looks like: the installed program, and no file, variable or probe that puts
+ * another one in its place. The names are those of {@code manifests/base/deployments.yaml}.
+ */
+final class SystemShape {
+    /** What Kubernetes mounts by itself, so that a pod can ask the API server. */
+    private static final String TOKEN = "kube-api-access-";
+
+    private static final String LEAVE =
+            "; leave holdpoint-system out of the webhook that changed it, or install Deployments and rules"
+                    + " with the same values";
+
+    private SystemShape() {}
+
+    /** @param judged whether this request brings a pod, which is then {@code variables.now} */
+    static Stream<Named> variables(String judged) {
+        return Stream.of(
+                new Named("spec", judged + " ? variables.now.spec : dyn({'containers': []})"),
+                new Named("containers", "variables.spec.containers"),
+                new Named(
+                        "program",
+                        "variables.spec.?serviceAccountName.orValue('') == 'controller' ? 'operator'"
+                                + " : variables.spec.?serviceAccountName.orValue('')"));
+    }
+
+    static Stream<Validation> validations(PolicyValues values) {
+        return Stream.of(
+                        new Validation(
+                                "!has(variables.spec.initContainers) && variables.containers.all(c, c.image in "
+                                        + Cel.strings(values.images()) + """
+                                         && c.?args.orValue([]) == [c.name == 'provider-cache' ? 'provider-cache' : string(variables.program)]
+                                  && !has(c.command) && !has(c.workingDir) && !has(c.lifecycle)
+                                  && !c.?livenessProbe.?exec.hasValue() && !c.?readinessProbe.?exec.hasValue()
+                                  && !c.?startupProbe.?exec.hasValue())""",
+                                "the installed image, by digest, and the program of their account"),
+                        new Validation(
+                                "variables.containers.all(c, !has(c.envFrom) && c.?env.orValue([]).all(e, "
+                                        + environment(values) + "))",
+                                "the installed environment"),
+                        new Validation(
+                                """
+                                variables.spec.?volumes.orValue([]).all(v, v.name in ['tmp', 'provider-cache', 'no-token'] ? has(v.emptyDir)
+                                  : v.name in ['git', 'signing']
+                                    ? v.?secret.?secretName.orValue('') in ['operator-' + v.name, 'attestor-' + v.name]
+                                  : has(v.projected) && v.projected.?sources.orValue([]) != null && v.projected.sources.all(s, v.name.startsWith('%s')
+                                    ? %s : %s))""".formatted(TOKEN, PodIdentity.API_TOKEN, PodIdentity.CLOUD_TOKEN),
+                                "memory, their own credentials and tokens for the API server and their cloud for files"),
+                        new Validation(
+                                """
+                                variables.containers.all(c, c.name == 'provider-cache' || c.?volumeMounts.orValue([]).all(m, !has(m.subPath)
+                                  && !has(m.subPathExpr) && (m.name in ['tmp', 'git', 'signing']
+                                    ? m.mountPath == {'tmp': '/tmp', 'git': '/etc/holdpoint/git',
+                                      'signing': '/etc/holdpoint/signing'}[m.name]
+                                    : m.name.startsWith('%s') ? m.mountPath == '/var/run/secrets/kubernetes.io/serviceaccount'
+                                    : %s)))""".formatted(TOKEN, PodIdentity.TOKEN_PLACE),
+                                "each file in its place, and none over the program"),
+                        // A mount at the token's path keeps Kubernetes from adding the token.
+                        new Validation("""
+                        variables.containers.all(c, c.name != 'provider-cache' || c.?volumeMounts.orValue([]).all(m,
+                          !has(m.subPath) && !has(m.subPathExpr) && [m.name, m.mountPath] in [['provider-cache', '/tmp'],
+                            ['no-token', '/var/run/secrets/kubernetes.io/serviceaccount']]))""", "no key and no token in the container provider-cache"),
+                        new Validation(
+                                """
+                                !has(variables.spec.nodeName) && !has(variables.spec.hostAliases) && !has(variables.spec.dnsConfig)
+                                  && !variables.spec.?shareProcessNamespace.orValue(false)""",
+                                "a node from the scheduler, addresses from the cluster, and processes of their own"))
+                .map(part -> new Validation(
+                        part.cel(), "holdpoint/R4: pods in holdpoint-system have " + part.message() + LEAVE));
+    }
+
+    /**
+     * Nothing that makes a JVM load somebody else's program. The canary tells people which image runs by what it is told, so
+     * that has to be true.
+     */
+    private static String environment(PolicyValues values) {
+        return "e.name == 'POD_IP' || " + PodIdentity.VARIABLE + " || (!has(e.valueFrom) && ("
+                + "e.name in ['HOLDPOINT_IMAGE_PULL_POLICY', 'HOLDPOINT_STANDBY_STACKS', 'HOLDPOINT_CUSTODY_MEGABYTES',"
+                + " 'MALLOC_ARENA_MAX']"
+                + " || (e.name == 'HOLDPOINT_IMAGE' && e.?value.orValue('') == c.image)"
+                + installed("HOLDPOINT_KEYS", values.keys())
+                + installed("HOLDPOINT_STATES_KEY", values.statesKey())
+                + installed("HOLDPOINT_ROSTER_PIN", values.rosterPin())
+                + " || (e.name == 'JDK_JAVA_OPTIONS'"
+                + " && e.?value.orValue('-').matches('^(-XX:TieredStopAtLevel=1|-Xm[nxs][0-9]+[mg]| )*$'))))";
+    }
+
+    private static String installed(String name, String value) {
+        return " || (e.name == '" + name + "' && e.?value.orValue('') == '" + value + "')";
+    }
+}

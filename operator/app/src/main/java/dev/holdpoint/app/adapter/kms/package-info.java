@@ -1,2 +1,0 @@
-/** Keys that lie in a cloud's key management service. */
-package dev.holdpoint.app.adapter.kms;

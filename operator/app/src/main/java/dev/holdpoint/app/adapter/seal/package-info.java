@@ -1,2 +1,0 @@
-/** Encryption of what is stored, by Tink. */
-package dev.holdpoint.app.adapter.seal;

@@ -1,8 +1,0 @@
-package dev.holdpoint.app.reconcile.runs;
-
-import dev.holdpoint.api.InfrastructureChange;
-import dev.holdpoint.app.reconcile.scene.RenderCache;
-import java.util.function.Consumer;
-
-/** What a role's desk keeps, and whom it wakes when something came in. */
-public record RunApiDependencies(RenderCache renders, RunReports book, Consumer<InfrastructureChange> wake) {}

@@ -1,0 +1,64 @@
+package dev.holdpoint.architecture;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.holdpoint.testing.ProjectFolders;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class ModulesTest {
+    private static List<Path> sources(Path folder) throws IOException {
+        try (Stream<Path> files = Files.walk(folder)) {
+            return files.filter(file -> file.toString().endsWith(".java") && !file.endsWith("package-info.java"))
+                    .toList();
+        }
+    }
+
+    @Test
+    void no_module_has_more_than_a_third_of_the_code_outside_core() throws IOException {
+        Map<Path, Integer> lines = new HashMap<>();
+        for (Path module : ProjectFolders.inEachModule("src/main/java")) {
+            for (Path file : sources(module)) {
+                lines.merge(module, Files.readAllLines(file).size(), Integer::sum);
+            }
+        }
+        assertThat(lines.remove(ProjectFolders.ROOT.resolve("operator/core/src/main/java")))
+                .isPositive();
+        int all = lines.values().stream().mapToInt(Integer::intValue).sum();
+
+        assertThat(lines)
+                .allSatisfy(
+                        (module, count) -> assertThat(count).as("%s", module).isLessThan(all / 3));
+    }
+
+    @Test
+    void no_two_classes_share_a_name_but_the_two_released_ones() throws IOException {
+        List<Path> folders = new ArrayList<>(ProjectFolders.inEachModule("src"));
+        folders.add(ProjectFolders.ROOT.resolve("e2e/src"));
+        List<String> names = new ArrayList<>();
+        for (Path folder : folders) {
+            sources(folder).forEach(file -> names.add(file.getFileName().toString()));
+        }
+        // The main class and dev.holdpoint.api.Holdpoint.
+        assertThat(names.remove("Holdpoint.java")).isTrue();
+
+        assertThat(names).doesNotHaveDuplicates();
+    }
+
+    @Test
+    void the_code_guide_lists_every_module() throws IOException {
+        String guide = Files.readString(ProjectFolders.ROOT.resolve("operator/README.md"));
+
+        assertThat(ProjectFolders.inEachModule("src"))
+                .isNotEmpty()
+                .allSatisfy(source ->
+                        assertThat(guide).contains("| `" + source.getParent().getFileName() + "` |"));
+    }
+}

@@ -1,6 +1,0 @@
-package dev.holdpoint.planted.app.reconcile;
-
-/** Planted: who decides reads no JSON. */
-public final class ReadsJson {
-    public com.fasterxml.jackson.databind.JsonNode node;
-}

@@ -1,6 +1,0 @@
-package dev.holdpoint.planted.core.verdict.difference;
-
-/** Planted: how two values differ may not depend on the case that they are of. */
-public final class DifferenceOfACase {
-    public dev.holdpoint.planted.core.verdict.evidence.CaseThatJudges seen;
-}

@@ -1,0 +1,344 @@
+package dev.holdpoint.attestor;
+
+import dev.holdpoint.api.ChangeStatus;
+import dev.holdpoint.api.InfrastructureChange;
+import dev.holdpoint.api.InfrastructurePlan;
+import dev.holdpoint.core.approval.Ballot;
+import dev.holdpoint.core.digest.Sha256;
+import dev.holdpoint.core.flow.ApplyRun;
+import dev.holdpoint.core.flow.AttestSnapshot;
+import dev.holdpoint.core.flow.BallotView;
+import dev.holdpoint.core.flow.Basis;
+import dev.holdpoint.core.flow.FlowPhase;
+import dev.holdpoint.core.flow.Objection;
+import dev.holdpoint.core.flow.PreviewCheck;
+import dev.holdpoint.core.flow.Run;
+import dev.holdpoint.core.flow.SettingsStanding;
+import dev.holdpoint.core.ledger.PlanApproved;
+import dev.holdpoint.ports.Forges;
+import dev.holdpoint.ports.Grants;
+import dev.holdpoint.ports.RunKind;
+import dev.holdpoint.reconcile.Phases;
+import dev.holdpoint.reconcile.Ports;
+import dev.holdpoint.reconcile.Withdrawals;
+import dev.holdpoint.reconcile.context.ChangeBranch;
+import dev.holdpoint.reconcile.context.ChangeContext;
+import dev.holdpoint.reconcile.context.ChangeContextLoader;
+import dev.holdpoint.reconcile.context.HeldElsewhere;
+import dev.holdpoint.reconcile.context.OnBase;
+import dev.holdpoint.reconcile.context.RoundJudge;
+import dev.holdpoint.reconcile.context.StateView;
+import dev.holdpoint.reconcile.runs.ApplyRuns;
+import dev.holdpoint.reconcile.runs.RunRoles;
+import dev.holdpoint.review.derive.Preview;
+import dev.holdpoint.review.derive.RoundSources;
+import java.util.Optional;
+import java.util.TreeSet;
+
+/** Reads what the attestor decides on, from the sources themselves: Git, plan bytes, state, settings, ledger. */
+final class AttestObserver {
+    private final Ports ports;
+    private final ChangeContextLoader scenery;
+    private final AttestorDependencies parts;
+    private final ApplyRuns applies;
+    private final HeldElsewhere elsewhere;
+
+    private final ReviewReader reviews;
+
+    /** For repositories without a forge. */
+    AttestObserver(Ports ports, AttestorDependencies parts) {
+        this(ports, parts, new ReviewReader(Forges.NONE, change -> {}, ports.steady()));
+    }
+
+    AttestObserver(Ports ports, AttestorDependencies parts, ReviewReader reviews) {
+        this.reviews = reviews;
+        this.ports = ports;
+        this.scenery = new ChangeContextLoader(ports);
+        this.parts = parts;
+        this.applies = new ApplyRuns(ports.runs(), ports.clock(), ports.steady());
+        this.elsewhere = new HeldElsewhere(ports);
+    }
+
+    AttestorObservation observe(InfrastructureChange change) {
+        FlowPhase stage = Phases.stage(change.getStatus() == null ? null : change.getStatus().phase);
+        if (stage.isEnd()) {
+            reviews.forget(change);
+        }
+        return switch (stage) {
+            case NEW, PENDING, OPEN, PLANNING -> early(change, stage);
+            case REFUSED,
+                    REJECTED,
+                    AWAITING_APPROVAL,
+                    APPROVED,
+                    APPLYING,
+                    APPLIED,
+                    FAILED,
+                    WITHDRAWN,
+                    SUPERSEDED,
+                    EXPIRED ->
+                switch (scenery.of(change)) {
+                    case ChangeContextLoader.Found.Missing(var why, var next) ->
+                        nothing(change, stage, new SettingsStanding.NotInForce(why, next));
+                    case ChangeContextLoader.Found.Set(var scene) -> seen(scene, stage);
+                };
+        };
+    }
+
+    private AttestorObservation early(InfrastructureChange change, FlowPhase stage) {
+        Facts facts = new Facts(stage, round(change), new SettingsStanding.InForce(""));
+        facts.granted = ports.grants().any(change.getMetadata().getUid());
+        return new AttestorObservation(
+                facts.snapshot(),
+                change,
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty());
+    }
+
+    private static AttestorObservation nothing(
+            InfrastructureChange change, FlowPhase stage, SettingsStanding settings) {
+        Facts facts = new Facts(stage, round(change), settings);
+        return new AttestorObservation(
+                facts.snapshot(),
+                change,
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty());
+    }
+
+    private static int round(InfrastructureChange change) {
+        ChangeStatus status = change.getStatus();
+        return status == null || status.round == null ? 1 : status.round;
+    }
+
+    private AttestorObservation seen(ChangeContext scene, FlowPhase stage) {
+        return stage == FlowPhase.REFUSED ? refused(scene) : decided(scene, stage);
+    }
+
+    private AttestorObservation refused(ChangeContext scene) {
+        Facts facts = new Facts(
+                FlowPhase.REFUSED,
+                round(scene.change()),
+                new SettingsStanding.InForce(scene.settings().digest().hex()));
+        facts.granted = ports.grants().any(scene.uid());
+        facts.unrecordedRefusal = !scene.history().refused(scene.uid(), facts.round);
+        return new AttestorObservation(
+                facts.snapshot(),
+                scene.change(),
+                Optional.of(scene),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty());
+    }
+
+    private AttestorObservation decided(ChangeContext scene, FlowPhase stage) {
+        int round = round(scene.change());
+        Facts facts = new Facts(
+                stage,
+                round,
+                new SettingsStanding.InForce(scene.settings().digest().hex()));
+        Optional<InfrastructurePlan> plan = ports.plans().find(scene.uid(), round);
+        Optional<Sha256> digest = plan.map(p -> Sha256.parse(p.getSpec().digest));
+        facts.order = digest.flatMap(d -> scene.history().order(scene.uid(), round, d));
+        boolean roundIsOver = stage.isEnd() || stage == FlowPhase.REJECTED;
+        facts.granted = roundIsOver
+                ? ports.grants().any(scene.uid())
+                : digest.map(d -> ports.grants().stands(new Grants.Grant(scene.uid(), scene.stack(), round, d)))
+                        .orElse(false);
+        facts.intent = facts.order.flatMap(o -> scene.history().intent(scene.stack(), o));
+        if (stage == FlowPhase.AWAITING_APPROVAL || stage == FlowPhase.REJECTED) {
+            return attested(scene, facts, plan);
+        }
+        facts.withdrawn = Withdrawals.reason(scene.change()).isPresent();
+        if (scene.change().getStatus().plan != null) {
+            facts.apply = facts.order.isPresent() ? applies.of(scene, stage, round) : new ApplyRun.NotStarted();
+        }
+        facts.endRecorded = scene.history().ended(scene.uid());
+        // It was recorded because the merge was seen; the base may have moved on since.
+        facts.mergedSeen = scene.history().ended(scene.uid()) || merged(scene, round);
+        facts.unmerged = facts.order.isPresent()
+                && new StateView(scene.state()).unmerged().equals(facts.order);
+        Optional<RoundJudge.Counted> late =
+                stage == FlowPhase.APPROVED ? plan.flatMap(it -> late(scene, it, facts)) : Optional.empty();
+        return new AttestorObservation(
+                facts.snapshot(), scene.change(), Optional.of(scene), Optional.empty(), plan, Optional.empty(), late);
+    }
+
+    private Optional<RoundJudge.Counted> late(ChangeContext scene, InfrastructurePlan plan, Facts facts) {
+        boolean release = isRelease(facts);
+        ReviewReader.Reading reading = release ? reviews.now(scene, plan) : reviews.ifUpdated(scene, plan);
+        Optional<RoundJudge.Counted> late = facts.order
+                .flatMap(order -> scene.history().approval(new PlanApproved.Place(scene.stack(), order)))
+                .map(approved -> parts.judge()
+                        .late(
+                                scene,
+                                approved,
+                                reading.reviews(),
+                                scene.history().timeOfNext(ports.clock().instant())));
+        facts.unrecorded = late.map(
+                        counted -> counted.unrecorded(scene.history().recorded(scene.uid(), facts.round))
+                                .size())
+                .orElse(0);
+        if (release && facts.unrecorded == 0) {
+            reading.demandComplete();
+        }
+        return late;
+    }
+
+    /** Whether this reconcile may name the apply pod in the ledger, which lets it take the lock. */
+    private static boolean isRelease(Facts facts) {
+        return facts.intent.isEmpty()
+                && (facts.apply instanceof ApplyRun.Starting starting
+                        ? !starting.podUid().isEmpty()
+                        : facts.apply instanceof ApplyRun.Started || facts.apply instanceof ApplyRun.Idle);
+    }
+
+    /** Whether the commit that was approved, in the ledger's words, is on the base branch. */
+    private static boolean merged(ChangeContext scene, int round) {
+        return OnBase.approved(scene, round).anyMatch(commit -> OnBase.holds(scene, commit));
+    }
+
+    private AttestorObservation attested(ChangeContext scene, Facts facts, Optional<InfrastructurePlan> plan) {
+        Optional<ChangeBranch.Standing> standing = parts.branches().of(scene).standing();
+        if (plan.isEmpty() || standing.isEmpty()) {
+            if (plan.isEmpty()) {
+                facts.basis = Basis.changed("the plan of this round is gone");
+            }
+            facts.derived = new PreviewCheck.Gone();
+            return new AttestorObservation(
+                    facts.snapshot(),
+                    scene.change(),
+                    Optional.of(scene),
+                    standing,
+                    plan,
+                    Optional.empty(),
+                    Optional.empty());
+        }
+        facts.basis = basis(scene, plan.get());
+        Optional<RoundSources> sources = parts.rounds().sources(scene, standing.get(), plan.get());
+        facts.render = sources.<Run>map(s -> new Run.Delivered())
+                .orElseGet(() -> parts.book()
+                        .undelivered(
+                                ports.runs().find(RunKind.RENDER, RunRoles.ATTESTOR, scene.uid(), facts.round),
+                                RunKind.RENDER,
+                                scene.settings().digest(),
+                                ports.clock().instant()));
+        Optional<Preview> preview = sources.map(s -> parts.rounds().preview(scene, s));
+        Optional<RoundJudge.Counted> votes = Optional.empty();
+        if (preview.isPresent()) {
+            facts.derived = parts.judge().compare(scene, standing.get(), plan.get(), preview.get());
+            ReviewReader.Reading reading = reviews.now(scene, plan.get());
+            RoundJudge.Counted count = parts.judge()
+                    .count(
+                            scene,
+                            standing.get(),
+                            sources.get(),
+                            preview.get(),
+                            reading.reviews(),
+                            scene.history().timeOfNext(ports.clock().instant()));
+            facts.unrecorded = count.unrecorded(scene.history().recorded(scene.uid(), facts.round))
+                    .size();
+            int required = preview.get().derived().quorum().required();
+            facts.ballot = count.votes()
+                    .cover()
+                    .<BallotView>map(cover -> new BallotView.Covered(cover.words()))
+                    .orElseGet(() -> view(count.votes().ballot(), required));
+            facts.heldBack = isGiven(facts.ballot) ? heldBack(scene, preview.get()) : Optional.empty();
+            if (facts.unrecorded == 0
+                    && facts.derived instanceof PreviewCheck.Same
+                    && !(facts.ballot instanceof BallotView.Denied)) {
+                reading.demandComplete();
+            }
+            votes = Optional.of(count);
+        }
+        return new AttestorObservation(
+                facts.snapshot(), scene.change(), Optional.of(scene), standing, plan, preview, votes);
+    }
+
+    private static boolean isGiven(BallotView ballot) {
+        return ballot instanceof BallotView.Granted || ballot instanceof BallotView.Covered;
+    }
+
+    /** The controller refused what another stack had when it was planned; this is about what one took since. */
+    private Optional<String> heldBack(ChangeContext scene, Preview preview) {
+        return elsewhere.of(scene, preview).stream().findFirst().map(Objection::toString);
+    }
+
+    /** The votes name a ledger head; what was fetched must contain it, or somebody shows an older ledger. */
+    private static Basis basis(ChangeContext scene, InfrastructurePlan plan) {
+        String named = plan.getSpec().ledger;
+        boolean known = named == null
+                || Sha256.tryParse(named).filter(scene.history()::contains).isPresent();
+        return known
+                ? new StateView(scene.state()).basis(plan, scene.settings())
+                : Basis.changed("the ledger does not contain the head that the plan was made at");
+    }
+
+    private static BallotView view(Ballot ballot, int required) {
+        return switch (ballot) {
+            case Ballot.Pending pending ->
+                new BallotView.Pending(pending.approvers().size(), required);
+            case Ballot.Denied denied ->
+                new BallotView.Denied(
+                        String.join(", ", new TreeSet<>(denied.by())),
+                        String.join(", ", new TreeSet<>(denied.overruledBy())));
+            case Ballot.Granted granted ->
+                new BallotView.Granted(granted.votes().size());
+        };
+    }
+
+    /** The fields of a snapshot while they are being gathered; what is not set is the earlier stage. */
+    private static final class Facts {
+        private final FlowPhase stage;
+        private final int round;
+        private final SettingsStanding settings;
+        private Run render = new Run.NotStarted(1);
+        private PreviewCheck derived = new PreviewCheck.None();
+        private Basis basis = Basis.STANDS;
+        private int unrecorded;
+        private BallotView ballot = new BallotView.Pending(0, 1);
+        private Optional<String> heldBack = Optional.empty();
+        private Optional<Long> order = Optional.empty();
+        private boolean granted;
+        private boolean withdrawn;
+        private ApplyRun apply = new ApplyRun.NotStarted();
+        private Optional<String> intent = Optional.empty();
+        private boolean endRecorded;
+        private boolean unrecordedRefusal;
+        private boolean mergedSeen;
+        private boolean unmerged;
+
+        private Facts(FlowPhase stage, int round, SettingsStanding settings) {
+            this.stage = stage;
+            this.round = round;
+            this.settings = settings;
+        }
+
+        private AttestSnapshot snapshot() {
+            return new AttestSnapshot(
+                    stage,
+                    round,
+                    withdrawn,
+                    settings,
+                    render,
+                    derived,
+                    basis,
+                    unrecorded,
+                    ballot,
+                    heldBack,
+                    order,
+                    granted,
+                    apply,
+                    intent,
+                    endRecorded,
+                    unrecordedRefusal,
+                    mergedSeen,
+                    unmerged);
+        }
+    }
+}

@@ -1,0 +1,226 @@
+package dev.holdpoint.attestor;
+
+import dev.holdpoint.api.ChangeStatus;
+import dev.holdpoint.api.ForgeReviews;
+import dev.holdpoint.api.InfrastructureChange;
+import dev.holdpoint.core.approval.Ballot;
+import dev.holdpoint.core.flow.Actor;
+import dev.holdpoint.core.flow.ApplyRun;
+import dev.holdpoint.core.flow.AttestFlow;
+import dev.holdpoint.core.flow.AttestSnapshot;
+import dev.holdpoint.core.flow.AttestStep;
+import dev.holdpoint.core.flow.FlowDecision;
+import dev.holdpoint.core.flow.FlowPhase;
+import dev.holdpoint.core.flow.PreviewCheck;
+import dev.holdpoint.core.flow.Run;
+import dev.holdpoint.reconcile.Outcome;
+import dev.holdpoint.reconcile.Phases;
+import dev.holdpoint.reconcile.RequeueIntervals;
+import dev.holdpoint.reconcile.Role;
+import dev.holdpoint.reconcile.StatusOwner;
+import dev.holdpoint.reconcile.StatusWriter;
+import dev.holdpoint.reconcile.context.ChangeContext;
+import dev.holdpoint.reconcile.context.StateView;
+import dev.holdpoint.reconcile.runs.RunRoles;
+import dev.holdpoint.review.derive.SettingsInForce;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.Optional;
+
+/** The attestor: it believes nothing that the controller wrote, and neither plans nor applies. */
+final class AttestRole implements Role {
+    private final AttestObserver observer;
+    private final AttestPerformer performer;
+    private final StatusWriter reporter;
+    private final LedgerAppendQueue turns;
+    private final Clock clock;
+
+    AttestRole(
+            AttestObserver observer,
+            AttestPerformer performer,
+            StatusWriter reporter,
+            LedgerAppendQueue turns,
+            Clock clock) {
+        this.observer = observer;
+        this.performer = performer;
+        this.reporter = reporter;
+        this.turns = turns;
+        this.clock = clock;
+    }
+
+    @Override
+    public String name() {
+        return RunRoles.ATTESTOR;
+    }
+
+    @Override
+    public Duration pass(InfrastructureChange change) {
+        try {
+            long before = turns.ended();
+            Look look = look(change);
+            if (!(look.decision().step() instanceof AttestStep.Append)) {
+                return act(look);
+            }
+            if (!turns.take(ledger(look), change, isAwaited(look))) {
+                return RequeueIntervals.IDLE;
+            }
+            // Somebody may have appended while this pass read.
+            return act(turns.ended() == before ? look : look(change));
+        } finally {
+            turns.leave(change);
+        }
+    }
+
+    private record Look(AttestorObservation seen, FlowDecision<AttestStep> decision) {}
+
+    private Look look(InfrastructureChange change) {
+        AttestorObservation seen = observer.observe(change);
+        return new Look(seen, AttestFlow.decide(seen.snapshot()));
+    }
+
+    private Duration act(Look look) {
+        AttestorObservation seen = look.seen();
+        Outcome outcome = performer.perform(look.decision().step(), seen);
+        report(seen.change(), seen, look.decision(), outcome);
+        return outcome.until()
+                .map(end -> RequeueIntervals.until(end, clock.instant()))
+                .orElseGet(() -> again(seen, look.decision().step(), outcome));
+    }
+
+    private static String ledger(Look look) {
+        return look.seen()
+                .scene()
+                .orElseThrow()
+                .settings()
+                .repository()
+                .getMetadata()
+                .getName();
+    }
+
+    /** Nobody waits for the record of a refusal, nor of an end that had no order. */
+    private static boolean isAwaited(Look look) {
+        AttestStep step = look.decision().step();
+        return !(step instanceof AttestStep.RecordRefusal)
+                && !(step instanceof AttestStep.RecordEnd
+                        && look.seen().snapshot().order().isEmpty());
+    }
+
+    private void report(
+            InfrastructureChange change, AttestorObservation seen, FlowDecision<AttestStep> decision, Outcome outcome) {
+        if (outcome.isAlarm()) {
+            // Whoever speaks of the change: the status may belong to the role that the alarm is about.
+            reporter.alarm(change, outcome.trouble().orElseThrow());
+        }
+        AttestSnapshot now = seen.snapshot();
+        if (outcome.edit().isEmpty() && StatusOwner.of(now.stage(), now.apply()) != StatusOwner.ATTESTOR) {
+            outcome.trouble().filter(trouble -> !outcome.isAlarm()).ifPresent(why -> cannotGoOn(change, why));
+            return;
+        }
+        String message = outcome.trouble().orElse(decision.because()) + aboutReviews(seen) + evaluation(seen);
+        Actor next = outcome.until().isPresent()
+                ? Actor.HOLDPOINT
+                : outcome.trouble().isPresent() ? Actor.PLATFORM : decision.next();
+        reporter.report(change, next, message, status -> {
+            votes(status, seen);
+            outcome.edit().ifPresent(edit -> edit.accept(status));
+        });
+    }
+
+    /** With forge reviews, "2 of 2" may still lack a signed tag. */
+    private static String aboutReviews(AttestorObservation seen) {
+        Optional<SettingsInForce> settings = seen.scene()
+                .map(ChangeContext::settings)
+                .filter(it -> it.stack().getSpec().forgeReviews == ForgeReviews.Count);
+        if (settings.isEmpty()
+                || !(seen.votes().map(it -> it.votes().ballot()).orElse(null) instanceof Ballot.Pending pending)
+                || seen.snapshot().stage() != FlowPhase.AWAITING_APPROVAL) {
+            return "";
+        }
+        return settings.get().hasForge()
+                ? "; missing: " + String.join(", ", pending.missing())
+                : "; the stack counts forge reviews, but its ChangeRepository has no spec.forge, so only signed tags count";
+    }
+
+    /** Nobody shall take what one person tries out for what two must sign. */
+    private static String evaluation(AttestorObservation seen) {
+        boolean one = seen.scene()
+                .filter(scene -> scene.settings().roster().isEvaluation())
+                .isPresent();
+        return one ? " (profile: evaluation)" : "";
+    }
+
+    private static void votes(ChangeStatus status, AttestorObservation seen) {
+        if (seen.snapshot().stage() == FlowPhase.AWAITING_APPROVAL
+                || seen.snapshot().stage() == FlowPhase.REJECTED) {
+            VoteReport.write(status, seen);
+        }
+    }
+
+    /** When to look at it again, after what was seen and done. */
+    static Duration again(AttestorObservation all, AttestStep step, Outcome outcome) {
+        AttestSnapshot seen = all.snapshot();
+        if (outcome.trouble().isPresent()) {
+            return RequeueIntervals.AGAIN;
+        }
+        if (!(step instanceof AttestStep.Wait)) {
+            // A pod on a node that died goes when the node does, however often it is asked.
+            boolean waits = step instanceof AttestStep.RemovePod || step instanceof AttestStep.RemoveUnstartedPod;
+            return step instanceof AttestStep.StartRender
+                    ? RequeueIntervals.RUNNING
+                    : waits ? RequeueIntervals.QUEUED : RequeueIntervals.AT_ONCE;
+        }
+        return switch (seen.stage()) {
+            case AWAITING_APPROVAL, REJECTED ->
+                seen.derived() instanceof PreviewCheck.None && !(seen.render() instanceof Run.Resting)
+                        ? RequeueIntervals.RUNNING
+                        : RequeueIntervals.IDLE;
+            case APPROVED -> RequeueIntervals.STARTING;
+            case APPLYING -> RequeueIntervals.RUNNING;
+            case APPLIED, FAILED, WITHDRAWN, SUPERSEDED, EXPIRED ->
+                isOver(all) ? RequeueIntervals.OVER : RequeueIntervals.QUEUED;
+            case NEW, PENDING, OPEN, PLANNING, REFUSED -> RequeueIntervals.IDLE;
+        };
+    }
+
+    /**
+     * Whether nothing is left to do. A run writes its end first and gives the lock back after it: when it dies in between,
+     * only this change's passes free its stack.
+     */
+    private static boolean isOver(AttestorObservation all) {
+        AttestSnapshot seen = all.snapshot();
+        boolean waited = all.scene()
+                .map(scene -> new StateView(scene.state()).waitsFor(scene.change()))
+                .orElse(true);
+        return seen.endRecorded()
+                && !waited
+                && switch (seen.apply()) {
+                    case ApplyRun.NotStarted not -> true;
+                    case ApplyRun.Leaving leaving -> true;
+                    case ApplyRun.Gone gone -> true;
+                    case ApplyRun.Starting starting -> false;
+                    case ApplyRun.Stuck stuck -> false;
+                    case ApplyRun.Started started -> false;
+                    case ApplyRun.Idle idle -> false;
+                    case ApplyRun.Overdue overdue -> false;
+                    case ApplyRun.Finished finished -> false;
+                };
+    }
+
+    /**
+     * The status is the controller's then, and says that the attestor is awaited; a stack with an end that is not in the
+     * ledger waits for it as well, so somebody has to be told.
+     */
+    private void cannotGoOn(InfrastructureChange change, String why) {
+        reporter.alarm(change, "the attestor cannot process this change: " + why);
+    }
+
+    @Override
+    public void trouble(InfrastructureChange change, String why, boolean administrator) {
+        FlowPhase stage = Phases.stage(change.getStatus() == null ? null : change.getStatus().phase);
+        if (StatusOwner.ofTrouble(stage) == StatusOwner.ATTESTOR) {
+            reporter.report(change, administrator ? Actor.PLATFORM : Actor.HOLDPOINT, why, status -> {});
+        } else if (administrator) {
+            cannotGoOn(change, why);
+        }
+    }
+}

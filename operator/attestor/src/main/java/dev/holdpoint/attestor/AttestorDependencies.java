@@ -1,0 +1,9 @@
+package dev.holdpoint.attestor;
+
+import dev.holdpoint.reconcile.context.ChangeBranch;
+import dev.holdpoint.reconcile.context.RoundJudge;
+import dev.holdpoint.reconcile.context.RoundReader;
+import dev.holdpoint.reconcile.runs.RunReports;
+
+/** What the parts of the attestor share. */
+record AttestorDependencies(ChangeBranch branches, RoundReader rounds, RunReports book, RoundJudge judge) {}

@@ -1,0 +1,103 @@
+package dev.holdpoint.attestor;
+
+import dev.holdpoint.api.ChangeRepository;
+import dev.holdpoint.api.InfrastructureChange;
+import dev.holdpoint.attestor.housekeeping.Confirmations;
+import dev.holdpoint.attestor.housekeeping.LateMerges;
+import dev.holdpoint.attestor.housekeeping.SettingsRecorder;
+import dev.holdpoint.attestor.housekeeping.StaleLockReleaser;
+import dev.holdpoint.ports.Ledger;
+import dev.holdpoint.ports.RunApi;
+import dev.holdpoint.reconcile.BudgetedRole;
+import dev.holdpoint.reconcile.ChangeReconciler;
+import dev.holdpoint.reconcile.Changes;
+import dev.holdpoint.reconcile.EventRecorder;
+import dev.holdpoint.reconcile.Ports;
+import dev.holdpoint.reconcile.Role;
+import dev.holdpoint.reconcile.RoleDependencies;
+import dev.holdpoint.reconcile.StatusWriter;
+import dev.holdpoint.reconcile.context.ChangeBranch;
+import dev.holdpoint.reconcile.context.IntakeEdits;
+import dev.holdpoint.reconcile.context.RenderCache;
+import dev.holdpoint.reconcile.context.RoundJudge;
+import dev.holdpoint.reconcile.context.RoundReader;
+import dev.holdpoint.reconcile.housekeeping.Housekeeping;
+import dev.holdpoint.reconcile.housekeeping.OrphanedRunCollector;
+import dev.holdpoint.reconcile.runs.RunApiDependencies;
+import dev.holdpoint.reconcile.runs.RunReports;
+import dev.holdpoint.reconcile.watch.ChangePoller;
+import dev.holdpoint.reconcile.watch.PollSources;
+import dev.holdpoint.settings.PendingSettings;
+import java.util.function.Function;
+
+/** The attestor, put together. */
+public final class AttestorWiring {
+    private final ChangeReconciler reconciler;
+    private final RunApi desk;
+    private final Runnable watch;
+
+    /**
+     * @param ledgers that can append, with the attestor's key
+     * @param docket says which settings are to be recorded
+     */
+    public AttestorWiring(RoleDependencies parts, Function<ChangeRepository, Ledger> ledgers, PendingSettings docket) {
+        Ports ports = parts.ports();
+        Changes changes = new Changes(parts.client());
+        ChangeBranch branches = new ChangeBranch(new IntakeEdits(), parts.signatures(), ports);
+        RenderCache renders = new RenderCache();
+        RunReports book = new RunReports();
+        RoundReader rounds = new RoundReader(ports, renders);
+        ReviewReader reviews = new ReviewReader(parts.forges(), this::wake, ports.steady());
+        AttestObserver observer = new AttestObserver(
+                ports, new AttestorDependencies(branches, rounds, book, new RoundJudge(parts.signatures())), reviews);
+        EventRecorder announcer = new EventRecorder(parts.client(), ports.clock(), parts.beside());
+        StatusWriter reporter = new StatusWriter(parts.client(), ports.clock(), announcer::announce);
+        LedgerAppendQueue turns = new LedgerAppendQueue(this::wake, this::exists, ports.steady());
+        Role role = new AttestRole(observer, new AttestPerformer(ports, ledgers), reporter, turns, ports.clock());
+        this.reconciler = new ChangeReconciler(new BudgetedRole(role, rounds.headroom()), changes);
+        this.desk = new AttestorRunApi(ports, changes, new RunApiDependencies(renders, book, this::wake));
+        SettingsRecorder recorder = new SettingsRecorder(parts.client(), ports, ledgers, docket);
+        LateMerges merges = new LateMerges(parts.client(), ports);
+        StaleLockReleaser locks = new StaleLockReleaser(parts.client(), ports, changes);
+        OrphanedRunCollector orphans = new OrphanedRunCollector(ports, changes, book);
+        Confirmations confirmations = new Confirmations(parts.client(), ports.clock(), ports.steady());
+        Housekeeping chores = Housekeeping.of(
+                // First: the others ask the outside, which may be slow to answer.
+                new Housekeeping.Chore("turns", turns::remind),
+                new Housekeeping.Chore("reviews", reviews::poll),
+                new Housekeeping.Chore("confirmations", confirmations::tell),
+                new Housekeeping.Chore("ledgers", recorder::record),
+                new Housekeeping.Chore("merges", merges::clear),
+                new Housekeeping.Chore("locks", locks::free),
+                new Housekeeping.Chore("orphans", orphans::runsAndGrants));
+        this.watch = new ChangePoller(
+                new PollSources(parts.client(), () -> {}).of(ports, reconciler),
+                this::wake,
+                chores,
+                parts.watchInterval());
+    }
+
+    private void wake(InfrastructureChange change) {
+        reconciler.wake(
+                change.getMetadata().getNamespace(), change.getMetadata().getName());
+    }
+
+    private boolean exists(InfrastructureChange change) {
+        return reconciler.exists(change);
+    }
+
+    /** To be registered with the operator SDK. */
+    public ChangeReconciler reconciler() {
+        return reconciler;
+    }
+
+    /** What this role's render pods talk to. */
+    public RunApi desk() {
+        return desk;
+    }
+
+    /** To be run in a thread of its own, until interrupted. */
+    public Runnable watch() {
+        return watch;
+    }
+}

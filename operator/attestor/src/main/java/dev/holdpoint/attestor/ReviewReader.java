@@ -1,0 +1,111 @@
+package dev.holdpoint.attestor;
+
+import dev.holdpoint.api.InfrastructureChange;
+import dev.holdpoint.api.InfrastructurePlan;
+import dev.holdpoint.api.PullRequestState;
+import dev.holdpoint.ports.Forge;
+import dev.holdpoint.ports.Forges;
+import dev.holdpoint.ports.Stalled;
+import dev.holdpoint.ports.Unavailable;
+import dev.holdpoint.reconcile.BoundedCache;
+import dev.holdpoint.reconcile.context.ChangeContext;
+import dev.holdpoint.reconcile.context.RoundReviews;
+import dev.holdpoint.reconcile.watch.ForgePoller;
+import dev.holdpoint.review.derive.RoundDerivation;
+import java.time.Clock;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** Reads the reviews of a change's pull request with the attestor's own token. */
+final class ReviewReader {
+    private final Forges forges;
+    private final ForgePoller poller;
+
+    /** By UID, the changes whose pull request was updated since their reviews were read. */
+    private final BoundedCache<Boolean> updated = new BoundedCache<>();
+
+    ReviewReader(Forges forges, Consumer<InfrastructureChange> wake, Clock clock) {
+        this.forges = forges;
+        this.poller = new ForgePoller(
+                change -> {
+                    updated.put(change.getMetadata().getUid(), true);
+                    wake.accept(change);
+                },
+                clock);
+    }
+
+    /** Wakes the changes whose pull requests were updated. */
+    void poll() {
+        poller.run();
+    }
+
+    /** Stops polling for a change whose reviews no longer matter. */
+    void forget(InfrastructureChange change) {
+        poller.forget(change);
+    }
+
+    /**
+     * The reviews to count.
+     *
+     * @param obstacle why nothing may be approved or released on them: an unread review may be a rejection. Votes can still be
+     *     recorded, so that a rejection by signed tag is kept during an outage.
+     */
+    record Reading(RoundReviews reviews, Optional<RuntimeException> obstacle) {
+        void demandComplete() {
+            obstacle.ifPresent(why -> {
+                throw why;
+            });
+        }
+    }
+
+    /** The reviews as the forge has them now or, if it cannot tell, as the ledger has them. */
+    Reading now(ChangeContext scene, InfrastructurePlan plan) {
+        if (!scene.settings().countsReviews()) {
+            return new Reading(RoundReviews.live(List.of(), plan), Optional.empty());
+        }
+        updated.forget(scene.uid());
+        try {
+            return read(scene, plan);
+        } catch (Unavailable | Stalled e) {
+            updated.put(scene.uid(), true);
+            return new Reading(RoundReviews.recorded(scene, plan), Optional.of(e));
+        }
+    }
+
+    /** The number in the status is the controller's word, so the pull request must prove to be that of this change's branch. */
+    private Reading read(ChangeContext scene, InfrastructurePlan plan) {
+        long number =
+                watch(scene).orElseThrow(() -> new Unavailable("reviews are counted once the pull request is open"));
+        Forge forge = forges.of(scene.settings().repository());
+        String head = RoundDerivation.branch(scene.change());
+        String base = scene.settings().repository().getSpec().baseBranch;
+        Forge.PullRequest pull = forge.get(number).orElseThrow(() -> ended(number));
+        if (!pull.head().equals(head) || !pull.base().equals(base)) {
+            throw new Stalled("pull request " + number + " does not merge " + head + " into " + base
+                    + ", so its reviews are not counted; change its target branch back, or withdraw the change");
+        }
+        return new Reading(
+                RoundReviews.live(forge.reviews(number), plan),
+                pull.state() == PullRequestState.Open ? Optional.empty() : Optional.of(ended(number)));
+    }
+
+    private static Unavailable ended(long number) {
+        return new Unavailable("pull request " + number + " is no longer open; the operator withdraws the change");
+    }
+
+    private Optional<Long> watch(ChangeContext scene) {
+        Optional<Long> number =
+                Optional.ofNullable(scene.change().getStatus().pullRequest).map(pull -> pull.number);
+        number.ifPresent(
+                it -> poller.watch(scene.change(), forges.of(scene.settings().repository()), it));
+        return number;
+    }
+
+    /** For an approved change that is reconciled twice a second: the forge is asked only after an update. */
+    Reading ifUpdated(ChangeContext scene, InfrastructurePlan plan) {
+        boolean unchanged =
+                scene.settings().countsReviews() && updated.get(scene.uid()).isEmpty() && poller.renew(scene.change());
+        return unchanged ? new Reading(RoundReviews.recorded(scene, plan), Optional.empty()) : now(scene, plan);
+    }
+}

@@ -1,0 +1,2 @@
+/** The attestor's periodic tasks. */
+package dev.holdpoint.attestor.housekeeping;

@@ -1,0 +1,92 @@
+package dev.holdpoint.cli;
+
+import dev.holdpoint.ports.Stalled;
+import dev.holdpoint.ports.Unavailable;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+
+/**
+ * Plain git in a person's clone. It is the person's own git with the person's own keys and credentials, so that nothing
+ * happens here that they could not type themselves.
+ */
+final class GitWork {
+    private final Path clone;
+    private final String program;
+
+    GitWork(Path clone) {
+        this(clone, "git");
+    }
+
+    GitWork(Path clone, String program) {
+        this.clone = clone;
+        this.program = program;
+    }
+
+    /** What git printed, or {@link Unavailable} with git's own words. */
+    String run(String... words) {
+        Result result = attempt(words);
+        if (result.exit() != 0) {
+            throw new Unavailable("git " + String.join(" ", words) + ": " + result.said());
+        }
+        return result.output();
+    }
+
+    /**
+     * Runs git; a failure is a value.
+     *
+     * @throws Stalled if there is no git on this machine
+     */
+    Result attempt(String... words) {
+        List<String> all = new ArrayList<>(List.of(program, "-C", clone.toString()));
+        all.addAll(List.of(words));
+        try {
+            Process process = start(all);
+            process.getOutputStream().close();
+            // Apart from what it was asked for: a warning must not end up in the id of a commit. Read at the same time,
+            // since git waits when one of the two is full.
+            var errors = new FutureTask<>(() -> text(process.getErrorStream()));
+            Thread.ofVirtual().start(errors);
+            String output = text(process.getInputStream());
+            return new Result(process.waitFor(), output, errors.get());
+        } catch (IOException e) {
+            throw new UncheckedIOException("git broke off", e);
+        } catch (ExecutionException e) {
+            throw new IllegalStateException("git's messages cannot be read", e.getCause());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new Unavailable("interrupted while git ran", e);
+        }
+    }
+
+    private static String text(InputStream in) throws IOException {
+        return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+    }
+
+    private static Process start(List<String> command) {
+        try {
+            return new ProcessBuilder(command).start();
+        } catch (IOException e) {
+            throw new Stalled("git cannot be started; install it, or put it on the PATH: " + e.getMessage(), e);
+        }
+    }
+
+    /**
+     * How git ended.
+     *
+     * @param output what it was asked for
+     * @param errors what it remarked, also when all went well
+     */
+    record Result(int exit, String output, String errors) {
+        /** All that it said, for people. */
+        String said() {
+            return (output + errors).strip();
+        }
+    }
+}

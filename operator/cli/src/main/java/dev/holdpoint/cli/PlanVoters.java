@@ -1,0 +1,48 @@
+package dev.holdpoint.cli;
+
+import dev.holdpoint.api.ApproverRoster;
+import dev.holdpoint.api.RosterSpec;
+import dev.holdpoint.core.approval.Electorate;
+import dev.holdpoint.core.approval.Parsed;
+import dev.holdpoint.core.approval.Roster;
+import dev.holdpoint.settings.CanonicalSettings;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.stream.Stream;
+import picocli.CommandLine.Option;
+
+/** Who would decide on a plan: a verdict says how many, and the roster says whether there are as many. */
+final class PlanVoters {
+    @Option(
+            names = "--roster",
+            paramLabel = "FILE",
+            description = "the ApproverRoster; shows who may approve, and whether there are enough of them")
+    private Path roster;
+
+    /** For people; empty without a roster. */
+    List<String> remarks(Electorate.Question asked) throws PlanOptions.BadInput {
+        if (roster == null) {
+            return List.of();
+        }
+        Roster read = read();
+        if (asked.quorum().required() == 0) {
+            return read.remarks();
+        }
+        Electorate who = Electorate.of(read, asked, Instant.now());
+        String word = who.lacking()
+                .map(why -> "nobody can get this plan approved: " + why)
+                .orElseGet(() -> String.join(", ", who.people()) + " may approve it");
+        return Stream.concat(Stream.of(word), read.remarks().stream()).toList();
+    }
+
+    private Roster read() throws PlanOptions.BadInput {
+        ApproverRoster object = new ApproverRoster();
+        object.setSpec(
+                PlanOptions.spec(roster, "ApproverRoster", RosterSpec.class).spec());
+        return switch (new CanonicalSettings().roster(object)) {
+            case Parsed.Ok<Roster>(var sound) -> sound;
+            case Parsed.Bad<Roster>(var why) -> throw new PlanOptions.BadInput(roster + " has no valid roster: " + why);
+        };
+    }
+}

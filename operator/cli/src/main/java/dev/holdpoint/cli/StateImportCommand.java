@@ -1,0 +1,159 @@
+package dev.holdpoint.cli;
+
+import dev.holdpoint.api.ChangeSource;
+import dev.holdpoint.api.ChangeSpec;
+import dev.holdpoint.api.InfrastructureChange;
+import dev.holdpoint.api.StackState;
+import dev.holdpoint.api.StateSource;
+import dev.holdpoint.encryption.HybridCipher;
+import dev.holdpoint.kubernetes.Namespaces;
+import dev.holdpoint.kubernetes.storage.StateClient;
+import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
+import java.io.PrintWriter;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code state import}: uploads a state and opens the change that imports it. */
+@Command(
+        name = "import",
+        mixinStandardHelpOptions = true,
+        description = {
+            "Opens a change that imports a state into a stack that has none. It requires approval at tier high.",
+            "Example: terraform state pull | holdpoint state import prod -",
+            "Exit 0 when the change is open; 2 for bad input; 4 when it is refused; 6 without permission."
+        })
+public final class StateImportCommand implements Callable<Integer> {
+    private static final int DIGEST_IN_NAME = 8;
+
+    @Spec
+    private CommandSpec spec;
+
+    @Mixin
+    private ClusterOptions options = new ClusterOptions();
+
+    @Parameters(index = "0", paramLabel = "STACK", description = "name of the stack")
+    private String stack;
+
+    @Parameters(
+            index = "1",
+            paramLabel = "FILE",
+            description = "output of `terraform state pull` or `tofu state pull`; - for standard input")
+    private String file;
+
+    @Option(
+            names = {"-n", "--namespace"},
+            description = "namespace of the change (default: ${DEFAULT-VALUE})")
+    private String namespace = Namespaces.AGENTS;
+
+    @Option(names = "--name", description = "name of the change (default: import-STACK-DIGEST)")
+    private String name;
+
+    @Option(
+            names = "--reason",
+            paramLabel = "TEXT",
+            description = "for the reviewers, such as where the state comes from")
+    private String reason = "Moves the existing state of this stack to Holdpoint.";
+
+    @Option(
+            names = "--wait",
+            paramLabel = "SECONDS",
+            description = "how long to wait for the review to be published (default: ${DEFAULT-VALUE})")
+    private int wait = 300;
+
+    @Override
+    public Integer call() {
+        return UserError.reported(spec, () -> {
+            StateFile state = StateFile.read(file);
+            out().println("State: " + state.summary());
+            try (StateClient cluster = options.connect()) {
+                InfrastructureChange change = open(cluster, state);
+                return new ImportProgress(cluster, out()).follow(change, Duration.ofSeconds(wait));
+            }
+        });
+    }
+
+    private InfrastructureChange open(StateClient cluster, StateFile state) {
+        String user = cluster.user();
+        if (user.startsWith("system:serviceaccount:" + Namespaces.AGENTS + ":")) {
+            throw new UserError(Exit.REFUSED, user + " is an agent, and agents may not import state");
+        }
+        StackState target = ClusterOptions.stack(cluster, stack);
+        if (target.getStatus() != null && target.getStatus().current != null) {
+            throw new UserError(
+                    Exit.REFUSED,
+                    "the stack " + stack + " already has state (serial " + target.getStatus().current.serial
+                            + "). Import into a new stack, or add single resources with `import` blocks.");
+        }
+        InfrastructureChange change = change(user, state.digest());
+        Optional<InfrastructureChange> earlier = earlier(cluster, change);
+        if (earlier.isPresent()) {
+            return earlier.get();
+        }
+        // Nobody can delete an upload, so whatever would deny the change is found before it.
+        cluster.dryRun(change);
+        change.getSpec().source.state = cluster.upload(stack, state.bytes(), HybridCipher.toward(cluster.statesKey()));
+        return cluster.create(change);
+    }
+
+    /**
+     * The open change of an earlier run with the same state. Where such a change is over or refused, {@code change} takes the
+     * next free name and supersedes it.
+     */
+    private Optional<InfrastructureChange> earlier(StateClient cluster, InfrastructureChange change) {
+        String first = change.getMetadata().getName();
+        for (int attempt = 2; ; attempt++) {
+            Optional<InfrastructureChange> found =
+                    cluster.change(namespace, change.getMetadata().getName());
+            if (found.isEmpty() || (isSame(found.get(), change) && ImportProgress.isOpen(found.get()))) {
+                return found;
+            }
+            if (name != null) {
+                throw new UserError(
+                        Exit.BAD_INPUT,
+                        "the change " + namespace + "/" + name + " already exists; choose another --name");
+            }
+            change.getSpec().supersedes =
+                    isSame(found.get(), change) ? change.getMetadata().getName() : null;
+            change.getMetadata().setName(first + "-" + attempt);
+        }
+    }
+
+    private static boolean isSame(InfrastructureChange found, InfrastructureChange wanted) {
+        ChangeSpec spec = found.getSpec();
+        return spec.source.state != null
+                && spec.source.state.digest.equals(wanted.getSpec().source.state.digest)
+                && spec.stacks.equals(wanted.getSpec().stacks)
+                && spec.requester.equals(wanted.getSpec().requester);
+    }
+
+    private InfrastructureChange change(String user, String digest) {
+        ChangeSpec asked = new ChangeSpec();
+        asked.title = "Import existing state into " + stack;
+        asked.reasoning = reason;
+        asked.requester = user;
+        asked.stacks = List.of(stack);
+        asked.source = new ChangeSource();
+        asked.source.state = new StateSource();
+        asked.source.state.digest = digest;
+        asked.source.state.secrets = List.of("not-uploaded-yet");
+        InfrastructureChange change = new InfrastructureChange();
+        change.setMetadata(new ObjectMetaBuilder()
+                .withNamespace(namespace)
+                .withName(name == null ? "import-" + stack + "-" + digest.substring(0, DIGEST_IN_NAME) : name)
+                .build());
+        change.setSpec(asked);
+        return change;
+    }
+
+    private PrintWriter out() {
+        return spec.commandLine().getOut();
+    }
+}

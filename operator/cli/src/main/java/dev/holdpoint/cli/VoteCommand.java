@@ -1,0 +1,193 @@
+package dev.holdpoint.cli;
+
+import dev.holdpoint.core.approval.ApprovalStatement;
+import dev.holdpoint.core.approval.Parsed;
+import dev.holdpoint.ports.Unavailable;
+import dev.holdpoint.review.text.PlanSummary;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.regex.Pattern;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/**
+ * {@code approve}, {@code reject} and {@code withdraw}: fetches, shows the review, asks, types {@code git tag -s} and
+ * pushes. The same can be done with plain git; the review says how.
+ */
+@Command(
+        mixinStandardHelpOptions = true,
+        description = {
+            "Fetches the change and shows its review, asks which plan you read, signs your vote with your own git key"
+                    + " (git tag -s) and pushes it. Nothing is pushed that would not count.",
+            "Exit 0 when it was pushed; 2 for bad input or a git that cannot sign; 4 when the plan is refused or you said"
+                    + " no; 5 when the remote is away; 6 when it does not let you push."
+        })
+public final class VoteCommand implements Callable<Integer> {
+    private static final Pattern PERSON = Pattern.compile("[a-z0-9]([-a-z0-9.]{0,61}[a-z0-9])?");
+
+    private final String decision;
+
+    @Spec
+    private CommandSpec spec;
+
+    @Parameters(paramLabel = "CHANGE", description = "namespace/name of the change")
+    private String change;
+
+    @Option(names = "--as", required = true, paramLabel = "PERSON", description = "your name on the roster")
+    private String person;
+
+    @Option(names = "--repo", paramLabel = "DIR", description = "your clone (default: this folder)")
+    private Path clone = Path.of(".");
+
+    @Option(names = "--remote", description = "the remote (default: ${DEFAULT-VALUE})")
+    private String remote = "origin";
+
+    @Option(
+            names = "--plan",
+            paramLabel = "DIGEST",
+            description =
+                    "the first 12 or more digits of Plan-SHA256 that you read; without it you are asked on the terminal")
+    private String plan;
+
+    /** @param decision approve, reject or withdraw */
+    public VoteCommand(String decision) {
+        this.decision = decision;
+    }
+
+    /**
+     * What the operator put before the reviewers.
+     *
+     * @param head the preview commit
+     * @param refusedBy the rules that refuse the plan; empty when people decide
+     */
+    private record Published(String head, String review, ApprovalStatement template, List<String> refusedBy) {}
+
+    @Override
+    public Integer call() {
+        ChangeName name = parse();
+        Clone here = new Clone(clone);
+        if (here.git().attempt("remote", "get-url", remote).exit() != 0) {
+            throw wrong(clone.toAbsolutePath().normalize() + " is no clone with a remote named " + remote
+                    + "; go to yours, or name it by --repo");
+        }
+        VoteTag tag = new VoteTag(here, remote);
+        Optional<String> unready = tag.unready();
+        if (unready.isPresent()) {
+            return stop(Exit.BAD_INPUT, unready.get());
+        }
+        Published preview = fetch(name, here.git());
+        ApprovalStatement template = preview.template();
+        spec.commandLine().getErr().println(preview.review());
+        if (!preview.refusedBy().isEmpty()) {
+            return stop(
+                    Exit.REFUSED,
+                    "round " + template.round() + " of " + name + " is refused by "
+                            + String.join(", ", preview.refusedBy()) + ". No vote on a refused plan counts, so there is"
+                            + " nothing to " + decision + "; the review above says what the requester does first.");
+        }
+        if (!confirmed(template)) {
+            return stop(
+                    Exit.REFUSED,
+                    "what was typed does not begin the Plan-SHA256 of round " + template.round()
+                            + ", which is the one before the reviewers now; whoever read an earlier round reads this one"
+                            + " first: its review is above");
+        }
+        return switch (tag.cast(new VoteTag.Ballot(template, preview.head(), person, decision))) {
+            case VoteTag.Outcome.Pushed(var pushed) -> {
+                spec.commandLine().getOut().println(decision + " signed and pushed as tag " + pushed);
+                yield Exit.DONE;
+            }
+            case VoteTag.Outcome.Unsigned(var why) -> stop(Exit.BAD_INPUT, why);
+            case VoteTag.Outcome.Uncountable(var why) -> stop(Exit.REFUSED, why);
+        };
+    }
+
+    private Published fetch(ChangeName name, GitWork git) {
+        String tracked = "refs/remotes/" + remote + "/" + name.branch();
+        String branch = "refs/heads/" + name.branch();
+        try {
+            git.run("fetch", "-q", remote, "+" + branch + ":" + tracked);
+        } catch (Unavailable e) {
+            // 2 is its answer for a ref that is not there, and for nothing else.
+            if (git.attempt("ls-remote", "-q", "--exit-code", remote, branch).exit() == 2) {
+                throw wrong("there is no change " + name + " at " + remote
+                        + "; it has ended, has no branch yet, or is called otherwise");
+            }
+            throw e;
+        }
+        String head = git.run("rev-parse", tracked).strip();
+        String page = head + ":" + name.folder();
+        String review = git.run("show", page + "REVIEW.md");
+        byte[] text = git.run("show", page + "APPROVE.txt").getBytes(StandardCharsets.UTF_8);
+        byte[] plan = git.run("show", page + "plan.json").getBytes(StandardCharsets.UTF_8);
+        return new Published(
+                head,
+                review,
+                readable("template", name, ApprovalStatement.parse(text)),
+                readable("plan.json", name, PlanSummary.refusedBy(plan)));
+    }
+
+    private <T> T readable(String what, ChangeName name, Parsed<T> parsed) {
+        return switch (parsed) {
+            case Parsed.Ok<T>(var value) -> value;
+            case Parsed.Bad<T>(var reason) -> throw wrong("the " + what + " of " + name + " cannot be read: " + reason);
+        };
+    }
+
+    private CommandLine.ParameterException wrong(String why) {
+        return new CommandLine.ParameterException(spec.commandLine(), why);
+    }
+
+    private int stop(int exit, String why) {
+        spec.commandLine().getErr().println(why + "\nnothing was pushed");
+        return exit;
+    }
+
+    private ChangeName parse() {
+        if (!PERSON.matcher(person).matches()) {
+            throw wrong("--as " + person + " is no name on a roster; expected lower-case letters, digits and -");
+        }
+        try {
+            return ChangeName.parse(change);
+        } catch (IllegalArgumentException e) {
+            throw wrong(e.getMessage());
+        }
+    }
+
+    /** Whoever votes shows that they looked at this plan: by its first digits. A bare "yes" is typed blind. */
+    private boolean confirmed(ApprovalStatement template) {
+        String hex = template.pins().plan().hex();
+        String typed = plan;
+        if (typed == null) {
+            spec.commandLine()
+                    .getErr()
+                    .printf(
+                            "%s round %d (tier %s). Type the first 12 digits of Plan-SHA256 to %s: ",
+                            change, template.round(), template.tier(), decision);
+            spec.commandLine().getErr().flush();
+            typed = readLine();
+        }
+        return typed.strip().length() >= 12 && hex.startsWith(typed.strip());
+    }
+
+    /** One line of standard input; empty when there is nobody to ask. */
+    private static String readLine() {
+        try {
+            String line = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8)).readLine();
+            return line == null ? "" : line;
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot read standard input", e);
+        }
+    }
+}

@@ -1,0 +1,301 @@
+package dev.holdpoint.cli.doctor;
+
+import dev.holdpoint.admission.canary.InstalledRules;
+import dev.holdpoint.admission.canary.ProbeRound;
+import dev.holdpoint.admission.canary.SecretReaders;
+import dev.holdpoint.admission.policy.NamespaceLabels;
+import dev.holdpoint.admission.policy.Profile;
+import dev.holdpoint.admission.policy.RuleTrouble;
+import dev.holdpoint.api.ApproverRoster;
+import dev.holdpoint.api.ChangePolicy;
+import dev.holdpoint.api.ChangeRepository;
+import dev.holdpoint.api.DeletionGuard;
+import dev.holdpoint.api.InfrastructureStack;
+import dev.holdpoint.api.SettingsStatus;
+import dev.holdpoint.kubernetes.KubeAdmissionHealth;
+import dev.holdpoint.kubernetes.KubeFailure;
+import dev.holdpoint.kubernetes.Namespaces;
+import dev.holdpoint.ports.Installation;
+import dev.holdpoint.retention.RetentionLease;
+import dev.holdpoint.settings.ApplyPreconditions;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
+import io.fabric8.kubernetes.api.model.apps.Deployment;
+import io.fabric8.kubernetes.api.model.apps.DeploymentStatus;
+import io.fabric8.kubernetes.client.CustomResource;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.time.Clock;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** What {@code doctor} looks at, as whoever asks: a person with cluster-admin sees all of it. */
+public final class DoctorChecks {
+    private final KubernetesClient client;
+    private final Clock clock;
+
+    public DoctorChecks(KubernetesClient client, Clock clock) {
+        this.client = client;
+        this.clock = clock;
+    }
+
+    /** One thing that was looked at, and what to do when it is not well. */
+    public record Finding(boolean well, String what, Optional<String> remedy) {
+        /** Nothing is to be done. */
+        public static Finding well(String what) {
+            return new Finding(true, what, Optional.empty());
+        }
+
+        /** Somebody must act. */
+        public static Finding ill(String what, String remedy) {
+            return new Finding(false, what, Optional.of(remedy));
+        }
+    }
+
+    /**
+     * In the order in which they matter.
+     *
+     * @throws dev.holdpoint.ports.Unavailable if the API server does not answer
+     * @throws dev.holdpoint.ports.Stalled if whoever asks may not look
+     */
+    public List<Finding> findings() {
+        List<Finding> all = new ArrayList<>();
+        rules(all);
+        namespaces(all);
+        webhooks(all);
+        canary(all);
+        release(all);
+        deployments(all);
+        custody(all);
+        KubeFailure.of("read the settings", () -> all.addAll(settings()));
+        readers(all);
+        return all;
+    }
+
+    private void rules(List<Finding> all) {
+        ProbeRound round = ProbeRound.run(client);
+        round.troubles()
+                .forEach(
+                        trouble -> all.add(
+                                Finding.ill(
+                                        trouble.what(),
+                                        "install the rules again: ./holdpoint policies --values FILE | kubectl apply --server-side --force-conflicts -f -")));
+        round.untried()
+                .forEach(what ->
+                        all.add(Finding.ill("you may not try " + what, "ask somebody with cluster-admin to run this")));
+        if (!round.untried().isEmpty()) {
+            // Nobody knows then where the rules are, as objects or as files.
+            return;
+        }
+        InstalledRules installed = new InstalledRules(client);
+        Profile profile = round.isStatic() && installed.pretenders().isEmpty() ? Profile.STATIC : Profile.API;
+        List<RuleTrouble> texts = installed.troubles(installed.read(profile), profile);
+        texts.forEach(trouble -> all.add(Finding.ill(
+                trouble.what(), "install the rules again, with command and values of the release that runs")));
+        if (round.troubles().isEmpty() && texts.isEmpty()) {
+            all.add(Finding.well("the API server denies what it must, and its rules and kinds are this release's"));
+        }
+    }
+
+    /** The first installation makes them before there is a rule that would keep other labels away. */
+    private void namespaces(List<Finding> all) {
+        KubeFailure.of(
+                        "read the namespaces",
+                        () -> client.namespaces()
+                                .withLabel("app.kubernetes.io/part-of", "holdpoint")
+                                .list()
+                                .getItems())
+                .forEach(namespace -> NamespaceLabels.strange(
+                                namespace.getMetadata().getLabels())
+                        .forEach(label -> all.add(Finding.ill(
+                                "the namespace " + namespace.getMetadata().getName() + " has the label " + label
+                                        + ", and a webhook for namespaces with it may rewrite what lies there",
+                                "install Holdpoint without that label, and have the installer take it off"))));
+    }
+
+    private void webhooks(List<Finding> all) {
+        var registered = client.admissionRegistration().v1();
+        copies(
+                KubeFailure.of(
+                        "read the mutating webhooks",
+                        () -> registered.mutatingWebhookConfigurations().list().getItems()),
+                "may rewrite Holdpoint's pods, settings or permissions",
+                "name the groups that it is for, and leave Holdpoint's namespaces out of it (namespaceSelector:"
+                        + " app.kubernetes.io/part-of NotIn [holdpoint])",
+                all);
+        copies(
+                KubeFailure.of(
+                        "read the validating webhooks",
+                        () -> registered
+                                .validatingWebhookConfigurations()
+                                .list()
+                                .getItems()),
+                "is sent the tokens of Holdpoint's runs",
+                "add to its matchConditions: request.resource.group != 'authentication.k8s.io'",
+                all);
+    }
+
+    /**
+     * Webhooks that were there before Holdpoint may do what no later one may: rule G2 lets them be. It says which by denying a
+     * copy under another name.
+     */
+    private void copies(List<? extends HasMetadata> registered, String may, String remedy, List<Finding> all) {
+        for (HasMetadata one : registered) {
+            String what = "the webhook " + one.getMetadata().getName() + " " + may;
+            // Not by a name of ours: rule G1 denies those to everybody but the installer, whatever they do.
+            one.setMetadata(new ObjectMetaBuilder().withName("doctors-copy").build());
+            try {
+                client.resource(one).dryRun().create();
+            } catch (KubernetesClientException e) {
+                boolean known = String.valueOf(e.getMessage()).contains("holdpoint/G2");
+                all.add(Finding.ill(
+                        known ? what : "nobody knows whether " + what,
+                        remedy + ", or trust it as you trust Holdpoint"));
+            }
+        }
+    }
+
+    private void canary(List<Finding> all) {
+        Optional<String> trouble = new KubeAdmissionHealth(client, clock).trouble();
+        all.add(trouble.map(why -> Finding.ill(
+                        "nothing is applied: " + why,
+                        "kubectl logs -n " + Namespaces.SYSTEM + " deployment/canary says since when"))
+                .orElseGet(() -> Finding.well("the canary watches the rules")));
+    }
+
+    /** Whoever controls the installer's source should still need signatures, for each stack. */
+    private void release(List<Finding> all) {
+        Map<String, ChangePolicy> signed =
+                KubeFailure.of(
+                                "read the policies",
+                                () -> client.resources(ChangePolicy.class)
+                                        .list()
+                                        .getItems())
+                        .stream()
+                        .filter(policy -> policy.getSpec().releases != null && isReady(policy.getStatus()))
+                        .collect(Collectors.toMap(policy -> policy.getMetadata().getName(), policy -> policy));
+        ApplyPreconditions footing =
+                new ApplyPreconditions(Optional.empty(), new KubeAdmissionHealth(client, clock).installed());
+        for (InfrastructureStack stack : KubeFailure.of(
+                "read the stacks",
+                () -> client.resources(InfrastructureStack.class).list().getItems())) {
+            String name = stack.getMetadata().getName();
+            List<ChangePolicy> own = stack.getSpec().policies.stream()
+                    .filter(signed::containsKey)
+                    .map(signed::get)
+                    .toList();
+            all.add(
+                    own.isEmpty()
+                            ? Finding.ill(
+                                    "nobody signed for the Holdpoint that applies to " + name
+                                            + ": whoever controls the installer's source can bring another",
+                                    "docs/releases.md says how to sign for it")
+                            : footing.problem(own)
+                                    .map(why -> Finding.ill(
+                                            name + ": " + why,
+                                            "look who upgraded Holdpoint, and sign for it if that was right"))
+                                    .orElseGet(() ->
+                                            Finding.well("people signed for the Holdpoint that applies to " + name)));
+        }
+    }
+
+    private void deployments(List<Finding> all) {
+        for (String name : List.of("operator", "attestor")) {
+            boolean ready = deployment(name)
+                    .map(Deployment::getStatus)
+                    .map(DeploymentStatus::getReadyReplicas)
+                    .filter(replicas -> replicas > 0)
+                    .isPresent();
+            all.add(
+                    ready
+                            ? Finding.well("the " + name + " is ready")
+                            : Finding.ill(
+                                    "the " + name + " is not ready",
+                                    "kubectl describe pods -n " + Namespaces.SYSTEM + " -l app.kubernetes.io/name="
+                                            + name));
+        }
+    }
+
+    private void custody(List<Finding> all) {
+        Optional<RetentionLease.Said> said = new RetentionLease(client, clock).read();
+        if (said.isEmpty()) {
+            all.add(Finding.ill(
+                    "retention has not looked for a while: plans that nobody needs stay in the cluster's etcd",
+                    "kubectl logs -n " + Namespaces.SYSTEM + " deployment/retention says why"));
+            return;
+        }
+        String room = "states and plans take " + said.get().room() + " of the cluster's etcd";
+        all.add(
+                said.get().trouble().isEmpty()
+                        ? Finding.well(room)
+                        : Finding.ill(
+                                room + ", which is nearly all that they may",
+                                "install with more custodyMegabytes where etcd has it, or split the largest stack: no state"
+                                        + " that was ever current is deleted"));
+    }
+
+    private Optional<Deployment> deployment(String name) {
+        return Optional.ofNullable(KubeFailure.of(
+                "read the Deployment " + name,
+                () -> client.apps()
+                        .deployments()
+                        .inNamespace(Namespaces.SYSTEM)
+                        .withName(name)
+                        .get()));
+    }
+
+    private List<Finding> settings() {
+        return Stream.of(
+                        ApproverRoster.class,
+                        ChangeRepository.class,
+                        ChangePolicy.class,
+                        InfrastructureStack.class,
+                        DeletionGuard.class)
+                .flatMap(kind -> client.resources(kind).list().getItems().stream())
+                .map(DoctorChecks::setting)
+                .toList();
+    }
+
+    private static Finding setting(CustomResource<?, ? extends SettingsStatus> object) {
+        String name = object.getKind() + " " + object.getMetadata().getName();
+        SettingsStatus status = object.getStatus();
+        String why = status == null || status.message == null ? "nobody has looked at it yet" : status.message;
+        return isReady(status)
+                ? Finding.well(name + " is in force")
+                : Finding.ill(name + ": " + why, "./holdpoint settings verify -f FILE says whose signature is missing");
+    }
+
+    /** Signed by enough people, so that it counts. */
+    private static boolean isReady(SettingsStatus status) {
+        return status != null
+                && status.conditions != null
+                && status.conditions.stream()
+                        .anyMatch(c ->
+                                c.getType().equals("Ready") && c.getStatus().equals("True"));
+    }
+
+    /** A read passes no gate: whoever is in these lists holds what the Secrets hold. */
+    private void readers(List<Finding> all) {
+        boolean closed = deployment("operator").stream()
+                .flatMap(operator -> operator.getSpec().getTemplate().getSpec().getContainers().stream())
+                .flatMap(container -> container.getEnv().stream())
+                .anyMatch(one -> one.getName().equals(Installation.KEYS)
+                        && Installation.keysAreOutside(Objects.requireNonNullElse(one.getValue(), "")));
+        SecretReaders readers = KubeFailure.of("read who may read Secrets", () -> new SecretReaders(client, closed));
+        readers.strangers()
+                .forEach((what, who) -> all.add(
+                        who.isEmpty()
+                                ? Finding.well("nobody but Holdpoint and Kubernetes itself reads " + what)
+                                : Finding.ill(
+                                        what + " can be read by " + String.join(", ", who),
+                                        what.equals(SecretReaders.IMPERSONATION)
+                                                ? "take the verb `impersonate` from them: who has it can be the attestor, or two people"
+                                                : "take `get`, `list` and `watch` of Secrets there from everybody who need not"
+                                                        + " know them")));
+    }
+}

@@ -1,0 +1,155 @@
+package dev.holdpoint.cli.doctor;
+
+import dev.holdpoint.admission.canary.AccessReviews;
+import dev.holdpoint.api.ApproverRoster;
+import dev.holdpoint.cli.doctor.DoctorChecks.Finding;
+import dev.holdpoint.kubernetes.KubeFailure;
+import dev.holdpoint.kubernetes.Namespaces;
+import io.fabric8.kubernetes.api.model.admissionregistration.v1.ValidatingWebhookConfigurationBuilder;
+import io.fabric8.kubernetes.api.model.authentication.SelfSubjectReview;
+import io.fabric8.kubernetes.api.model.authentication.UserInfo;
+import io.fabric8.kubernetes.api.model.authorization.v1.ResourceAttributes;
+import io.fabric8.kubernetes.api.model.authorization.v1.ResourceAttributesBuilder;
+import io.fabric8.kubernetes.api.model.authorization.v1.SelfSubjectAccessReviewBuilder;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.net.HttpURLConnection;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
+
+/**
+ * What the holder of a kubeconfig can do that no rule of Holdpoint stops. The API server is asked, by reviews and dry runs:
+ * nothing is read of a Secret, and nothing is changed.
+ */
+public final class OwnAccess {
+    private static final String BREAK_GLASS = "holdpoint-breakglass";
+    private static final String ELSEWHERE =
+            "keep this kubeconfig behind a login that asks you, and work with one that may less";
+
+    private final KubernetesClient client;
+
+    public OwnAccess(KubernetesClient client) {
+        this.client = client;
+    }
+
+    /**
+     * At least one, the gravest first.
+     *
+     * @throws dev.holdpoint.ports.Unavailable if the API server does not answer
+     * @throws dev.holdpoint.ports.Stalled if it does not know who asks
+     */
+    public List<Finding> findings() {
+        return KubeFailure.of("ask " + client.getMasterUrl() + " what this kubeconfig may do", this::ask);
+    }
+
+    /**
+     * The rosters there, whether or not they are in force.
+     *
+     * @throws dev.holdpoint.ports.Unavailable if the API server does not answer
+     * @throws dev.holdpoint.ports.Stalled if whoever asks may not look
+     */
+    public List<ApproverRoster> rosters() {
+        return KubeFailure.of(
+                "read the roster",
+                () -> client.resources(ApproverRoster.class).list().getItems());
+    }
+
+    private List<Finding> ask() {
+        UserInfo user =
+                client.resource(new SelfSubjectReview()).create().getStatus().getUserInfo();
+        String who = "as " + user.getUsername() + " on " + client.getMasterUrl().getAuthority() + " an agent ";
+        List<Finding> all = new ArrayList<>();
+        if (isInstaller()) {
+            all.add(Finding.ill(
+                    who + "can install another Holdpoint: it is the installer, or no rule is in force there",
+                    ELSEWHERE));
+        }
+        if (impersonates()) {
+            all.add(Finding.ill(who + "can act in the name of the attestor or of other people", ELSEWHERE));
+        }
+        if (deletesRules()) {
+            all.add(Finding.ill(
+                    who + "can switch the API server's rules off; the canary stops all applies when it sees that",
+                    ELSEWHERE + "; or use the static profile"));
+        }
+        if (reads(Namespaces.STATE) || reads(Namespaces.SYSTEM)) {
+            all.add(Finding.ill(
+                    who + "can read Holdpoint's Secrets: states, plans and keys, unless a KMS has closed them",
+                    ELSEWHERE));
+        }
+        if (user.getGroups().contains(BREAK_GLASS)) {
+            all.add(Finding.ill(
+                    who + "is one of the two people who delete a guard or free a lock (" + BREAK_GLASS + ")",
+                    ELSEWHERE));
+        }
+        return all.isEmpty()
+                ? List.of(Finding.well(
+                        who + "cannot install Holdpoint, impersonate, switch its rules off or read its Secrets"))
+                : all;
+    }
+
+    /** Rule G1 keeps our names for the installer. */
+    private boolean isInstaller() {
+        return passes(() -> client.resource(new ValidatingWebhookConfigurationBuilder()
+                                .withNewMetadata()
+                                .withName("holdpoint-doctor")
+                                .endMetadata()
+                                .build())
+                        .dryRun()
+                        .create()
+                != null);
+    }
+
+    /** In the static profile there is no such object. */
+    private boolean deletesRules() {
+        return passes(() -> !client.admissionRegistration()
+                .v1()
+                .validatingAdmissionPolicyBindings()
+                .withName("holdpoint-d2")
+                .dryRun()
+                .delete()
+                .isEmpty());
+    }
+
+    private boolean impersonates() {
+        return may(AccessReviews.impersonation())
+                || Stream.of("users", "groups")
+                        .anyMatch(kind -> may(new ResourceAttributesBuilder()
+                                .withVerb("impersonate")
+                                .withResource(kind)
+                                .build()));
+    }
+
+    /** Every verb but {@code create} answers with the Secret. */
+    private boolean reads(String namespace) {
+        return Stream.of("get", "list", "watch", "patch", "update", "delete", "deletecollection")
+                .anyMatch(verb -> may(
+                        AccessReviews.secrets(namespace).edit().withVerb(verb).build()));
+    }
+
+    private boolean may(ResourceAttributes what) {
+        return client.authorization()
+                .v1()
+                .selfSubjectAccessReview()
+                .create(new SelfSubjectAccessReviewBuilder()
+                        .withNewSpec()
+                        .withResourceAttributes(what)
+                        .endSpec()
+                        .build())
+                .getStatus()
+                .getAllowed();
+    }
+
+    private static boolean passes(BooleanSupplier dryRun) {
+        try {
+            return dryRun.getAsBoolean();
+        } catch (KubernetesClientException e) {
+            if (e.getCode() == HttpURLConnection.HTTP_FORBIDDEN) {
+                return false;
+            }
+            throw e;
+        }
+    }
+}

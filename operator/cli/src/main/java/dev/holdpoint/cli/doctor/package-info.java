@@ -1,0 +1,2 @@
+/** The checks of {@code holdpoint doctor}. */
+package dev.holdpoint.cli.doctor;

@@ -1,0 +1,2 @@
+/** The commands that people and pipelines run. */
+package dev.holdpoint.cli;

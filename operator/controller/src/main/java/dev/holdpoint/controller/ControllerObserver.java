@@ -1,0 +1,337 @@
+package dev.holdpoint.controller;
+
+import dev.holdpoint.api.ChangeStatus;
+import dev.holdpoint.api.InfrastructureChange;
+import dev.holdpoint.api.InfrastructurePlan;
+import dev.holdpoint.core.approval.SshSigner;
+import dev.holdpoint.core.flow.ApplyRun;
+import dev.holdpoint.core.flow.Basis;
+import dev.holdpoint.core.flow.ControllerSnapshot;
+import dev.holdpoint.core.flow.FlowPhase;
+import dev.holdpoint.core.flow.Judgement;
+import dev.holdpoint.core.flow.Objection;
+import dev.holdpoint.core.flow.QueuePosition;
+import dev.holdpoint.core.flow.Run;
+import dev.holdpoint.core.flow.SettingsStanding;
+import dev.holdpoint.core.flow.SourceStatus;
+import dev.holdpoint.core.ledger.PlanApproved;
+import dev.holdpoint.core.verdict.Severity;
+import dev.holdpoint.core.verdict.Verdict;
+import dev.holdpoint.ports.RunKind;
+import dev.holdpoint.ports.Runs;
+import dev.holdpoint.reconcile.Phases;
+import dev.holdpoint.reconcile.Ports;
+import dev.holdpoint.reconcile.Withdrawals;
+import dev.holdpoint.reconcile.context.ChangeBranch;
+import dev.holdpoint.reconcile.context.ChangeContext;
+import dev.holdpoint.reconcile.context.ChangeContextLoader;
+import dev.holdpoint.reconcile.context.HeldElsewhere;
+import dev.holdpoint.reconcile.context.OnBase;
+import dev.holdpoint.reconcile.context.PreviewCommit;
+import dev.holdpoint.reconcile.context.RoundReader;
+import dev.holdpoint.reconcile.context.StateView;
+import dev.holdpoint.reconcile.runs.ApplyRuns;
+import dev.holdpoint.reconcile.runs.RunReports;
+import dev.holdpoint.reconcile.runs.RunRoles;
+import dev.holdpoint.review.derive.Preview;
+import dev.holdpoint.review.derive.RoundDerivation;
+import dev.holdpoint.review.derive.RoundSources;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/** Reads everything that the controller decides on, and changes nothing. */
+final class ControllerObserver {
+    /** What a change without a plan has to come to one: refused edits, or a stack whose settings are never in force. */
+    private static final Duration UNPLANNED = Duration.ofDays(30);
+
+    private final Ports ports;
+    private final ChangeContextLoader scenery;
+    private final ChangeBranch branches;
+    private final RoundReader rounds;
+    private final RunReports book;
+    private final ApplyRuns applies;
+    private final HeldElsewhere elsewhere;
+    private final UploadCheck uploads;
+    private final StackQueue neighbours;
+    private final Successions successions;
+    private final WaitingRenders waiting;
+    private final SshSigner operator;
+
+    ControllerObserver(Ports ports, ControllerDependencies parts) {
+        this.ports = ports;
+        this.scenery = new ChangeContextLoader(ports);
+        this.branches = parts.branches();
+        this.rounds = parts.rounds();
+        this.book = parts.book();
+        this.applies = new ApplyRuns(ports.runs(), ports.clock(), ports.steady());
+        this.elsewhere = new HeldElsewhere(ports);
+        this.uploads = new UploadCheck(ports);
+        this.neighbours = parts.neighbours();
+        this.successions = parts.successions();
+        this.waiting = new WaitingRenders(ports.runs(), System::nanoTime);
+        this.operator = parts.operator();
+    }
+
+    ControllerObservation observe(InfrastructureChange change) {
+        FlowPhase stage = Phases.stage(change.getStatus() == null ? null : change.getStatus().phase);
+        if (stage == FlowPhase.NEW) {
+            return bare(change, stage, new SettingsStanding.InForce(""));
+        }
+        return switch (scenery.of(change)) {
+            case ChangeContextLoader.Found.Missing(var why, var next) ->
+                bare(change, stage, new SettingsStanding.NotInForce(why, next));
+            case ChangeContextLoader.Found.Set(var scene) -> stage.isEnd() ? ended(scene, stage) : living(scene, stage);
+        };
+    }
+
+    /** Everything unknown reads as "an earlier stage". */
+    private ControllerObservation bare(InfrastructureChange change, FlowPhase stage, SettingsStanding settings) {
+        Facts facts = new Facts(stage, settings);
+        return new ControllerObservation(
+                facts.snapshot(change, successions),
+                Optional.empty(),
+                ChangeBranch.Found.only(new SourceStatus.Unbuilt()),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty());
+    }
+
+    private ControllerObservation ended(ChangeContext scene, FlowPhase stage) {
+        Facts facts = new Facts(
+                stage, new SettingsStanding.InForce(scene.settings().digest().hex()));
+        ChangeStatus status = scene.change().getStatus();
+        boolean ended = scene.history().ended(scene.uid());
+        // The attestor records an applied change when it has seen the merge: what the base becomes later undoes
+        // nothing.
+        facts.merged = ended || onBase(scene, status);
+        // Until then D8 keeps the object, and its branch stays: whoever frees the stack needs both.
+        facts.recorded = ended && !new StateView(scene.state()).waitsFor(scene.change());
+        Optional<Runs.Sight> job = status.approval == null
+                ? Optional.empty()
+                : find(RunKind.APPLY, scene.uid(), facts.round(scene.change()));
+        facts.apply = job.filter(j -> j.ended().isEmpty() && j.unstarted().isEmpty())
+                .<ApplyRun>map(j -> new ApplyRun.Started(j.podUid().orElse(""), Optional.empty()))
+                .orElseGet(ApplyRun.NotStarted::new);
+        facts.said = job.flatMap(book::whyNotApplied);
+        facts.cleaned = job.isEmpty()
+                && scene.refs().at(scene.branchRef()).isEmpty()
+                && scene.refs().below(scene.tagPrefix()).isEmpty();
+        return new ControllerObservation(
+                facts.snapshot(scene.change(), successions),
+                Optional.of(scene),
+                ChangeBranch.Found.only(new SourceStatus.Unbuilt()),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty());
+    }
+
+    private ControllerObservation living(ChangeContext scene, FlowPhase stage) {
+        Facts facts = new Facts(
+                stage, new SettingsStanding.InForce(scene.settings().digest().hex()));
+        int round = facts.round(scene.change());
+        ChangeBranch.Found branch = uploads.checked(scene, branches.of(scene));
+        facts.source = branch.source();
+        if (stage == FlowPhase.REFUSED
+                && branch.source() instanceof SourceStatus.Refused refused
+                && !PlanReport.says(scene.change().getStatus(), refused.findings())) {
+            // Whoever pushed another version learns in a new round what is wrong with that one.
+            facts.source = new SourceStatus.Unbuilt();
+        }
+        facts.unrecordedRefusal = stage == FlowPhase.REFUSED && !scene.history().refused(scene.uid(), round);
+        Optional<InfrastructurePlan> plan = ports.plans().find(scene.uid(), round);
+        facts.basis = basis(scene, stage, branch, plan, ports.clock().instant());
+        Optional<RoundSources> sources = Optional.empty();
+        Optional<Preview> preview = Optional.empty();
+        if (stage == FlowPhase.PLANNING) {
+            facts.rejected =
+                    !scene.history().recorded(scene.uid(), round).rejected().isEmpty();
+            Optional<Runs.Sight> planning =
+                    plan.isPresent() ? Optional.empty() : find(RunKind.PLAN, scene.uid(), round);
+            facts.plan = plan.<Run>map(p -> new Run.Delivered())
+                    .orElseGet(() -> book.undelivered(
+                            planning,
+                            RunKind.PLAN,
+                            scene.settings().digest(),
+                            ports.clock().instant()));
+            sources = plan.flatMap(p -> branch.standing().flatMap(s -> rounds.sources(scene, s, p)));
+            facts.render = render(scene, round, sources.isPresent());
+            if (facts.plan instanceof Run.Running && facts.render instanceof Run.NotStarted) {
+                facts.rendersBefore =
+                        planning.map(p -> waiting.before(scene.uid(), p)).orElse(Integer.MAX_VALUE);
+            }
+            preview = sources.map(s -> rounds.preview(scene, s));
+            facts.judgement = preview.map(it -> judgement(scene, it)).orElseGet(Judgement.None::new);
+            facts.previewed = previewed(scene, branch, sources, preview);
+        }
+        facts.apply = apply(scene, stage, round);
+        // Whoever looks for those in front reads all changes, and an apply that was started has nobody in front.
+        facts.lane = stage == FlowPhase.APPROVED && facts.apply instanceof ApplyRun.NotStarted
+                ? neighbours.lane(scene)
+                : StackQueue.atWork(scene).orElseGet(QueuePosition.Clear::new);
+        return new ControllerObservation(
+                facts.snapshot(scene.change(), successions), Optional.of(scene), branch, plan, sources, preview);
+    }
+
+    private static boolean onBase(ChangeContext scene, ChangeStatus status) {
+        return status.plan != null
+                && status.branch != null
+                && status.branch.changeCommit != null
+                && OnBase.holds(scene, status.branch.changeCommit);
+    }
+
+    private Run render(ChangeContext scene, int round, boolean rendered) {
+        return rendered
+                ? new Run.Delivered()
+                : book.undelivered(
+                        find(RunKind.RENDER, scene.uid(), round),
+                        RunKind.RENDER,
+                        scene.settings().digest(),
+                        ports.clock().instant());
+    }
+
+    private Optional<Runs.Sight> find(RunKind kind, String uid, int round) {
+        return ports.runs().find(kind, RunRoles.OPERATOR, uid, round);
+    }
+
+    private ApplyRun apply(ChangeContext scene, FlowPhase stage, int round) {
+        boolean possible = stage == FlowPhase.APPROVED || stage == FlowPhase.APPLYING;
+        return possible ? applies.of(scene, stage, round) : new ApplyRun.NotStarted();
+    }
+
+    private static Basis basis(
+            ChangeContext scene,
+            FlowPhase stage,
+            ChangeBranch.Found branch,
+            Optional<InfrastructurePlan> plan,
+            Instant now) {
+        boolean planned =
+                stage == FlowPhase.AWAITING_APPROVAL || stage == FlowPhase.APPROVED || stage == FlowPhase.REJECTED;
+        if (plan.isEmpty()) {
+            return planned ? Basis.changed("the plan of this round is gone") : Basis.STANDS;
+        }
+        if (stage == FlowPhase.APPROVED && hasEnded(scene, now)) {
+            return Basis.changed("the auto-approval rule that covered this plan has expired");
+        }
+        Basis basis = new StateView(scene.state()).basis(plan.get(), scene.settings());
+        if (basis.stale().isEmpty() && branch.standing().isPresent()) {
+            boolean same = RoundReader.inputs(scene, branch.standing().get(), plan.get())
+                    .hex()
+                    .equals(plan.get().getSpec().inputs);
+            return same ? basis : Basis.changed("the plan's inputs have changed");
+        }
+        return basis;
+    }
+
+    /** An order may wait for others longer than its standing rule lasts; the apply pod would only find that out. */
+    private static boolean hasEnded(ChangeContext scene, Instant now) {
+        return Optional.ofNullable(scene.change().getStatus().approval)
+                .map(approval -> approval.order)
+                .flatMap(order -> scene.history().approval(new PlanApproved.Place(scene.stack(), order)))
+                .flatMap(approved -> approved.ballot().cover())
+                .filter(cover -> !now.isBefore(cover.until()))
+                .isPresent();
+    }
+
+    private Judgement judgement(ChangeContext scene, Preview preview) {
+        return switch (preview.derived().verdict()) {
+            case Verdict.Refused refused ->
+                new Judgement.Refused((int) refused.findings().stream()
+                        .filter(f -> f.severity() == Severity.REFUSE)
+                        .count());
+            case Verdict.Humans humans -> {
+                List<Objection> held = elsewhere.of(scene, preview);
+                yield held.isEmpty()
+                        ? new Judgement.Asks(
+                                preview.derived().asked().required(),
+                                Phases.tier(humans.tier()).name())
+                        : new Judgement.HeldElsewhere(held);
+            }
+        };
+    }
+
+    /** Whether the branch's head is exactly the preview commit that this role would write. */
+    private boolean previewed(
+            ChangeContext scene, ChangeBranch.Found branch, Optional<RoundSources> sources, Optional<Preview> preview) {
+        if (sources.isEmpty() || preview.isEmpty() || branch.standing().isEmpty()) {
+            return false;
+        }
+        Instant when = RoundDerivation.publishedAt(sources.get());
+        String expected = scene.repository()
+                .write(PreviewCommit.draft(branch.standing().get().changeCommit(), preview.get(), when, operator));
+        return branch.standing().get().head().equals(expected);
+    }
+
+    /** The fields of a snapshot while they are being gathered; what is not set is the earlier stage. */
+    private static final class Facts {
+        private final FlowPhase stage;
+        private final SettingsStanding settings;
+        private SourceStatus source = new SourceStatus.Unbuilt();
+        private Basis basis = Basis.STANDS;
+        private Run plan = new Run.NotStarted(1);
+        private Run render = new Run.NotStarted(1);
+        /** Not asked for is as if there were many. */
+        private int rendersBefore = Integer.MAX_VALUE;
+
+        private Judgement judgement = new Judgement.None();
+        private boolean previewed;
+        private QueuePosition lane = new QueuePosition.Clear();
+        private ApplyRun apply = new ApplyRun.NotStarted();
+        private Optional<String> said = Optional.empty();
+        private boolean merged;
+        private boolean cleaned;
+        private boolean recorded;
+        private boolean rejected;
+        private boolean unrecordedRefusal;
+
+        private Facts(FlowPhase stage, SettingsStanding settings) {
+            this.stage = stage;
+            this.settings = settings;
+        }
+
+        private int round(InfrastructureChange change) {
+            ChangeStatus status = change.getStatus();
+            return status == null || status.round == null ? 1 : status.round;
+        }
+
+        /** The round's own end; what never came to a plan does not lie about for ever either. */
+        private Optional<Instant> expires(InfrastructureChange change) {
+            ChangeStatus status = change.getStatus();
+            if (status == null || (status.plan != null && stage == FlowPhase.PLANNING)) {
+                return Optional.empty();
+            }
+            return status.plan == null || status.plan.expires == null
+                    ? Optional.of(Instant.parse(change.getMetadata().getCreationTimestamp())
+                            .plus(UNPLANNED))
+                    : Optional.of(Instant.parse(status.plan.expires));
+        }
+
+        private ControllerSnapshot snapshot(InfrastructureChange change, Successions successions) {
+            ChangeStatus status = change.getStatus();
+            return new ControllerSnapshot(
+                    stage,
+                    round(change),
+                    Withdrawals.reason(change),
+                    stage == FlowPhase.NEW ? Optional.empty() : successions.supersededBy(change),
+                    Optional.ofNullable(status).flatMap(s -> WhyFailed.of(s, said)),
+                    expires(change),
+                    settings,
+                    source,
+                    change.getSpec().source.git == null || change.getSpec().source.git.commit != null,
+                    basis,
+                    plan,
+                    render,
+                    rendersBefore,
+                    judgement,
+                    previewed,
+                    lane,
+                    apply,
+                    merged,
+                    cleaned,
+                    recorded,
+                    rejected,
+                    unrecordedRefusal);
+        }
+    }
+}

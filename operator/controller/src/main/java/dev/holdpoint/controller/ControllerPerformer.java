@@ -1,0 +1,265 @@
+package dev.holdpoint.controller;
+
+import dev.holdpoint.api.ChangeRef;
+import dev.holdpoint.api.InfrastructureChange;
+import dev.holdpoint.api.Phase;
+import dev.holdpoint.core.approval.SshSigner;
+import dev.holdpoint.core.digest.Sha256;
+import dev.holdpoint.core.flow.FlowPhase;
+import dev.holdpoint.core.flow.SourceStatus;
+import dev.holdpoint.core.flow.Step;
+import dev.holdpoint.ports.PushResult;
+import dev.holdpoint.ports.RefMove;
+import dev.holdpoint.ports.RunKind;
+import dev.holdpoint.ports.RunRequest;
+import dev.holdpoint.ports.Stalled;
+import dev.holdpoint.reconcile.Outcome;
+import dev.holdpoint.reconcile.Phases;
+import dev.holdpoint.reconcile.Ports;
+import dev.holdpoint.reconcile.context.ChangeBranch;
+import dev.holdpoint.reconcile.context.ChangeContext;
+import dev.holdpoint.reconcile.context.EditsOfChange;
+import dev.holdpoint.reconcile.context.PlaceholderCommit;
+import dev.holdpoint.reconcile.context.PreviewCommit;
+import dev.holdpoint.reconcile.runs.RunReports;
+import dev.holdpoint.reconcile.runs.RunRoles;
+import dev.holdpoint.review.derive.CloudEnvironment;
+import dev.holdpoint.review.derive.RoundDerivation;
+import dev.holdpoint.review.derive.RoundSources;
+import dev.holdpoint.review.derive.StackLock;
+import dev.holdpoint.review.derive.StackSecretValues;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Performs one step of the controller: at most one effect, safe to repeat. */
+final class ControllerPerformer {
+    private static final Logger LOG = LoggerFactory.getLogger(ControllerPerformer.class);
+
+    /** Bytes that must be free before a plan run starts: those under way will want some as well. */
+    private static final long UNDER_WAY = 4 << 20;
+
+    private final Ports ports;
+    private final ChangeBranch branches;
+    private final RunReports book;
+    private final MergeOfChange merges;
+    private final SshSigner operator;
+    private final WarmPoolRefill next;
+
+    ControllerPerformer(Ports ports, ControllerDependencies parts, MergeOfChange merges, WarmPoolRefill next) {
+        this.ports = ports;
+        this.branches = parts.branches();
+        this.book = parts.book();
+        this.merges = merges;
+        this.operator = parts.operator();
+        this.next = next;
+    }
+
+    Outcome perform(Step step, ControllerObservation seen) {
+        return switch (step) {
+            case Step.Accept accept ->
+                Outcome.status(s -> {
+                    s.phase = Phase.Pending;
+                    s.round = 1;
+                });
+            case Step.BuildBranch build -> buildBranch(scene(seen), seen);
+            case Step.MarkOpen open -> Outcome.status(s -> s.phase = Phase.Open);
+            case Step.BeginPlanning begin -> beginPlanning(begin, seen);
+            case Step.StartPlan start -> missingSecrets(RunKind.PLAN, seen).orElseGet(() -> startPlan(start, seen));
+            case Step.StartRender start -> {
+                ports.runs().start(order(RunKind.RENDER, start.attempt(), seen));
+                yield Outcome.DONE;
+            }
+            case Step.PublishPreview publish -> publish(seen);
+            case Step.MarkAwaitingApproval mark -> {
+                expectAnother(seen, false);
+                yield Outcome.status(s -> {
+                    s.phase = Phase.AwaitingApproval;
+                    PlanReport.write(s, seen);
+                });
+            }
+            case Step.Refuse refuse -> {
+                expectAnother(seen, true);
+                yield Outcome.status(s -> {
+                    s.phase = Phase.Refused;
+                    PlanReport.refuse(s, seen, refuse.findings());
+                });
+            }
+            case Step.StartApply apply -> missingSecrets(RunKind.APPLY, seen).orElseGet(() -> startApply(seen));
+            case Step.Merge merge -> merge(scene(seen));
+            case Step.CleanUp clean -> cleanUp(scene(seen));
+            case Step.End end -> Outcome.status(s -> s.phase = Phases.phase(end.stage()));
+            case Step.Wait wait -> Outcome.DONE;
+        };
+    }
+
+    /** A missing Secret stalls the change with a message, instead of failing a pod. */
+    private Optional<Outcome> missingSecrets(RunKind kind, ControllerObservation seen) {
+        ChangeContext scene = scene(seen);
+        return StackSecretValues.problem(
+                        ports.secrets(), scene.stack(), scene.settings().stack().getSpec(), kind)
+                .map(Outcome::stalled);
+    }
+
+    private Outcome startApply(ControllerObservation seen) {
+        RunRequest order = order(RunKind.APPLY, 1, seen);
+        next.giveWay(order.stack());
+        ports.runs().start(order);
+        return Outcome.DONE;
+    }
+
+    /** Where a plan would find no place, none is made. */
+    private Outcome startPlan(Step.StartPlan start, ControllerObservation seen) {
+        Optional<String> full =
+                ports.plans().full(Math.max(UNDER_WAY, book.wanted(scene(seen).uid())));
+        if (full.isPresent()) {
+            return Outcome.stalled("no plan is made: " + full.get());
+        }
+        ports.runs().start(order(RunKind.PLAN, start.attempt(), seen));
+        return Outcome.DONE;
+    }
+
+    /** Only after a plan, which says that runs can work with these settings; they may have moved since. */
+    private void expectAnother(ControllerObservation seen, boolean refused) {
+        if (seen.plan().isPresent()) {
+            try {
+                next.like(List.of(order(RunKind.PLAN, 1, seen), order(RunKind.RENDER, 1, seen)), refused);
+            } catch (Stalled e) {
+                LOG.info("no warm run is started for the next round: {}", e.getMessage());
+            }
+        }
+    }
+
+    private static ChangeContext scene(ControllerObservation seen) {
+        return seen.scene()
+                .orElseThrow(() -> new Stalled("the settings of this change's stack are not in force; sign them"));
+    }
+
+    /**
+     * What is refused before there is a plan has no branch. One that stands then holds edits that are not the
+     * change's any more, and goes; the next pass observes the refusal and says so.
+     */
+    private Outcome buildBranch(ChangeContext scene, ControllerObservation seen) {
+        EditsOfChange.Building building = branches.fresh(scene);
+        // Where there is no branch, this very building was judged when it was looked at.
+        boolean judged = seen.snapshot().source() instanceof SourceStatus.Unbuilt;
+        Optional<String> commit = building instanceof EditsOfChange.Building.Ready ready
+                        && (judged || branches.against(scene, building).isEmpty())
+                ? Optional.of(scene.repository().write(ready.draft().signedBy(operator)))
+                : Optional.empty();
+        Optional<String> stands = scene.refs().at(scene.branchRef());
+        if (commit.isEmpty() && stands.isPresent() && scene.settings().hasForge()) {
+            // Deleting the branch would close its pull request.
+            commit = Optional.of(PlaceholderCommit.write(scene, operator));
+        }
+        return commit.isEmpty() && stands.isEmpty()
+                ? Outcome.DONE
+                : push(scene, List.of(new RefMove(scene.branchRef(), stands, commit)));
+    }
+
+    private Outcome beginPlanning(Step.BeginPlanning begin, ControllerObservation seen) {
+        if (seen.snapshot().stage() != FlowPhase.OPEN) {
+            // Before the first round nothing was ever started, and whoever just asked waits for the two lists.
+            ports.runs().discard(scene(seen).uid());
+        }
+        return Outcome.status(s -> {
+            s.phase = Phase.Planning;
+            s.round = begin.round();
+            s.findings = null;
+            // The votes of the round before are the attestor's to take away; it does when it counts this one's.
+            s.approvals = null;
+            s.summary = null;
+            s.tier = null;
+        });
+    }
+
+    private Outcome publish(ControllerObservation seen) {
+        ChangeContext scene = scene(seen);
+        ChangeBranch.Standing standing = seen.branch().standing().orElseThrow();
+        RoundSources sources = seen.sources().orElseThrow();
+        String commit = scene.repository()
+                .write(PreviewCommit.draft(
+                        standing.changeCommit(),
+                        seen.preview().orElseThrow(),
+                        RoundDerivation.publishedAt(sources),
+                        operator));
+        return push(scene, List.of(new RefMove(scene.branchRef(), Optional.of(standing.head()), Optional.of(commit))));
+    }
+
+    private RunRequest order(RunKind kind, int attempt, ControllerObservation seen) {
+        ChangeContext scene = scene(seen);
+        // settings that no run could work with stall here, before there is a pod
+        StackLock.of(scene.stack(), scene.settings().stack().getSpec());
+        CloudEnvironment.of(scene.stack(), kind, scene.settings().stack().getSpec());
+        InfrastructureChange change = scene.change();
+        ChangeRef ref = new ChangeRef();
+        ref.namespace = change.getMetadata().getNamespace();
+        ref.name = change.getMetadata().getName();
+        ref.uid = change.getMetadata().getUid();
+        return new RunRequest(
+                kind,
+                RunRoles.OPERATOR,
+                ref,
+                scene.stack(),
+                scene.settings().stack().getSpec(),
+                scene.settings().digest(),
+                change.getStatus().round,
+                attempt,
+                kind == RunKind.PLAN ? Optional.empty() : seen.plan().map(p -> Sha256.parse(p.getSpec().digest)),
+                kind == RunKind.APPLY ? Optional.of(change.getStatus().approval.order) : Optional.empty());
+    }
+
+    private Outcome merge(ChangeContext scene) {
+        return switch (merges.merge(scene)) {
+            case MergeOfChange.Merging.Done done -> Outcome.DONE;
+            case MergeOfChange.Merging.Conflict conflict ->
+                Outcome.stalled("applied, but the base branch changed " + String.join(", ", conflict.files())
+                        + " meanwhile; merge the commit "
+                        + scene.change().getStatus().branch.changeCommit
+                        + " by hand, with a merge commit and not squashed, and push that");
+            case MergeOfChange.Merging.Draft draft ->
+                push(scene, mergeMoves(scene, scene.repository().write(draft.commit())));
+        };
+    }
+
+    /**
+     * A forge detects the merge only if the pull request's head is part of it, so the branch drops its preview in the same push.
+     * Done afterwards, Gitea would show the merged pull request without its edits.
+     */
+    private static List<RefMove> mergeMoves(ChangeContext scene, String merge) {
+        List<RefMove> moves = new ArrayList<>();
+        String edits = scene.change().getStatus().branch.changeCommit;
+        scene.refs()
+                .at(scene.branchRef())
+                .filter(head -> scene.settings().hasForge() && !head.equals(edits))
+                .ifPresent(head -> moves.add(new RefMove(scene.branchRef(), Optional.of(head), Optional.of(edits))));
+        moves.add(new RefMove(scene.baseRef(), scene.refs().at(scene.baseRef()), Optional.of(merge)));
+        return moves;
+    }
+
+    private Outcome cleanUp(ChangeContext scene) {
+        ports.runs().discard(scene.uid());
+        ports.runs().discardEndedApply(scene.uid());
+        List<RefMove> moves = new ArrayList<>();
+        scene.refs()
+                .at(scene.branchRef())
+                .ifPresent(at -> moves.add(new RefMove(scene.branchRef(), Optional.of(at), Optional.empty())));
+        for (String tag : scene.refs().below(scene.tagPrefix())) {
+            moves.add(new RefMove(tag, scene.refs().at(tag), Optional.empty()));
+        }
+        return moves.isEmpty() ? Outcome.DONE : push(scene, moves);
+    }
+
+    private static Outcome push(ChangeContext scene, List<RefMove> moves) {
+        return switch (scene.repository().push(moves)) {
+            case PushResult.Done done -> Outcome.DONE;
+            // Somebody was faster; the next pass sees what they did.
+            case PushResult.LeaseLost lost -> Outcome.DONE;
+            case PushResult.Denied denied ->
+                Outcome.stalled("the Git server does not let the operator move " + denied.ref() + ": " + denied.why()
+                        + "; give its account that right");
+        };
+    }
+}

@@ -1,0 +1,174 @@
+package dev.holdpoint.controller;
+
+import dev.holdpoint.api.BranchStatus;
+import dev.holdpoint.api.ChangeStatus;
+import dev.holdpoint.api.InfrastructureChange;
+import dev.holdpoint.core.flow.Actor;
+import dev.holdpoint.core.flow.ApplyRun;
+import dev.holdpoint.core.flow.ControllerSnapshot;
+import dev.holdpoint.core.flow.Flow;
+import dev.holdpoint.core.flow.FlowDecision;
+import dev.holdpoint.core.flow.FlowPhase;
+import dev.holdpoint.core.flow.QueuePosition;
+import dev.holdpoint.core.flow.Run;
+import dev.holdpoint.core.flow.Step;
+import dev.holdpoint.reconcile.ChangeConditions;
+import dev.holdpoint.reconcile.Outcome;
+import dev.holdpoint.reconcile.Phases;
+import dev.holdpoint.reconcile.RequeueIntervals;
+import dev.holdpoint.reconcile.Role;
+import dev.holdpoint.reconcile.StatusOwner;
+import dev.holdpoint.reconcile.StatusWriter;
+import dev.holdpoint.reconcile.context.OnBase;
+import dev.holdpoint.reconcile.runs.RunRoles;
+import dev.holdpoint.review.derive.RoundDerivation;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+
+/** The controller: it makes branches, plans, previews and merges, and can approve, lock and record nothing. */
+final class ControllerRole implements Role {
+    private final ControllerObserver observer;
+    private final ControllerPerformer performer;
+    private final StatusWriter reporter;
+    private final Successions successions;
+    private final Clock clock;
+
+    ControllerRole(
+            ControllerObserver observer,
+            ControllerPerformer performer,
+            StatusWriter reporter,
+            Successions successions,
+            Clock clock) {
+        this.observer = observer;
+        this.performer = performer;
+        this.reporter = reporter;
+        this.successions = successions;
+        this.clock = clock;
+    }
+
+    @Override
+    public String name() {
+        return RunRoles.OPERATOR;
+    }
+
+    @Override
+    public Duration pass(InfrastructureChange change) {
+        successions.note(change);
+        ControllerObservation seen = observer.observe(change);
+        Instant now = clock.instant();
+        FlowDecision<Step> decision = Flow.decide(seen.snapshot(), now);
+        Optional<FlowDecision<Step>> waiting =
+                seen.scene().flatMap(scene -> PullRequestWait.before(decision, seen.snapshot(), scene));
+        if (waiting.isPresent()) {
+            // The update of status.pullRequest wakes the change.
+            report(change, seen, waiting.get(), Outcome.DONE);
+            return RequeueIntervals.BEHIND;
+        }
+        Outcome outcome = performer.perform(decision.step(), seen);
+        report(change, seen, decision, outcome);
+        return again(seen.snapshot(), decision.step(), outcome, now);
+    }
+
+    private boolean report(
+            InfrastructureChange change, ControllerObservation seen, FlowDecision<Step> decision, Outcome outcome) {
+        ControllerSnapshot now = seen.snapshot();
+        if (outcome.edit().isEmpty() && StatusOwner.of(now.stage(), now.apply()) != StatusOwner.CONTROLLER) {
+            return false;
+        }
+        String message = outcome.trouble().orElse(decision.because());
+        Actor next = outcome.trouble().isPresent() ? Actor.PLATFORM : decision.next();
+        return reporter.report(change, next, message, status -> {
+            branch(status, change, seen);
+            merged(status, seen);
+            if (isOver(seen.snapshot())) {
+                ChangeConditions.recorded(status, change.getMetadata().getGeneration(), clock.instant());
+            }
+            outcome.edit().ifPresent(edit -> edit.accept(status));
+        });
+    }
+
+    /** From here on rule D8 lets the change be deleted: it is in the ledger, and its stack waits for it no more. */
+    private static void merged(ChangeStatus status, ControllerObservation seen) {
+        ControllerSnapshot now = seen.snapshot();
+        if (now.stage() == FlowPhase.APPLIED && now.merged() && now.recorded() && status.outcome != null) {
+            seen.scene()
+                    .filter(scene -> status.outcome.merged == null)
+                    .flatMap(OnBase::mergedAs)
+                    .ifPresent(commit -> status.outcome.merged = commit);
+        }
+    }
+
+    /** From here on nobody needs its plans: its end stands in the ledger, and no apply of it works any more. */
+    private static boolean isOver(ControllerSnapshot seen) {
+        return seen.stage().isEnd() && seen.recorded() && seen.apply() instanceof ApplyRun.NotStarted;
+    }
+
+    private static void branch(ChangeStatus status, InfrastructureChange change, ControllerObservation seen) {
+        seen.branch().standing().ifPresent(standing -> {
+            BranchStatus branch = new BranchStatus();
+            branch.name = RoundDerivation.branch(change);
+            branch.base = standing.base();
+            branch.changeCommit = standing.changeCommit();
+            branch.previewCommit = standing.head().equals(standing.changeCommit()) ? null : standing.head();
+            branch.sourceCommit = standing.sourceCommit().orElse(null);
+            status.branch = branch;
+            if (status.pullRequest == null || status.pullRequest.url == null) {
+                status.reviewAt = branch.name;
+            }
+        });
+    }
+
+    /** When to look at it again, after what was seen and done. */
+    static Duration again(ControllerSnapshot seen, Step step, Outcome outcome, Instant now) {
+        if (outcome.trouble().isPresent()) {
+            return RequeueIntervals.AGAIN;
+        }
+        if (!(step instanceof Step.Wait)) {
+            return step instanceof Step.StartRender
+                    ? RequeueIntervals.RUNNING
+                    : step instanceof Step.StartApply ? RequeueIntervals.STARTING : RequeueIntervals.AT_ONCE;
+        }
+        return switch (seen.stage()) {
+            case PLANNING -> planning(seen, now);
+            case APPLYING -> RequeueIntervals.RUNNING;
+            case APPROVED ->
+                seen.lane() instanceof QueuePosition.Busy ? RequeueIntervals.QUEUED : RequeueIntervals.STARTING;
+            // The entry that records it wakes it.
+            case APPLIED, FAILED, WITHDRAWN, SUPERSEDED, EXPIRED ->
+                !seen.recorded()
+                        ? RequeueIntervals.IDLE
+                        : seen.cleaned() ? RequeueIntervals.OVER : RequeueIntervals.QUEUED;
+            case NEW, PENDING, OPEN -> RequeueIntervals.QUEUED;
+            case REFUSED, AWAITING_APPROVAL, REJECTED -> RequeueIntervals.IDLE;
+        };
+    }
+
+    private static Duration planning(ControllerSnapshot seen, Instant now) {
+        if (isBehind(seen)) {
+            return RequeueIntervals.BEHIND;
+        }
+        if (seen.plan() instanceof Run.Resting || seen.render() instanceof Run.Resting) {
+            // Settings that are signed wake it.
+            return RequeueIntervals.IDLE;
+        }
+        return seen.plan() instanceof Run.Queued queued
+                ? RequeueIntervals.queued(queued.since(), now)
+                : RequeueIntervals.RUNNING;
+    }
+
+    /** No run works for it, because another order of its stack does. */
+    private static boolean isBehind(ControllerSnapshot seen) {
+        boolean none = seen.plan() instanceof Run.NotStarted || seen.plan() instanceof Run.Vanished;
+        return none && seen.lane() instanceof QueuePosition.Busy;
+    }
+
+    @Override
+    public void trouble(InfrastructureChange change, String why, boolean administrator) {
+        FlowPhase stage = Phases.stage(change.getStatus() == null ? null : change.getStatus().phase);
+        if (stage != FlowPhase.NEW && StatusOwner.ofTrouble(stage) == StatusOwner.CONTROLLER) {
+            reporter.report(change, administrator ? Actor.PLATFORM : Actor.HOLDPOINT, why, status -> {});
+        }
+    }
+}

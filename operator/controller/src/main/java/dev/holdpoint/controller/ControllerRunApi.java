@@ -1,0 +1,259 @@
+package dev.holdpoint.controller;
+
+import dev.holdpoint.api.ChangeRef;
+import dev.holdpoint.api.InfrastructureChange;
+import dev.holdpoint.api.InfrastructurePlan;
+import dev.holdpoint.api.Phase;
+import dev.holdpoint.api.PlanSpec;
+import dev.holdpoint.api.StackSpec;
+import dev.holdpoint.api.StateVersion;
+import dev.holdpoint.core.digest.Sha256;
+import dev.holdpoint.ports.NotYet;
+import dev.holdpoint.ports.RunApi;
+import dev.holdpoint.ports.RunKind;
+import dev.holdpoint.ports.SecretValues;
+import dev.holdpoint.reconcile.BoundedCache;
+import dev.holdpoint.reconcile.Changes;
+import dev.holdpoint.reconcile.Ports;
+import dev.holdpoint.reconcile.context.ChangeBranch;
+import dev.holdpoint.reconcile.context.ChangeContext;
+import dev.holdpoint.reconcile.context.ChangeContextLoader;
+import dev.holdpoint.reconcile.context.StateImports;
+import dev.holdpoint.reconcile.context.StateView;
+import dev.holdpoint.reconcile.runs.Assignments;
+import dev.holdpoint.reconcile.runs.RunApiDependencies;
+import dev.holdpoint.reconcile.runs.RunRoles;
+import dev.holdpoint.reconcile.runs.Scrubbed;
+import dev.holdpoint.review.derive.KnownSecrets;
+import dev.holdpoint.review.derive.RoundDerivation;
+import dev.holdpoint.review.derive.StackEngine;
+import dev.holdpoint.review.derive.StackSecretValues;
+import dev.holdpoint.review.derive.StackVariables;
+import dev.holdpoint.review.scan.StaticScan;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * What the controller's run pods get and hand over. What a plan run was given is remembered until it delivers; after a
+ * restart nobody remembers, the delivery is unwanted and the run is tried again.
+ */
+final class ControllerRunApi implements RunApi {
+    private static final Logger LOG = LoggerFactory.getLogger(ControllerRunApi.class);
+
+    private final Ports ports;
+    private final Changes changes;
+    private final ChangeContextLoader scenery;
+    private final ChangeBranch branches;
+    private final RunApiDependencies parts;
+    private final BoundedCache<Given> given = new BoundedCache<>();
+    private final BoundedCache<Set<String>> secrets = new BoundedCache<>();
+    private final Arrivals arrivals;
+
+    ControllerRunApi(Ports ports, Changes changes, ChangeBranch branches, RunApiDependencies parts) {
+        this(ports, changes, branches, parts, new Arrivals(Arrivals.PATIENCE));
+    }
+
+    ControllerRunApi(Ports ports, Changes changes, ChangeBranch branches, RunApiDependencies parts, Arrivals arrivals) {
+        this.ports = ports;
+        this.changes = changes;
+        this.scenery = new ChangeContextLoader(ports);
+        this.branches = branches;
+        this.parts = parts;
+        this.arrivals = arrivals;
+    }
+
+    /** What a plan run was made from. */
+    private record Given(ChangeContext scene, ChangeBranch.Standing standing) {}
+
+    @Override
+    public Optional<Assignment> assignment(RunPod pod) {
+        if (pod.kind() == RunKind.RENDER) {
+            // A render pod is started beside its plan pod.
+            arrivals.await(pod.changeUid(), () -> wanted(pod).isEmpty() || planned(pod));
+            if (wanted(pod).isPresent() && !planned(pod)) {
+                throw new NotYet("the plan of this round is being made");
+            }
+        }
+        Optional<InfrastructureChange> change = wanted(pod);
+        if (change.isEmpty() || !(scenery.of(change.get()) instanceof ChangeContextLoader.Found.Set(var scene))) {
+            return Optional.empty();
+        }
+        if (pod.kind() != RunKind.APPLY && isOfOtherSettings(pod, scene)) {
+            LOG.info("job={} was started under other settings; the next attempt is under these", pod.job());
+            return Optional.empty();
+        }
+        Optional<ChangeBranch.Standing> standing = branches.of(scene).standing();
+        if (standing.isEmpty() && pod.kind() != RunKind.APPLY) {
+            throw new NotYet("the branch of this change is being made anew");
+        }
+        return standing.flatMap(it -> assignment(pod, scene, it));
+    }
+
+    private Optional<Assignment> assignment(RunPod pod, ChangeContext scene, ChangeBranch.Standing standing) {
+        StackSpec stack = scene.settings().stack().getSpec();
+        SecretValues values = StackSecretValues.read(ports.secrets(), scene.stack(), stack, pod.kind());
+        // What the engine says of this tree comes when the branch may be another one.
+        StaticScan.sensitive(standing.tree(), stack).ifPresent(texts -> secrets.put(pod.job(), values.and(texts)));
+        return withoutSecrets(pod, scene, standing)
+                .map(it -> values.isEmpty() ? it : it.with(StackVariables.inputs(stack, values)));
+    }
+
+    private Optional<Assignment> withoutSecrets(RunPod pod, ChangeContext scene, ChangeBranch.Standing standing) {
+        Optional<InfrastructurePlan> plan = ports.plans().find(scene.uid(), pod.round());
+        return switch (pod.kind()) {
+            case PLAN -> {
+                // An order may have taken the stack while this pod was being started.
+                if (StackQueue.atWork(scene).isPresent() && given.get(pod.job()).isEmpty()) {
+                    parts.book().inVain(pod, "another change of this stack is being applied");
+                    yield Optional.empty();
+                }
+                given.put(pod.job(), new Given(scene, standing));
+                yield Optional.of(Assignments.plan(scene, standing, state(scene)));
+            }
+            case RENDER -> plan.map(p -> Assignments.render(scene, ports.plans().bytes(p), lock(p)));
+            case APPLY ->
+                plan.map(p -> Assignments.apply(scene, standing, ports.plans().bytes(p), lock(p), state(scene)));
+        };
+    }
+
+    /**
+     * Its pod has the account and the image of the settings that it was started under, or is of an attempt that another one has
+     * followed since; the order gate asks for an apply.
+     */
+    private boolean isOfOtherSettings(RunPod pod, ChangeContext scene) {
+        return ports.runs()
+                .find(pod.kind(), RunRoles.OPERATOR, pod.changeUid(), pod.round())
+                .filter(run -> !run.job().equals(pod.job())
+                        || run.settings()
+                                .filter(its ->
+                                        !its.equals(scene.settings().digest().hex()))
+                                .isPresent())
+                .isPresent();
+    }
+
+    private boolean planned(RunPod pod) {
+        return ports.plans().find(pod.changeUid(), pod.round()).isPresent();
+    }
+
+    private Optional<byte[]> state(ChangeContext scene) {
+        return StateImports.plannedState(scene, ports.custody());
+    }
+
+    private static String lock(InfrastructurePlan plan) {
+        return plan.getSpec().lockFile == null ? "" : plan.getSpec().lockFile;
+    }
+
+    /** A run is wanted while its change stands in the stage and round that it was started for. */
+    private Optional<InfrastructureChange> wanted(RunPod pod) {
+        return changes.byUid(pod.changeUid())
+                .filter(change -> change.getStatus() != null
+                        && change.getStatus().round != null
+                        && change.getStatus().round == pod.round())
+                .filter(change -> phaseFits(pod.kind(), change.getStatus().phase));
+    }
+
+    private static boolean phaseFits(RunKind kind, Phase phase) {
+        return switch (kind) {
+            case PLAN, RENDER -> phase == Phase.Planning;
+            case APPLY -> phase == Phase.Approved || phase == Phase.Applying;
+        };
+    }
+
+    @Override
+    public Receipt deliver(RunPod pod, Delivery delivery) {
+        Optional<InfrastructureChange> change = wanted(pod);
+        if (change.isEmpty()) {
+            return Receipt.UNWANTED;
+        }
+        Receipt receipt = switch (delivery) {
+            case Delivery.Plan plan -> pod.kind() == RunKind.PLAN ? store(pod, plan) : Receipt.UNWANTED;
+            case Delivery.Rendered rendered -> pod.kind() == RunKind.RENDER ? keep(pod, rendered) : Receipt.UNWANTED;
+            case Delivery.Rejected rejected -> note(pod, change.get(), rejected);
+            case Delivery.Unplanned unplanned ->
+                pod.kind() == RunKind.PLAN ? note(pod, change.get(), unplanned) : Receipt.UNWANTED;
+            case Delivery.Failed failed -> note(pod, change.get(), failed);
+            case Delivery.Stalled stalled -> note(pod, change.get(), stalled);
+        };
+        // A tree and a change each, as large as an agent made them.
+        given.forget(pod.job());
+        arrivals.came(pod.changeUid());
+        parts.wake().accept(change.get());
+        return receipt;
+    }
+
+    /** Of a run whose tree nobody remembers, or whose sensitive variables cannot be read, no word is published. */
+    private Receipt note(RunPod pod, InfrastructureChange change, Delivery delivery) {
+        List<byte[]> states = ports.custody().find(change.getSpec().stacks.getFirst()).stream()
+                .flatMap(state -> new StateView(state).current().stream())
+                .map(ports.custody()::bytes)
+                .collect(Collectors.toCollection(ArrayList::new));
+        if (change.getSpec().source.state != null) {
+            states.add(ports.custody().uploaded(change.getSpec().stacks.getFirst(), change.getSpec().source.state));
+        }
+        UnaryOperator<String> scrub =
+                ports.rounds().scrub(new KnownSecrets(states, Optional.empty(), secrets.get(pod.job())));
+        parts.book().note(pod, Scrubbed.of(delivery, scrub));
+        return Receipt.STORED;
+    }
+
+    private Receipt keep(RunPod pod, Delivery.Rendered rendered) {
+        Optional<InfrastructurePlan> plan = ports.plans().find(pod.changeUid(), pod.round());
+        if (plan.isEmpty()) {
+            return Receipt.UNWANTED;
+        }
+        parts.renders().keep(pod.changeUid(), pod.round(), plan.get().getSpec().digest, rendered.json());
+        parts.book().delivered(pod);
+        return Receipt.STORED;
+    }
+
+    private Receipt store(RunPod pod, Delivery.Plan delivered) {
+        Sha256 digest = Sha256.of(delivered.plan());
+        Optional<InfrastructurePlan> before = ports.plans().find(pod.changeUid(), pod.round());
+        if (before.isPresent()) {
+            return before.get().getSpec().digest.equals(digest.hex()) ? Receipt.STORED_ALREADY : Receipt.CONFLICT;
+        }
+        Optional<Given> from = given.get(pod.job());
+        if (from.isEmpty()) {
+            return Receipt.UNWANTED;
+        }
+        Optional<String> full = ports.plans().full(delivered.plan().length);
+        if (full.isPresent()) {
+            // Before the next attempt the operator asks for room once more.
+            parts.book().noRoom(pod, delivered.plan().length, full.get());
+            return Receipt.UNWANTED;
+        }
+        InfrastructurePlan stored = ports.plans().store(spec(pod, from.get(), delivered), delivered.plan());
+        parts.book().delivered(pod);
+        return stored.getSpec().digest.equals(digest.hex()) ? Receipt.STORED : Receipt.CONFLICT;
+    }
+
+    private static PlanSpec spec(RunPod pod, Given from, Delivery.Plan delivered) {
+        ChangeContext scene = from.scene();
+        PlanSpec spec = new PlanSpec();
+        spec.change = new ChangeRef();
+        spec.change.namespace = scene.change().getMetadata().getNamespace();
+        spec.change.name = scene.change().getMetadata().getName();
+        spec.change.uid = scene.uid();
+        spec.stack = scene.stack();
+        spec.round = pod.round();
+        spec.lockFile = delivered.lockFile().isEmpty() ? null : delivered.lockFile();
+        spec.inputs = RoundDerivation.inputs(
+                        scene.change(), scene.settings(), from.standing().tree(), delivered.lockFile())
+                .hex();
+        Optional<StateVersion> state = new StateView(scene.state()).current();
+        spec.lineage = state.map(v -> v.lineage).orElse(null);
+        spec.serial = state.map(v -> v.serial).orElse(null);
+        spec.stateDigest = state.map(v -> v.digest).orElse(null);
+        spec.engine = StackEngine.of(scene.settings().stack().getSpec()).label();
+        spec.ledger = scene.history().head().hex();
+        spec.changeCommit = from.standing().changeCommit();
+        spec.settings = scene.settings().digest().hex();
+        return spec;
+    }
+}

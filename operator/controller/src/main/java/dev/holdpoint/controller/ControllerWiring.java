@@ -1,0 +1,114 @@
+package dev.holdpoint.controller;
+
+import dev.holdpoint.api.InfrastructureChange;
+import dev.holdpoint.controller.housekeeping.OutputPublisher;
+import dev.holdpoint.controller.housekeeping.StaleRefCollector;
+import dev.holdpoint.controller.pullrequest.PullRequestRole;
+import dev.holdpoint.controller.settings.RecentSettings;
+import dev.holdpoint.controller.settings.SettingsReporter;
+import dev.holdpoint.core.approval.SshSigner;
+import dev.holdpoint.ports.RunApi;
+import dev.holdpoint.reconcile.BudgetedRole;
+import dev.holdpoint.reconcile.ChangeReconciler;
+import dev.holdpoint.reconcile.Changes;
+import dev.holdpoint.reconcile.EventRecorder;
+import dev.holdpoint.reconcile.Ports;
+import dev.holdpoint.reconcile.Role;
+import dev.holdpoint.reconcile.RoleDependencies;
+import dev.holdpoint.reconcile.StatusWriter;
+import dev.holdpoint.reconcile.context.ChangeBranch;
+import dev.holdpoint.reconcile.context.IntakeEdits;
+import dev.holdpoint.reconcile.context.RenderCache;
+import dev.holdpoint.reconcile.context.RoundReader;
+import dev.holdpoint.reconcile.housekeeping.Housekeeping;
+import dev.holdpoint.reconcile.housekeeping.OrphanedRunCollector;
+import dev.holdpoint.reconcile.runs.RunApiDependencies;
+import dev.holdpoint.reconcile.runs.RunReports;
+import dev.holdpoint.reconcile.watch.ChangePoller;
+import dev.holdpoint.reconcile.watch.ForgePoller;
+import dev.holdpoint.reconcile.watch.PollSources;
+
+/** The controller, put together. */
+public final class ControllerWiring {
+    private final ChangeReconciler reconciler;
+    private final ChangeReconciler pullRequests;
+    private final RunApi desk;
+    private final Runnable watch;
+
+    public ControllerWiring(RoleDependencies parts, SshSigner operator) {
+        RecentSettings recent = new RecentSettings(parts.ports().settings(), System::nanoTime);
+        Ports ports = parts.ports().with(recent);
+        Changes changes = new Changes(parts.client());
+        ChangeBranch branches = new ChangeBranch(new IntakeEdits(), parts.signatures(), ports);
+        RenderCache renders = new RenderCache();
+        RunReports book = new RunReports();
+        Successions successions = new Successions(changes, this::wake);
+        RoundReader rounds = new RoundReader(ports, renders);
+        ControllerDependencies shared = new ControllerDependencies(
+                branches, rounds, book, new StackQueue(parts.client(), parts.ports()), successions, operator);
+        ControllerObserver observer = new ControllerObserver(ports, shared);
+        WarmPoolRefill next = new WarmPoolRefill(ports.runs(), ports.steady());
+        ControllerPerformer performer = new ControllerPerformer(
+                ports, shared, new IntakeMerges(new IntakeEdits(), operator, ports.clock()), next);
+        EventRecorder announcer = new EventRecorder(parts.client(), ports.clock(), parts.beside());
+        StatusWriter reporter = new StatusWriter(parts.client(), ports.clock(), announcer::announce);
+        Role role = new ControllerRole(observer, performer, reporter, successions, ports.clock());
+        this.reconciler = new ChangeReconciler(new BudgetedRole(role, rounds.headroom()), changes);
+        this.desk = new ControllerRunApi(ports, changes, branches, new RunApiDependencies(renders, book, this::wake));
+        ForgePoller poller = new ForgePoller(this::wakePullRequest, ports.steady());
+        this.pullRequests = new ChangeReconciler(new PullRequestRole(parts, ports, operator, poller), changes);
+        SettingsReporter settings = new SettingsReporter(parts.client(), parts.ports());
+        OrphanedRunCollector orphans = new OrphanedRunCollector(ports, changes, book);
+        StaleRefCollector left = new StaleRefCollector(parts.client(), parts.ports(), changes, parts.signatures());
+        Housekeeping chores = Housekeeping.of(
+                new Housekeeping.Chore("settings", settings::report),
+                new Housekeeping.Chore("orphans", orphans::runs),
+                new Housekeeping.Chore("next-runs", next::tend),
+                new Housekeeping.Chore("pull-requests", poller),
+                new Housekeeping.Chore("outputs", new OutputPublisher(parts.client(), parts.ports())::publish),
+                // Last: nobody waits for it, and a Git server may be slow.
+                new Housekeeping.Chore("left-refs", left::remove));
+        this.watch = new ChangePoller(
+                new PollSources(parts.client(), () -> {
+                            recent.moved();
+                            next.settingsMoved();
+                        })
+                        .of(ports, reconciler),
+                this::wake,
+                chores,
+                parts.watchInterval());
+    }
+
+    private void wake(InfrastructureChange change) {
+        wake(change.getMetadata().getNamespace(), change.getMetadata().getName());
+    }
+
+    private void wake(String namespace, String name) {
+        reconciler.wake(namespace, name);
+    }
+
+    /** To be registered with the operator SDK. */
+    public ChangeReconciler reconciler() {
+        return reconciler;
+    }
+
+    /** Keeps the pull requests in step; to be registered with the operator SDK under a name of its own. */
+    public ChangeReconciler pullRequests() {
+        return pullRequests;
+    }
+
+    private void wakePullRequest(InfrastructureChange change) {
+        pullRequests.wake(
+                change.getMetadata().getNamespace(), change.getMetadata().getName());
+    }
+
+    /** What this role's run pods talk to. */
+    public RunApi desk() {
+        return desk;
+    }
+
+    /** To be run in a thread of its own, until interrupted. */
+    public Runnable watch() {
+        return watch;
+    }
+}

@@ -1,0 +1,146 @@
+package dev.holdpoint.controller;
+
+import dev.holdpoint.api.ChangeStatus;
+import dev.holdpoint.api.Counts;
+import dev.holdpoint.api.FindingStatus;
+import dev.holdpoint.api.PlanStatus;
+import dev.holdpoint.core.approval.ApprovalStatement;
+import dev.holdpoint.core.approval.Origin;
+import dev.holdpoint.core.approval.Parsed;
+import dev.holdpoint.core.flow.Objection;
+import dev.holdpoint.core.text.Excerpt;
+import dev.holdpoint.core.verdict.Finding;
+import dev.holdpoint.reconcile.Phases;
+import dev.holdpoint.reconcile.context.ChangeContext;
+import dev.holdpoint.review.derive.Preview;
+import dev.holdpoint.review.derive.RoundDerivation;
+import dev.holdpoint.review.derive.RoundSources;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Writes the plan of a round and its findings into a change's status. */
+final class PlanReport {
+    private static final int MAX_FINDINGS = 50;
+    private static final int MAX_TEXT = 500;
+    private static final String REQUESTER = "requester";
+
+    private PlanReport() {}
+
+    static void write(ChangeStatus status, ControllerObservation seen) {
+        Preview preview = seen.preview().orElseThrow();
+        RoundSources sources = seen.sources().orElseThrow();
+        ApprovalStatement template = preview.template();
+        PlanStatus plan = new PlanStatus();
+        plan.round = template.round();
+        plan.name = sources.plan().getMetadata().getName();
+        plan.digest = template.pins().plan().hex();
+        plan.review = template.pins().review().hex();
+        plan.inputs = template.pins().inputs().hex();
+        plan.settings = template.pins().settings().hex();
+        plan.head = seen.branch().standing().orElseThrow().head();
+        plan.lineage = sources.plan().getSpec().lineage;
+        plan.serial = sources.plan().getSpec().serial;
+        // Agents read the status, and the digest of a small state can confirm a guessed password.
+        plan.stateDigest = sources.settings().stack().getSpec().secrets == null
+                ? sources.plan().getSpec().stateDigest
+                : null;
+        plan.tier = Phases.tier(template.tier());
+        plan.required = preview.derived().asked().required();
+        plan.signedTags = preview.derived().asked().signedTags();
+        plan.barred = barred(seen);
+        plan.counts = counts(template.actions());
+        plan.publishedAt = RoundDerivation.publishedAt(sources).toString();
+        plan.expires = template.expires().toString();
+        status.plan = plan;
+        status.tier = plan.tier;
+        status.summary = sources.change().getSpec().source.state == null ? summary(template.actions()) : "state import";
+        status.approvals = "0/" + plan.required;
+        status.findings = findings(preview.derived().verdict().findings());
+    }
+
+    /** A refusal: of a verdict with all its findings, or of what made no plan possible. */
+    static void refuse(ChangeStatus status, ControllerObservation seen, List<Objection> reasons) {
+        if (reasons.isEmpty() && seen.preview().isPresent()) {
+            write(status, seen);
+            status.approvals = null;
+            return;
+        }
+        status.findings =
+                reasons.stream().limit(MAX_FINDINGS).map(PlanReport::finding).toList();
+    }
+
+    /** Whether a status names exactly these reasons. */
+    static boolean says(ChangeStatus status, List<Objection> reasons) {
+        return words(Objects.requireNonNullElse(status.findings, List.of()))
+                .equals(words(reasons.stream()
+                        .limit(MAX_FINDINGS)
+                        .map(PlanReport::finding)
+                        .toList()));
+    }
+
+    private static Set<List<String>> words(List<FindingStatus> findings) {
+        return findings.stream()
+                .map(it -> Arrays.asList(it.rule, it.address, it.saw))
+                .collect(Collectors.toSet());
+    }
+
+    private static FindingStatus finding(Objection objection) {
+        FindingStatus finding = new FindingStatus();
+        finding.rule = objection.rule();
+        finding.severity = "refuse";
+        finding.address = objection.where().isEmpty() ? null : cut(objection.where());
+        finding.saw = cut(objection.saw());
+        finding.remedy = objection.remedy().isEmpty() ? null : List.of(cut(objection.remedy()));
+        finding.nextActor = REQUESTER;
+        return finding;
+    }
+
+    private static List<FindingStatus> findings(List<Finding> all) {
+        return all.stream().limit(MAX_FINDINGS).map(PlanReport::finding).toList();
+    }
+
+    private static FindingStatus finding(Finding found) {
+        FindingStatus finding = new FindingStatus();
+        finding.rule = found.rule();
+        finding.severity = found.severity().word();
+        finding.address = found.address().isEmpty() ? null : cut(found.address());
+        finding.saw = cut(found.saw());
+        finding.remedy = found.remedy().stream().map(PlanReport::cut).limit(8).toList();
+        finding.nextActor = found.nextActor();
+        return finding;
+    }
+
+    private static List<String> barred(ControllerObservation seen) {
+        ChangeContext scene = seen.scene().orElseThrow();
+        Origin origin = new Origin(
+                scene.change().getSpec().requester,
+                seen.branch().standing().orElseThrow().emails());
+        return switch (scene.settings().roster().barred(origin)) {
+            case Parsed.Ok<Set<String>>(var people) -> people.stream().sorted().toList();
+            // Observed before: such a change is refused and gets no plan.
+            case Parsed.Bad<Set<String>>(var reason) -> throw new IllegalStateException(reason);
+        };
+    }
+
+    private static Counts counts(ApprovalStatement.Actions actions) {
+        Counts counts = new Counts();
+        counts.create = actions.create();
+        counts.update = actions.update();
+        counts.replace = actions.replace();
+        counts.delete = actions.delete();
+        counts.forget = actions.forget();
+        return counts;
+    }
+
+    /** {@code +3 ~1 -0}; a replacement counts on both sides, a forgotten thing as gone. */
+    private static String summary(ApprovalStatement.Actions a) {
+        return "+" + (a.create() + a.replace()) + " ~" + a.update() + " -" + (a.delete() + a.replace() + a.forget());
+    }
+
+    private static String cut(String text) {
+        return Excerpt.marked(text, MAX_TEXT);
+    }
+}

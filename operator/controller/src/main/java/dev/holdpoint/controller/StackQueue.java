@@ -1,0 +1,110 @@
+package dev.holdpoint.controller;
+
+import dev.holdpoint.api.ChangeStatus;
+import dev.holdpoint.api.InfrastructureChange;
+import dev.holdpoint.api.Phase;
+import dev.holdpoint.core.digest.Sha256;
+import dev.holdpoint.core.flow.QueuePosition;
+import dev.holdpoint.core.ledger.PlanApproved;
+import dev.holdpoint.reconcile.Changes;
+import dev.holdpoint.reconcile.Ports;
+import dev.holdpoint.reconcile.context.ChangeContext;
+import dev.holdpoint.reconcile.context.StateView;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** The other changes on the same stack: who stands in front. */
+final class StackQueue {
+    /** How long the attestor may take from the number to the mark; seconds are usual. */
+    private static final Duration TO_MARK = Duration.ofMinutes(3);
+
+    private final Changes changes;
+    private final Ports ports;
+
+    StackQueue(KubernetesClient client, Ports ports) {
+        this.changes = new Changes(client);
+        this.ports = ports;
+    }
+
+    /** Orders are applied in the order of their numbers; one that waits for humans has no number and blocks nobody. */
+    QueuePosition lane(ChangeContext scene) {
+        StateView state = new StateView(scene.state());
+        Optional<QueuePosition> busy = atWork(scene).or(() -> inFront(scene));
+        if (busy.isPresent()) {
+            return busy.get();
+        }
+        // One that stood in front when the state was read may have claimed before the others were looked at.
+        return ports.custody()
+                .find(scene.stack())
+                .filter(now -> new StateView(now).lastOrder() == state.lastOrder())
+                .<QueuePosition>map(now -> new QueuePosition.Clear())
+                .orElseGet(() -> new QueuePosition.Busy("another change's apply started first"));
+    }
+
+    /** The order that is being applied, or is applied and not in Git yet: until it is, state and files do not fit together. */
+    static Optional<QueuePosition> atWork(ChangeContext scene) {
+        StateView state = new StateView(scene.state());
+        return state.lock()
+                .<QueuePosition>map(lock ->
+                        new QueuePosition.Busy("order " + lock.order + " of " + lock.change + " holds the lock"))
+                .or(() -> state.unmerged()
+                        .map(order -> new QueuePosition.Busy(
+                                "order " + order + name(scene, order) + " is applied and not merged yet")));
+    }
+
+    /** Where it waits for a person, its own status says what for. */
+    private static String name(ChangeContext scene, long order) {
+        return scene.history()
+                .approval(new PlanApproved.Place(scene.stack(), order))
+                .map(approved -> approved.template().subject())
+                .map(change -> " of " + change.namespace() + "/" + change.name())
+                .orElse("");
+    }
+
+    private Optional<QueuePosition> inFront(ChangeContext scene) {
+        long mine = scene.change().getStatus().approval.order;
+        NavigableMap<Long, String> earlier = new TreeMap<>();
+        changes.each(other -> {
+            if (other.getSpec().stacks.contains(scene.stack()) && other.getStatus() != null) {
+                order(scene, other)
+                        .filter(order -> order < mine)
+                        .ifPresent(order -> earlier.put(
+                                order,
+                                other.getMetadata().getNamespace() + "/"
+                                        + other.getMetadata().getName()));
+            }
+        });
+        return Optional.ofNullable(earlier.firstEntry())
+                .map(front ->
+                        new QueuePosition.Busy("order " + front.getKey() + " of " + front.getValue() + " is in front"));
+    }
+
+    /** Of one that may be applied, or will be as soon as the attestor has marked it: the ledger numbers it before. */
+    private Optional<Long> order(ChangeContext scene, InfrastructureChange other) {
+        ChangeStatus status = other.getStatus();
+        if (status.phase == Phase.Approved) {
+            return Optional.ofNullable(status.approval).map(approval -> approval.order);
+        }
+        if (status.phase != Phase.AwaitingApproval || status.plan == null || status.round == null) {
+            return Optional.empty();
+        }
+        return Optional.ofNullable(status.plan.digest)
+                .flatMap(Sha256::tryParse)
+                .flatMap(plan -> scene.history().order(other.getMetadata().getUid(), status.round, plan))
+                .filter(order -> isFresh(scene, order));
+    }
+
+    /** What keeps the attestor for longer may need people, and whoever waits for people blocks nobody. */
+    private boolean isFresh(ChangeContext scene, long order) {
+        PlanApproved.Place place = new PlanApproved.Place(scene.stack(), order);
+        Instant since = ports.clock().instant().minus(TO_MARK);
+        return scene.history().proven().stream()
+                .filter(entry -> entry.entry().time().isAfter(since))
+                .anyMatch(entry -> entry.fact() instanceof PlanApproved approved
+                        && approved.place().equals(place));
+    }
+}

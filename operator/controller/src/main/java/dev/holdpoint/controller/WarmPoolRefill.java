@@ -1,0 +1,87 @@
+package dev.holdpoint.controller;
+
+import dev.holdpoint.ports.RunRequest;
+import dev.holdpoint.ports.Runs;
+import dev.holdpoint.reconcile.housekeeping.Throttle;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Has runs stand by for the next round: after a refusal an agent soon comes back with a better version. Where people
+ * decide next it has time, and they wait for other runs: first for the attestor's, and when they have approved for the
+ * apply.
+ */
+final class WarmPoolRefill {
+    private static final Duration SOON = Duration.ofSeconds(3);
+
+    private static final Duration LATER = Duration.ofSeconds(20);
+
+    /** Nobody waits for an end. */
+    private static final Duration STAND_DOWN_EVERY = Duration.ofMinutes(1);
+
+    private final Runs runs;
+    private final Clock clock;
+    private final Throttle standDown;
+    private final Map<String, Wish> wishes = new HashMap<>();
+    private boolean outdated;
+
+    WarmPoolRefill(Runs runs, Clock clock) {
+        this.runs = runs;
+        this.clock = clock;
+        this.standDown = new Throttle(clock, STAND_DOWN_EVERY);
+    }
+
+    private record Wish(List<RunRequest> orders, Instant due) {}
+
+    /**
+     * Notes that a stack's next orders will be like these.
+     *
+     * @param refused whether the agent is the one who goes on
+     */
+    synchronized void like(List<RunRequest> orders, boolean refused) {
+        wishes.put(orders.getFirst().stack(), new Wish(orders, clock.instant().plus(refused ? SOON : LATER)));
+    }
+
+    /** An apply of this stack starts: nobody else's pods do beside it. */
+    synchronized void giveWay(String stack) {
+        wishes.computeIfPresent(
+                stack, (name, wish) -> new Wish(wish.orders(), clock.instant().plus(LATER)));
+    }
+
+    /** Settings are other ones now: what stands by for those before holds accounts that may have been withdrawn. */
+    synchronized void settingsMoved() {
+        wishes.clear();
+        outdated = true;
+    }
+
+    private synchronized boolean isOutdated() {
+        boolean was = outdated;
+        outdated = false;
+        return was;
+    }
+
+    /** To be called every few seconds. */
+    void tend() {
+        if (isOutdated()) {
+            runs.dismiss();
+        }
+        if (standDown.isDue()) {
+            runs.standDown();
+        }
+        due().forEach(wish -> wish.orders().forEach(runs::standBy));
+    }
+
+    /** A wish that cannot be granted now is dropped: the next round starts its pods itself, and wishes anew. */
+    private synchronized List<Wish> due() {
+        Instant now = clock.instant();
+        List<Wish> due = wishes.values().stream()
+                .filter(wish -> !now.isBefore(wish.due()))
+                .toList();
+        wishes.values().removeAll(due);
+        return due;
+    }
+}

@@ -1,0 +1,2 @@
+/** The controller's periodic tasks. */
+package dev.holdpoint.controller.housekeeping;

@@ -1,0 +1,97 @@
+package dev.holdpoint.controller.pullrequest;
+
+import dev.holdpoint.api.ChangeStatus;
+import dev.holdpoint.api.Phase;
+import dev.holdpoint.api.PlanStatus;
+import dev.holdpoint.ports.Forge;
+import dev.holdpoint.reconcile.BoundedCache;
+import dev.holdpoint.reconcile.Phases;
+import dev.holdpoint.reconcile.context.ChangeContext;
+import dev.holdpoint.review.derive.RoundDerivation;
+import dev.holdpoint.review.text.PullRequestText;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/** Shows a change's status on its pull request: the comment, the label and the commit status. Writes only what differs. */
+final class PullRequestDisplay {
+    /** By UID, the commit status that was set last. After a restart it is set once more, which is harmless. */
+    private final BoundedCache<List<Object>> statuses = new BoundedCache<>();
+
+    /**
+     * Returns the id of the comment.
+     *
+     * @param note a sentence for the comment; may be empty
+     */
+    long show(ChangeContext scene, Forge forge, Forge.PullRequest pull, String note) {
+        PullRequestText text = new PullRequestText(scene.change());
+        long comment = comment(scene, forge, pull.number(), text, note);
+        forge.setLabel(pull, label(scene.change().getStatus()));
+        scene.refs().at(scene.branchRef()).ifPresent(head -> {
+            Forge.CommitStatus status =
+                    new Forge.CommitStatus(state(scene.change().getStatus(), head), text.summary(), pull.url());
+            if (!statuses.get(scene.uid()).equals(Optional.of(List.of(head, status)))) {
+                forge.setStatus(head, status);
+                statuses.put(scene.uid(), List.of(head, status));
+            }
+        });
+        return comment;
+    }
+
+    /** Anyone who can write to the repository can edit our comment, so it is compared with the forge's copy each time. */
+    private static long comment(ChangeContext scene, Forge forge, long number, PullRequestText text, String note) {
+        ChangeStatus status = scene.change().getStatus();
+        Optional<Forge.Comment> existing = Optional.ofNullable(status.pullRequest.comment)
+                .flatMap(id -> forge.comment(number, Optional.of(id), text.marker()))
+                .or(() -> forge.comment(number, Optional.empty(), text.marker()));
+        Optional<PlanStatus> plan = plan(status);
+        String path = RoundDerivation.folder(scene.change()) + "REVIEW.md";
+        Optional<String> review = plan.filter(it -> scene.repository().contains(it.head, it.head))
+                .flatMap(it -> scene.repository().file(it.head, path))
+                .map(bytes -> new String(bytes, StandardCharsets.UTF_8));
+        if (review.isEmpty() && plan.isPresent() && Phases.stage(status.phase).isEnd()) {
+            // No branch holds the preview any more, and the operator was restarted.
+            review = existing.flatMap(comment -> PullRequestText.reviewIn(comment.text()));
+        }
+        String wanted = text.comment(
+                note, review, plan.map(it -> forge.fileUrl(it.head, path)).orElse(""), forge.commentLimit());
+        return existing.filter(comment -> comment.text().strip().equals(wanted.strip()))
+                .map(Forge.Comment::id)
+                .orElseGet(() -> forge.writeComment(number, existing.map(Forge.Comment::id), wanted));
+    }
+
+    /** The status keeps the previous round's plan until the current round has one. */
+    private static Optional<PlanStatus> plan(ChangeStatus status) {
+        return Optional.ofNullable(status.plan).filter(plan -> plan.round.equals(status.round));
+    }
+
+    private static Optional<Forge.Label> label(ChangeStatus status) {
+        if (status.phase == Phase.Refused) {
+            return Optional.of(
+                    new Forge.Label(Forge.LABEL_PREFIX + "refused", "24292f", "Nobody can approve this change"));
+        }
+        return plan(status).map(plan -> {
+            String tier = plan.tier.name().toLowerCase(Locale.ROOT);
+            String color = switch (plan.tier) {
+                case None, Low -> "2da44e";
+                case Normal -> "0969da";
+                case High -> "e16f24";
+                case Critical -> "cf222e";
+            };
+            return new Forge.Label(Forge.LABEL_PREFIX + "tier-" + tier, color, "Risk tier of the plan: " + tier);
+        });
+    }
+
+    /** Only the applied edits turn green, never a preview commit, so that a required status keeps the merge button off. */
+    private static Forge.CommitStatus.State state(ChangeStatus status, String head) {
+        return switch (status.phase) {
+            case Pending, Open, Planning, AwaitingApproval, Approved, Applying -> Forge.CommitStatus.State.PENDING;
+            case Applied ->
+                head.equals(status.branch.changeCommit)
+                        ? Forge.CommitStatus.State.SUCCESS
+                        : Forge.CommitStatus.State.PENDING;
+            case Refused, Rejected, Failed, Withdrawn, Superseded, Expired -> Forge.CommitStatus.State.FAILURE;
+        };
+    }
+}

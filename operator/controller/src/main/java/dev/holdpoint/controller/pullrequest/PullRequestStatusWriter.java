@@ -1,0 +1,66 @@
+package dev.holdpoint.controller.pullrequest;
+
+import dev.holdpoint.api.InfrastructureChange;
+import dev.holdpoint.api.PullRequestStatus;
+import dev.holdpoint.reconcile.Changes;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
+import java.net.HttpURLConnection;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/**
+ * Writes {@code status.pullRequest} and nothing else. The other writers update the status at the same time, so a conflict is
+ * retried on the newer version: these fields state what is on the forge, whatever the phase has become.
+ */
+final class PullRequestStatusWriter {
+    private static final int ATTEMPTS = 5;
+
+    private final KubernetesClient client;
+    private final Changes changes;
+
+    PullRequestStatusWriter(KubernetesClient client) {
+        this.client = client;
+        this.changes = new Changes(client);
+    }
+
+    /** Writes nothing if the edit changes nothing, or if the change is gone. */
+    void write(InfrastructureChange seen, Consumer<PullRequestStatus> edit) {
+        Optional<InfrastructureChange> current = Optional.of(seen);
+        for (int attempt = 1; current.isPresent(); attempt++) {
+            try {
+                writeOnce(current.get(), edit);
+                return;
+            } catch (KubernetesClientException e) {
+                if (e.getCode() != HttpURLConnection.HTTP_CONFLICT || attempt == ATTEMPTS) {
+                    throw e;
+                }
+            }
+            current = changes.find(
+                            seen.getMetadata().getNamespace(),
+                            seen.getMetadata().getName())
+                    .filter(change -> change.getMetadata()
+                            .getUid()
+                            .equals(seen.getMetadata().getUid()));
+        }
+    }
+
+    private void writeOnce(InfrastructureChange change, Consumer<PullRequestStatus> edit) {
+        KubernetesSerialization json = client.getKubernetesSerialization();
+        PullRequestStatus before =
+                Objects.requireNonNullElseGet(change.getStatus().pullRequest, PullRequestStatus::new);
+        PullRequestStatus after = json.clone(before);
+        edit.accept(after);
+        if (json.asJson(after).equals(json.asJson(before))) {
+            return;
+        }
+        InfrastructureChange copy = json.clone(change);
+        copy.getStatus().pullRequest = after;
+        if (after.url != null) {
+            copy.getStatus().reviewAt = after.url;
+        }
+        client.resource(copy).updateStatus();
+    }
+}

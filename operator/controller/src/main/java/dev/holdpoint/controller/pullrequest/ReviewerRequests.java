@@ -1,0 +1,50 @@
+package dev.holdpoint.controller.pullrequest;
+
+import dev.holdpoint.api.ChangeStatus;
+import dev.holdpoint.api.Phase;
+import dev.holdpoint.core.approval.ForgeAccount;
+import dev.holdpoint.core.approval.ForgeReview;
+import dev.holdpoint.core.approval.Person;
+import dev.holdpoint.core.verdict.Tier;
+import dev.holdpoint.ports.Forge;
+import dev.holdpoint.reconcile.context.ChangeContext;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Requests reviews from the people who may approve a round, once in each round. */
+final class ReviewerRequests {
+    /** GitHub's limit; a larger roster would only get noise. */
+    private static final int MAX_REVIEWERS = 15;
+
+    private ReviewerRequests() {}
+
+    /** Returns the round if reviews were requested for it now. */
+    static Optional<Integer> request(ChangeContext scene, Forge forge, long number) {
+        ChangeStatus status = scene.change().getStatus();
+        if (status.phase != Phase.AwaitingApproval || status.round.equals(status.pullRequest.reviewersRound)) {
+            return Optional.empty();
+        }
+        // A new request would turn the approval of somebody who was quicker than we are back into "review requested".
+        Set<ForgeAccount> done = forge.reviews(number).stream()
+                .filter(review -> review.commit().equals(status.plan.head))
+                .map(ForgeReview::account)
+                .collect(Collectors.toSet());
+        Tier tier = Tier.valueOf(status.plan.tier.name().toUpperCase(Locale.ROOT));
+        List<Long> accounts = scene.settings().roster().content().people().stream()
+                .filter(person -> status.plan.required > 0 && !status.plan.barred.contains(person.name()))
+                .filter(person -> person.mayVoteOn(scene.stack()) && tier.compareTo(person.maxTier()) <= 0)
+                .map(Person::forgeAccounts)
+                .flatMap(Set::stream)
+                .filter(account -> account.forge().equals(forge.address()) && !done.contains(account))
+                .map(ForgeAccount::id)
+                .limit(MAX_REVIEWERS)
+                .toList();
+        if (!accounts.isEmpty()) {
+            forge.requestReviews(number, accounts);
+        }
+        return Optional.of(status.round);
+    }
+}

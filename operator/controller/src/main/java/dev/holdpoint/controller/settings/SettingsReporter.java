@@ -1,0 +1,350 @@
+package dev.holdpoint.controller.settings;
+
+import dev.holdpoint.api.ApproverRoster;
+import dev.holdpoint.api.ChangePolicy;
+import dev.holdpoint.api.ChangeRepository;
+import dev.holdpoint.api.DeletionGuard;
+import dev.holdpoint.api.GuardStatus;
+import dev.holdpoint.api.InfrastructureStack;
+import dev.holdpoint.api.SettingsStatus;
+import dev.holdpoint.core.approval.Roster;
+import dev.holdpoint.core.approval.SettingsDocument;
+import dev.holdpoint.core.approval.SignaturePolicy;
+import dev.holdpoint.core.approval.Standing;
+import dev.holdpoint.core.ledger.History;
+import dev.holdpoint.core.text.Excerpt;
+import dev.holdpoint.ports.Stalled;
+import dev.holdpoint.ports.Unavailable;
+import dev.holdpoint.reconcile.ChangeConditions;
+import dev.holdpoint.reconcile.Ports;
+import dev.holdpoint.reconcile.settings.RosterElsewhere;
+import dev.holdpoint.settings.ApplyPreconditions;
+import dev.holdpoint.settings.LiftHistory;
+import dev.holdpoint.settings.RosterFloor;
+import dev.holdpoint.settings.SettingsVerifier;
+import io.fabric8.kubernetes.api.model.Condition;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.client.CustomResource;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Says on every settings object whether it is in force, and if not, whose signature is missing. */
+public final class SettingsReporter {
+    private static final Logger LOG = LoggerFactory.getLogger(SettingsReporter.class);
+    private static final String HUMANS_UNPROVEN = "HumansUnproven";
+    private static final int MAX_MESSAGE = 2000;
+
+    private final KubernetesClient client;
+    private final Ports ports;
+    private final GuardCoverage coverage;
+    private final UnreadablePolicies unreadable;
+
+    public SettingsReporter(KubernetesClient client, Ports ports) {
+        this.client = client;
+        this.ports = ports;
+        this.coverage = new GuardCoverage(ports);
+        this.unreadable = new UnreadablePolicies(ports.rounds());
+    }
+
+    /** Looks at all settings of all repositories and writes what differs; one that cannot be read hides no other. */
+    public void report() {
+        List<InfrastructureStack> stacks =
+                client.resources(InfrastructureStack.class).list().getItems();
+        ChangeConditions.Said custody = StorageReadable.of(ports.vigil());
+        ApplyPreconditions footing = ApplyPreconditions.seen(ports.vigil());
+        // Before any ledger is read: Git may be away while a rule is off, and whoever looks at a stack must see that.
+        stacks.forEach(stack -> footing.problem(policies(stack))
+                .ifPresent(why -> write(
+                        stack,
+                        SettingsStatus::new,
+                        Word.notInForce(inForce(stack), "nothing is applied: " + why)
+                                .and(custody))));
+        Map<ChangeRepository, History> histories = histories();
+        List<ApproverRoster> rosters = ports.settings().rosters();
+        RosterFloor floor = rosters.size() == 1 ? floor(rosters.getFirst(), histories.values()) : RosterFloor.NONE;
+        Optional<String> outdated = rosters.stream()
+                .flatMap(roster -> ports.court().problem(roster, floor).stream())
+                .findFirst();
+        Optional<SettingsVerifier.Finding<Roster>> roster = Optional.empty();
+        for (Map.Entry<ChangeRepository, History> ledger : histories.entrySet()) {
+            SettingsVerifier.Finding<Roster> here = finding(ledger.getValue(), outdated);
+            switch (here) {
+                case SettingsVerifier.Finding.InForce<Roster>(var judges) ->
+                    judge(ledger.getKey(), stacks, new Ground(judges, ledger.getValue(), custody, footing));
+                case SettingsVerifier.Finding.Missing<Roster>(var why)
+                when isUnopened(ledger.getValue()) ->
+                    write(
+                            ledger.getKey(),
+                            SettingsStatus::new,
+                            Word.notInForce(Optional.empty(), "its ledger is not opened: " + why));
+                case SettingsVerifier.Finding.Missing<Roster> missing -> {}
+            }
+            // A new repository's ledger does not know the roster yet; that takes nothing from it.
+            roster = roster.filter(SettingsVerifier.Finding.InForce.class::isInstance)
+                    .or(() -> Optional.of(here));
+        }
+        roster.map(it -> outdated.<SettingsVerifier.Finding<Roster>>map(SettingsVerifier.Finding.Missing::new)
+                        .orElse(it))
+                .ifPresent(it -> rosters.forEach(object -> write(object, it, floor)));
+    }
+
+    private Map<ChangeRepository, History> histories() {
+        Map<ChangeRepository, History> histories = new LinkedHashMap<>();
+        for (ChangeRepository repository :
+                client.resources(ChangeRepository.class).list().getItems()) {
+            try {
+                histories.put(repository, ports.ledgers().apply(repository).read(Optional.empty()));
+            } catch (Unavailable | Stalled e) {
+                LOG.warn(
+                        "settings repository={} unavailable={}",
+                        repository.getMetadata().getName(),
+                        e.getMessage());
+            }
+        }
+        return histories;
+    }
+
+    /** What was in force once does not become unknown because a ledger cannot be read now, so the status counts too. */
+    private static RosterFloor floor(ApproverRoster roster, Collection<History> histories) {
+        RosterFloor floor = RosterFloor.NONE.and(RosterElsewhere.seen(roster));
+        for (History history : histories) {
+            floor = floor.and(RosterElsewhere.rosters(roster.getMetadata().getName(), history));
+        }
+        return floor;
+    }
+
+    /** An empty ledger would take the first roster again, or any with its forebears: what others know counts for it. */
+    private SettingsVerifier.Finding<Roster> finding(History history, Optional<String> outdated) {
+        return outdated.filter(why -> isUnopened(history))
+                .<SettingsVerifier.Finding<Roster>>map(SettingsVerifier.Finding.Missing::new)
+                .orElseGet(() -> ports.court().roster(history::settings));
+    }
+
+    private boolean isUnopened(History history) {
+        return ports.settings().rosters().stream()
+                .noneMatch(roster -> history.settings(
+                                SignaturePolicy.ROSTER, roster.getMetadata().getName())
+                        .isPresent());
+    }
+
+    private void write(ApproverRoster object, SettingsVerifier.Finding<Roster> finding, RosterFloor floor) {
+        switch (finding) {
+            case SettingsVerifier.Finding.Missing<Roster>(var why) ->
+                write(
+                        object,
+                        SettingsStatus::new,
+                        Word.notInForce(Optional.of(floor.version()).filter(version -> version > 0), why));
+            case SettingsVerifier.Finding.InForce<Roster>(var roster) ->
+                write(
+                        object,
+                        SettingsStatus::new,
+                        new Word(true, Optional.of(roster.version()), remarks(roster), humansUnproven(roster)));
+        }
+    }
+
+    /** Whether votes can show that a human was there at all; see docs/security-model.md. */
+    private static List<ChangeConditions.Said> humansUnproven(Roster roster) {
+        return List.of(
+                roster.humansUnproven()
+                        ? new ChangeConditions.Said(HUMANS_UNPROVEN, "True", "NoKeyOnADevice", Roster.HUMANS_UNPROVEN)
+                        : new ChangeConditions.Said(HUMANS_UNPROVEN, "False", "KeysOnDevices", ""));
+    }
+
+    private static String remarks(Roster roster) {
+        return roster.remarks().isEmpty() ? "in force" : "in force; " + String.join("; ", roster.remarks());
+    }
+
+    private static Optional<Long> inForce(InfrastructureStack stack) {
+        return Optional.ofNullable(stack.getStatus()).map(status -> status.inForce);
+    }
+
+    /**
+     * What all objects of one repository are judged on.
+     *
+     * @param custody who reads Secrets; said on each stack
+     * @param footing where it is bad, stacks have been told
+     */
+    private record Ground(Roster roster, History history, ChangeConditions.Said custody, ApplyPreconditions footing) {}
+
+    private List<ChangePolicy> policies(InfrastructureStack stack) {
+        return stack.getSpec().policies.stream()
+                .map(ports.settings()::policy)
+                .flatMap(Optional::stream)
+                .toList();
+    }
+
+    private void judge(ChangeRepository repository, List<InfrastructureStack> stacks, Ground ground) {
+        judge(repository, ground);
+        for (InfrastructureStack stack : stacks) {
+            if (stack.getSpec().repository.equals(repository.getMetadata().getName())) {
+                List<ChangePolicy> policies = policies(stack);
+                if (ground.footing().problem(policies).isEmpty()) {
+                    unreadable
+                            .problem(policies)
+                            .ifPresentOrElse(
+                                    why -> write(
+                                            stack,
+                                            Word.notInForce(inForce(stack), "nothing is applied: " + why),
+                                            ground),
+                                    () -> judge(stack, ground));
+                }
+                ports.settings().guards(stack.getMetadata().getName()).forEach(g -> judge(g, ground));
+                policies.forEach(p -> judge(p, ground));
+            }
+        }
+    }
+
+    private void judge(HasMetadata object, Ground ground) {
+        switch (ports.court().standing(object, ground.roster(), ground.history()::settings)) {
+            case Standing.InForce in -> write(object, inForce(object, ground), ground);
+            case Standing.NotInForce not ->
+                write(
+                        object,
+                        Word.notInForce(
+                                ground.history()
+                                        .settings(
+                                                object.getKind(),
+                                                object.getMetadata().getName())
+                                        .map(SettingsDocument::id)
+                                        .map(SettingsDocument.Id::version),
+                                "not in force: " + String.join("; ", not.reasons())),
+                        ground);
+        }
+    }
+
+    private Word inForce(HasMetadata object, Ground ground) {
+        Optional<String> problem =
+                object instanceof ChangePolicy policy ? unreadable.problem(policy) : Optional.empty();
+        return problem.map(why -> Word.notInForce(Optional.of(version(object)), "nothing passes: " + why))
+                .orElseGet(() -> new Word(
+                        true,
+                        Optional.of(version(object)),
+                        AutoApprovalStatus.inForce(object, ground.history(), ports),
+                        List.of()));
+    }
+
+    private static long version(HasMetadata object) {
+        return switch (object) {
+            case ChangeRepository repository -> repository.getSpec().version;
+            case InfrastructureStack stack -> stack.getSpec().version;
+            case ChangePolicy policy -> policy.getSpec().version;
+            case DeletionGuard guard -> guard.getSpec().version;
+            case HasMetadata other -> throw new IllegalArgumentException(other.getKind() + " is no kind of settings");
+        };
+    }
+
+    /**
+     * What is said of one object.
+     *
+     * @param inForce whether what is written there now counts
+     * @param version the one that counts, if any ever did
+     */
+    private record Word(boolean inForce, Optional<Long> version, String message, List<ChangeConditions.Said> besides) {
+        private static Word notInForce(Optional<Long> version, String message) {
+            return new Word(false, version, message, List.of());
+        }
+
+        private Word and(ChangeConditions.Said more) {
+            return new Word(
+                    inForce,
+                    version,
+                    message,
+                    Stream.concat(besides.stream(), Stream.of(more)).toList());
+        }
+
+        private List<ChangeConditions.Said> conditions(String message) {
+            String reason = inForce ? "InForce" : "NotInForce";
+            return Stream.concat(
+                            besides.stream(),
+                            Stream.of(
+                                    new ChangeConditions.Said("Ready", inForce ? "True" : "False", reason, message),
+                                    new ChangeConditions.Said("Stalled", inForce ? "False" : "True", reason, message)))
+                    .toList();
+        }
+    }
+
+    private void write(HasMetadata object, Word word, Ground ground) {
+        switch (object) {
+            case ChangeRepository repository -> write(repository, SettingsStatus::new, word);
+            case InfrastructureStack stack -> write(stack, SettingsStatus::new, word.and(ground.custody()));
+            case ChangePolicy policy -> write(policy, SettingsStatus::new, word);
+            case DeletionGuard guard ->
+                write(guard, GuardStatus::new, word, status -> covers(guard, status, ground.history()));
+            case HasMetadata other -> throw new IllegalArgumentException(other.getKind() + " is no kind of settings");
+        }
+    }
+
+    /** Says how much a guard protects; true when that is news. */
+    private boolean covers(DeletionGuard guard, GuardStatus status, History history) {
+        Optional<GuardCoverage.Cover> cover = coverage.of(guard, LiftHistory.of(history, guard));
+        if (cover.isEmpty()
+                || (Objects.equals(status.covered, cover.get().covered())
+                        && cover.get().lifted().equals(status.lifted)
+                        && cover.get().missing().equals(status.missing))) {
+            return false;
+        }
+        status.covered = cover.get().covered();
+        status.lifted = cover.get().lifted();
+        status.missing = cover.get().missing();
+        return true;
+    }
+
+    private <S extends SettingsStatus> void write(CustomResource<?, S> object, Supplier<S> none, Word word) {
+        write(object, none, word, status -> false);
+    }
+
+    /**
+     * What cannot be said of one object keeps back nothing that is said of the others, and is tried again in the next round.
+     *
+     * @param more says what only this kind says; true when that is news
+     */
+    private <S extends SettingsStatus> void write(
+            CustomResource<?, S> object, Supplier<S> none, Word word, Predicate<S> more) {
+        try {
+            writeNews(object, none, word, more);
+        } catch (Unavailable | Stalled | KubernetesClientException e) {
+            LOG.warn(
+                    "settings {}={} status not written: {}",
+                    object.getKind(),
+                    object.getMetadata().getName(),
+                    e.getMessage());
+        }
+    }
+
+    /** Only what differs, so that a look at what stands as it stood costs nothing. */
+    private <S extends SettingsStatus> void writeNews(
+            CustomResource<?, S> object, Supplier<S> none, Word word, Predicate<S> more) {
+        S status = object.getStatus() == null ? none.get() : object.getStatus();
+        Long generation = object.getMetadata().getGeneration();
+        String message = Excerpt.of(word.message(), MAX_MESSAGE);
+        List<Condition> before = Optional.ofNullable(status.conditions).orElseGet(List::of);
+        List<Condition> after = word.conditions(message).stream()
+                .map(said -> said.after(before, generation, ports.clock().instant()))
+                .toList();
+        Long version = word.version().orElse(null);
+        boolean news = more.test(status);
+        if (!news
+                && after.equals(before)
+                && Objects.equals(status.inForce, version)
+                && message.equals(status.message)) {
+            return;
+        }
+        status.inForce = version;
+        status.message = message;
+        status.observedGeneration = generation;
+        status.conditions = after;
+        object.setStatus(status);
+        client.resource(object).updateStatus();
+    }
+}

@@ -1,0 +1,23 @@
+package dev.holdpoint.controller.settings;
+
+import dev.holdpoint.ports.AdmissionHealth;
+import dev.holdpoint.reconcile.ChangeConditions;
+import java.util.Optional;
+
+/** Says on each stack whether somebody reads states, plans or keys past every gate: no admission rule sees a read. */
+final class StorageReadable {
+    private static final String TYPE = "CustodyReadable";
+
+    private StorageReadable() {}
+
+    static ChangeConditions.Said of(AdmissionHealth vigil) {
+        Optional<String> readers = vigil.readers();
+        if (readers.isEmpty()) {
+            return new ChangeConditions.Said(
+                    TYPE, "Unknown", "NotLookedAt", "the canary has not said yet who can read Secrets");
+        }
+        return readers.get().isEmpty()
+                ? new ChangeConditions.Said(TYPE, "False", "NobodyElse", "")
+                : new ChangeConditions.Said(TYPE, "True", "ReadersBesideHoldpoint", readers.get());
+    }
+}

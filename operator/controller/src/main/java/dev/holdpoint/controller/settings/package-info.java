@@ -1,0 +1,2 @@
+/** Reports in the status of each settings object whether it is in force. */
+package dev.holdpoint.controller.settings;

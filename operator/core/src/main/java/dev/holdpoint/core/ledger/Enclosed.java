@@ -1,0 +1,27 @@
+package dev.holdpoint.core.ledger;
+
+import dev.holdpoint.core.digest.Sha256;
+import java.util.Optional;
+
+/**
+ * A text that lies beside an entry for people, and that no rule reads. Whoever writes the entry has it. Of what is recorded
+ * the digest is enough: an agent can have thousands of reviews made, and the repository keeps them.
+ *
+ * @param text empty when it was left in the repository
+ */
+public record Enclosed(Sha256 digest, Optional<byte[]> text) {
+    /** @throws IllegalArgumentException if the digest is another text's */
+    public Enclosed {
+        FactReader.demand(text.map(Sha256::of).orElse(digest).equals(digest), "the digest is another text's");
+    }
+
+    /** One that is to be written. */
+    public static Enclosed of(byte[] text) {
+        return new Enclosed(Sha256.of(text), Optional.of(text));
+    }
+
+    /** The digest alone. */
+    Enclosed named() {
+        return new Enclosed(digest, Optional.empty());
+    }
+}

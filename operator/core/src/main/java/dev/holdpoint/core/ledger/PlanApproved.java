@@ -1,0 +1,154 @@
+package dev.holdpoint.core.ledger;
+
+import dev.holdpoint.core.approval.Approval;
+import dev.holdpoint.core.approval.ApprovalStatement;
+import dev.holdpoint.core.approval.AutoApproval;
+import dev.holdpoint.core.approval.Quorum;
+import dev.holdpoint.core.approval.VoteContext;
+import dev.holdpoint.core.digest.Sha256;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * A plan was approved and its order numbered.
+ *
+ * @param template what was approved
+ * @param previewCommit that the votes point at
+ * @param place stack and number of the order
+ * @param ballot how many people were needed, and who approved
+ * @param review the text that they saw
+ */
+public record PlanApproved(ApprovalStatement template, String previewCommit, Place place, Tally ballot, Enclosed review)
+        implements Fact {
+    /** The template, not filled in. */
+    public static final String TEMPLATE = "template.txt";
+
+    /** What the reviewers saw. */
+    public static final String REVIEW = "review.md";
+
+    private static final String NOBODY = "(nobody was asked)";
+    private static final String COMMA = ", ";
+    private static final String STANDING_RULE = "Standing-Rule";
+    private static final String STANDING_POLICY = "Standing-Policy";
+    private static final String STANDING_VERSION = "Standing-Version";
+    private static final String STANDING_UNTIL = "Standing-Until";
+
+    /** An order of a stack; numbers rise and are never given twice. */
+    public record Place(String stack, long order) {
+        /** @throws IllegalArgumentException if the number is below 1 or the stack has no name */
+        public Place {
+            FactReader.demand(order >= 1 && !stack.isEmpty(), "an order is a number from 1 of a named stack");
+        }
+    }
+
+    /**
+     * What was needed and who gave it.
+     *
+     * @param approvers names on the roster of that time, in order
+     * @param cover why nobody was needed, where people said so beforehand
+     */
+    public record Tally(Quorum quorum, List<String> approvers, Optional<AutoApproval> cover) {
+        /** @throws IllegalArgumentException if people were needed though a standing rule is named */
+        public Tally {
+            approvers = approvers.stream().sorted().toList();
+            FactReader.demand(
+                    cover.isEmpty() || quorum.equals(Quorum.nobody()),
+                    "a standing rule is named, and people were needed");
+        }
+
+        /** Of people. */
+        public Tally(Quorum quorum, List<String> approvers) {
+            this(quorum, approvers, Optional.empty());
+        }
+    }
+
+    /** @throws IllegalArgumentException if the review is not the one that the template names */
+    public PlanApproved {
+        FactReader.demand(
+                review.digest().equals(template.pins().review()),
+                "the review is not the one that the template names by Review-SHA256");
+    }
+
+    /**
+     * From an approval that was judged just now.
+     *
+     * @param cover the standing rule that it rests on; empty where people approved
+     */
+    public static PlanApproved of(
+            Approval approval, VoteContext poll, long order, byte[] review, Optional<AutoApproval> cover) {
+        return new PlanApproved(
+                approval.template(),
+                poll.previewCommit(),
+                new Place(poll.stack(), order),
+                new Tally(approval.quorum(), approval.approvers(), cover),
+                Enclosed.of(review));
+    }
+
+    /** The digest of the bytes that may be applied. */
+    public Sha256 plan() {
+        return template.pins().plan();
+    }
+
+    static PlanApproved read(FactReader in) {
+        String names = in.text("Approvers");
+        Quorum quorum = new Quorum(
+                in.small("Required"), in.small("Signed-Tags"), in.text("Touch").equals("required"));
+        return new PlanApproved(
+                in.template(TEMPLATE),
+                in.text("Preview-Commit"),
+                new Place(in.text("Stack"), in.number("Order")),
+                new Tally(quorum, names.equals(NOBODY) ? List.of() : List.of(names.split(COMMA, -1)), cover(in)),
+                Enclosed.of(in.attachment(REVIEW)));
+    }
+
+    private static Optional<AutoApproval> cover(FactReader in) {
+        return in.optional(STANDING_RULE)
+                .map(rule -> new AutoApproval(
+                        in.text(STANDING_POLICY),
+                        in.number(STANDING_VERSION),
+                        rule,
+                        Instant.parse(in.text(STANDING_UNTIL))));
+    }
+
+    @Override
+    public EntryKind kind() {
+        return EntryKind.APPROVED;
+    }
+
+    @Override
+    public Map<String, String> fields() {
+        Map<String, String> fields = new TreeMap<>(VoteRecorded.subject(template));
+        fields.put("Stack", place.stack());
+        fields.put("Order", Long.toString(place.order()));
+        fields.put("Plan-SHA256", plan().hex());
+        fields.put("Review-SHA256", template.pins().review().hex());
+        fields.put("Preview-Commit", previewCommit);
+        fields.put("Required", Integer.toString(ballot.quorum().required()));
+        fields.put("Signed-Tags", Integer.toString(ballot.quorum().signedTags()));
+        fields.put("Touch", ballot.quorum().hardwareTouch() ? "required" : "not required");
+        fields.put("Approvers", ballot.approvers().isEmpty() ? NOBODY : String.join(COMMA, ballot.approvers()));
+        ballot.cover().ifPresent(cover -> {
+            fields.put(STANDING_RULE, cover.rule());
+            fields.put(STANDING_POLICY, cover.policy());
+            fields.put(STANDING_VERSION, Long.toString(cover.version()));
+            fields.put(STANDING_UNTIL, cover.until().toString());
+        });
+        return fields;
+    }
+
+    @Override
+    public Map<String, byte[]> attachments() {
+        Map<String, byte[]> files = new TreeMap<>();
+        files.put(TEMPLATE, template.render());
+        review.text().ifPresent(text -> files.put(REVIEW, text));
+        return files;
+    }
+
+    @Override
+    public Fact remembered() {
+        return new PlanApproved(template, previewCommit, place, ballot, review.named());
+    }
+}

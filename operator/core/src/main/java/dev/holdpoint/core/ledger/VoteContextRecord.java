@@ -1,0 +1,46 @@
+package dev.holdpoint.core.ledger;
+
+import dev.holdpoint.core.approval.Origin;
+import dev.holdpoint.core.approval.VoteContext;
+import java.nio.charset.StandardCharsets;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/** The fields and attachments by which a vote's or review's entry names its round. */
+final class VoteContextRecord {
+    private VoteContextRecord() {}
+
+    static VoteContext read(FactReader in) {
+        String[] lines = new String(in.attachment(VoteRecorded.ORIGIN), StandardCharsets.UTF_8).split("\n", -1);
+        Set<String> emails = new HashSet<>(List.of(lines).subList(1, Math.max(1, lines.length - 1)));
+        return new VoteContext(
+                in.template(VoteRecorded.TEMPLATE),
+                in.text("Preview-Commit"),
+                in.text("Stack"),
+                new Origin(lines[0], emails));
+    }
+
+    /** A new map, for the caller to add to. */
+    static Map<String, String> fields(VoteContext poll) {
+        Map<String, String> fields = new TreeMap<>(VoteRecorded.subject(poll.template()));
+        fields.put("Stack", poll.stack());
+        fields.put("Preview-Commit", poll.previewCommit());
+        fields.put("Plan-SHA256", poll.template().pins().plan().hex());
+        return fields;
+    }
+
+    /** A new map, for the caller to add to. */
+    static Map<String, byte[]> attachments(VoteContext poll) {
+        StringBuilder origin = new StringBuilder(poll.origin().requester()).append('\n');
+        new TreeSet<>(poll.origin().emails())
+                .forEach(email -> origin.append(email).append('\n'));
+        Map<String, byte[]> files = new TreeMap<>();
+        files.put(VoteRecorded.TEMPLATE, poll.template().render());
+        files.put(VoteRecorded.ORIGIN, origin.toString().getBytes(StandardCharsets.UTF_8));
+        return files;
+    }
+}

@@ -1,0 +1,46 @@
+package dev.holdpoint.core.verdict.attributes;
+
+import dev.holdpoint.core.verdict.catalog.Glob;
+
+/**
+ * What a rule may spend on comparing each with each, in one judgement. Whoever writes a plan chooses how much stands in it, and
+ * ten thousand statements beside ten thousand others take minutes. Steps are counted, and no time, so that everybody who judges a
+ * plan stops at the same place. What was not compared is asked about, never passed over.
+ */
+public final class ComparisonBudget {
+    /** Less than a second on any machine. The longest policy that AWS takes needs half of it where each statement changes. */
+    private static final double MOST = 1 << 26;
+
+    /** For each thing of a plan besides: a large plan may take longer. */
+    private static final double PER_THING = 1 << 16;
+
+    /** Calling anything at all. */
+    private static final int CALL = 16;
+
+    private final double most;
+    private double spent;
+
+    /** @param things that the plan changes */
+    public ComparisonBudget(int things) {
+        this.most = MOST + things * PER_THING;
+    }
+
+    /** Counts these steps, each some nanoseconds; false from where it is too much on. */
+    public boolean allows(double steps) {
+        spent += steps;
+        return !isSpent();
+    }
+
+    /** Whether something was not compared, or will not be. */
+    public boolean isSpent() {
+        return spent > most;
+    }
+
+    /** The same as {@link Glob#matches}, as long as it may take. */
+    public boolean matches(String pattern, String text) {
+        int star = pattern.indexOf('*');
+        // Behind a star all that follows is tried at each place of the text.
+        double tried = star < 0 ? 0 : (double) (pattern.length() - star) * text.length();
+        return allows(CALL + pattern.length() + tried) && Glob.matches(pattern, text);
+    }
+}

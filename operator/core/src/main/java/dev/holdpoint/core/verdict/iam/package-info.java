@@ -1,0 +1,2 @@
+/** Compares IAM policies and cloud role bindings. */
+package dev.holdpoint.core.verdict.iam;

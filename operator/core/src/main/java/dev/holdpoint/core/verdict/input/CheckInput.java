@@ -1,0 +1,205 @@
+package dev.holdpoint.core.verdict.input;
+
+import dev.holdpoint.core.plan.Address;
+import dev.holdpoint.core.plan.Effect;
+import dev.holdpoint.core.plan.Plan;
+import dev.holdpoint.core.plan.PlanContents;
+import dev.holdpoint.core.plan.PlannedAction;
+import dev.holdpoint.core.plan.PriorState;
+import dev.holdpoint.core.plan.Value;
+import dev.holdpoint.core.scan.DeclaredResource;
+import dev.holdpoint.core.scan.QuietChange;
+import dev.holdpoint.core.scan.ScanFinding;
+import dev.holdpoint.core.scan.StackSource;
+import dev.holdpoint.core.verdict.CustomFinding;
+import dev.holdpoint.core.verdict.Intent;
+import dev.holdpoint.core.verdict.catalog.Traits;
+import dev.holdpoint.core.verdict.kubernetes.Manifests;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Everything that is judged, in one value.
+ *
+ * @param plan what would happen
+ * @param weighed its effective actions beside the catalog, in the plan's order
+ * @param terms the settings in force
+ * @param registered the state under custody
+ * @param contents what else stands in the plan file; empty when only the JSON is at hand
+ * @param source what Git has for an engine to load; empty when no tree is at hand
+ * @param quiet what the change of the configuration does and no plan shows; empty when only one side of it is at hand
+ * @param madeOn what the plan file says of its own prior state; empty when only the JSON is at hand
+ * @param intent what was declared; empty when no change is at hand, so that nothing can be compared
+ * @param scan what the static scan found in the tree
+ * @param own what the rules of your own policies found
+ * @param made its things, by their places and names
+ */
+public record CheckInput(
+        Plan plan,
+        List<ClassifiedChange> weighed,
+        EffectivePolicy terms,
+        StateFacts registered,
+        Optional<PlanContents> contents,
+        Optional<StackSource> source,
+        Optional<List<QuietChange>> quiet,
+        Optional<PriorState> madeOn,
+        Optional<Intent> intent,
+        List<ScanFinding> scan,
+        List<CustomFinding> own,
+        ResourceIndex made) {
+    public CheckInput {
+        weighed = List.copyOf(weighed);
+        scan = List.copyOf(scan);
+        own = List.copyOf(own);
+    }
+
+    /** A case of a plan under terms, with nothing else known yet. */
+    public static CheckInput of(Plan plan, EffectivePolicy terms) {
+        List<ClassifiedChange> weighed = plan.effective().stream()
+                .map(action -> Manifests.read(terms.catalog(), action))
+                .map(action -> ParsedResource.weigh(terms.catalog(), action))
+                .toList();
+        return new CheckInput(
+                plan,
+                weighed,
+                terms,
+                new StateFacts.Unproven(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                List.of(),
+                List.of(),
+                new ResourceIndex(plan, weighed));
+    }
+
+    /** With the state under custody, and what the plan file says of its own. */
+    public CheckInput on(StateFacts state, Optional<PriorState> start) {
+        return new CheckInput(plan, weighed, terms, state, contents, source, quiet, start, intent, scan, own, made);
+    }
+
+    /** With what the plan file holds, and what Git has for it. */
+    public CheckInput from(PlanContents file, Optional<StackSource> tree) {
+        return new CheckInput(
+                plan,
+                weighed,
+                terms,
+                registered,
+                Optional.of(file),
+                tree,
+                quiet,
+                Optional.of(file.madeOn()),
+                intent,
+                scan,
+                own,
+                made);
+    }
+
+    /** With what Git has for it, where no plan file is at hand. */
+    public CheckInput written(StackSource tree) {
+        return new CheckInput(
+                plan, weighed, terms, registered, contents, Optional.of(tree), quiet, madeOn, intent, scan, own, made);
+    }
+
+    /** With what changed in the configuration and shows in no plan. */
+    public CheckInput after(List<QuietChange> changes) {
+        return new CheckInput(
+                plan,
+                weighed,
+                terms,
+                registered,
+                contents,
+                source,
+                Optional.of(changes),
+                madeOn,
+                intent,
+                scan,
+                own,
+                made);
+    }
+
+    /** With what was declared. */
+    public CheckInput declaring(Optional<Intent> declared) {
+        return new CheckInput(
+                plan, weighed, terms, registered, contents, source, quiet, madeOn, declared, scan, own, made);
+    }
+
+    /** With what the static scan found. */
+    public CheckInput scanned(List<ScanFinding> found) {
+        return new CheckInput(
+                plan, weighed, terms, registered, contents, source, quiet, madeOn, intent, found, own, made);
+    }
+
+    /** With what the rules of your own policies found. */
+    public CheckInput ruled(List<CustomFinding> found) {
+        return new CheckInput(
+                plan, weighed, terms, registered, contents, source, quiet, madeOn, intent, scan, found, made);
+    }
+
+    /** Strings that the registered state marks as sensitive. */
+    public Set<String> secrets() {
+        return registered instanceof StateFacts.At(var state, var established) ? state.secrets() : Set.of();
+    }
+
+    /** Addresses whose instance keys may be shown: of the registered state, or of the plan's own where none is at hand. */
+    public Set<String> known() {
+        return switch (registered) {
+            case StateFacts.At(var state, var established) -> state.managed();
+            case StateFacts.None none -> Set.of();
+            case StateFacts.Unproven u -> plan.prior();
+        };
+    }
+
+    /** What an action leaves behind by somebody's choice; see {@link Plan#chosen}. */
+    public Value chosen(ClassifiedChange one) {
+        Traits traits = one.facts().traits();
+        Effect effect = one.action().effect();
+        Set<String> usual = effect == Effect.CREATE || effect.isReplace() ? traits.written() : traits.blocks();
+        return plan.chosen(
+                one.action(),
+                written(one.action())
+                        .map(DeclaredResource::set)
+                        .filter(set -> !set.isEmpty())
+                        .orElse(usual));
+    }
+
+    /** What stands written for a thing; empty when no tree is at hand. */
+    public Optional<DeclaredResource> written(PlannedAction action) {
+        return source.map(
+                tree -> tree.things().getOrDefault(Address.configured(action.address()), DeclaredResource.NOWHERE));
+    }
+
+    /** Managed things that are there afterwards, new or in another form. */
+    public List<ClassifiedChange> arriving() {
+        return weighed.stream()
+                .filter(one -> one.action().managed() && !one.action().after().isEmpty())
+                .toList();
+    }
+
+    /**
+     * Until when the platform gives up what this plan takes away; empty where it does not. What a plan leaves out, or only
+     * forgets, lives on with nobody to watch it: that is not the end that was meant.
+     */
+    public Optional<LocalDate> disposable() {
+        return terms.disposable()
+                .filter(day -> !terms.production())
+                .filter(day -> !made.forgets())
+                .filter(day -> !isPartial());
+    }
+
+    /** Whether the plan leaves something of the configuration out. */
+    public boolean isPartial() {
+        return contents.filter(PlanContents::targeted).isPresent()
+                || plan.health().complete() == Plan.Said.NO
+                || plan.health().deferred()
+                || (plan.health().complete() == Plan.Said.NOTHING && !made.isWhole());
+    }
+
+    /** Things that are gone afterwards. */
+    public List<ClassifiedChange> lost() {
+        return weighed.stream().filter(ClassifiedChange::lost).toList();
+    }
+}

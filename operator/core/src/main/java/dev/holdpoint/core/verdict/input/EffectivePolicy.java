@@ -1,0 +1,119 @@
+package dev.holdpoint.core.verdict.input;
+
+import dev.holdpoint.core.verdict.catalog.Catalog;
+import java.time.LocalDate;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * What the settings in force say, as far as the verdict needs it.
+ *
+ * @param production whether the stack is production; so it is when nobody said
+ * @param guards by name
+ * @param massDestroy when destroying counts as mass destruction
+ * @param permits what code may run
+ * @param catalog with the additions of all policies
+ * @param gate addresses of what the gate itself lives on, as those of a {@link Guard}
+ * @param closed why nothing may be applied now; empty as well where somebody else holds the apply until it is open
+ * @param disposable the last day on which the platform gives up what the stack holds; empty when it does not, or not any more
+ */
+public record EffectivePolicy(
+        boolean production,
+        List<Guard> guards,
+        MassDestroy massDestroy,
+        Permits permits,
+        Catalog catalog,
+        List<String> gate,
+        Optional<String> closed,
+        Optional<LocalDate> disposable) {
+    public EffectivePolicy {
+        guards = List.copyOf(guards);
+        gate = List.copyOf(gate);
+    }
+
+    /** At any time, and with a gate that lives elsewhere. */
+    public EffectivePolicy(
+            boolean production, List<Guard> guards, MassDestroy massDestroy, Permits permits, Catalog catalog) {
+        this(production, guards, massDestroy, permits, catalog, List.of(), Optional.empty(), Optional.empty());
+    }
+
+    /** With what the gate lives on. */
+    public EffectivePolicy living(List<String> on) {
+        return new EffectivePolicy(production, guards, massDestroy, permits, catalog, on, closed, disposable);
+    }
+
+    /** At a moment at which nothing may be applied, for this reason. */
+    public EffectivePolicy closed(String why) {
+        return new EffectivePolicy(
+                production, guards, massDestroy, permits, catalog, gate, Optional.of(why), disposable);
+    }
+
+    /** With what the platform said of the stack's end, where that counts today. */
+    public EffectivePolicy disposable(Optional<LocalDate> until) {
+        return new EffectivePolicy(production, guards, massDestroy, permits, catalog, gate, closed, until);
+    }
+
+    /** With these guards lifted, by name: for which addresses, and how. */
+    public EffectivePolicy lifting(Map<String, Map<String, GuardExemption>> lifted) {
+        List<Guard> now = guards.stream()
+                .map(guard -> guard.lifting(lifted.getOrDefault(guard.name(), Map.of())))
+                .toList();
+        return new EffectivePolicy(production, now, massDestroy, permits, catalog, gate, closed, disposable);
+    }
+
+    /**
+     * A plan is a mass destruction if it exceeds the count or any of the shares.
+     *
+     * @param count resources
+     */
+    public record MassDestroy(int count, List<Share> shares) {
+        /** A percentage that a policy states applies from this many resources, unless the policy gives a minimum. */
+        public static final int STATED_MINIMUM = 2;
+
+        /** More than 5 resources, or at least 3 that are more than 20% of the stack. */
+        public static final MassDestroy DEFAULT = new MassDestroy(5, List.of(new Share(20, 3)));
+
+        /** Drops shares that cannot decide anything, so that equal limits are equal values. */
+        public MassDestroy {
+            List<Share> all = shares;
+            shares = all.stream()
+                    .distinct()
+                    .filter(share -> share.percent() < 100 && all.stream().noneMatch(share::isLaxerThan))
+                    .sorted(Comparator.comparingInt(Share::percent))
+                    .toList();
+        }
+
+        /** With a percentage that a policy states. */
+        public MassDestroy(int count, int percent) {
+            this(count, List.of(new Share(percent, STATED_MINIMUM)));
+        }
+
+        /** The lowest percentage. */
+        public int percent() {
+            return shares.isEmpty() ? 100 : shares.getFirst().percent();
+        }
+
+        /** Both limits together. */
+        public MassDestroy and(MassDestroy other) {
+            return new MassDestroy(
+                    Math.min(count, other.count),
+                    Stream.concat(shares.stream(), other.shares.stream()).toList());
+        }
+    }
+
+    /** More than {@code percent} of a stack's resources, if those are at least {@code minimum}. */
+    public record Share(int percent, int minimum) {
+        private boolean isLaxerThan(Share other) {
+            return !equals(other) && percent >= other.percent && minimum >= other.minimum;
+        }
+    }
+
+    /** Whether the stack lets humans be asked about code that runs; else it is refused. */
+    public record Permits(boolean provisioners, boolean external) {
+        /** Nothing. */
+        public static final Permits NONE = new Permits(false, false);
+    }
+}

@@ -1,0 +1,81 @@
+package dev.holdpoint.core.verdict.input;
+
+import dev.holdpoint.core.plan.Address;
+import dev.holdpoint.core.text.Frozen;
+import dev.holdpoint.core.verdict.catalog.Holds;
+import dev.holdpoint.core.verdict.catalog.TypeFacts;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * What a signed guard covers: a thing that any of the three names. What is lifted is covered still; people are asked about
+ * it, where everything else is refused.
+ *
+ * @param name of the guard
+ * @param addresses exact, or with {@code *} for any characters; one without instance keys means all of its instances
+ * @param types of resources, exact or with {@code *}
+ * @param holds whatever holds one of these, as the catalog has it; a type that no catalog knows may hold data
+ * @param lifted exact addresses for which people lifted it before the change was opened
+ */
+public record Guard(
+        String name, List<String> addresses, List<String> types, Set<Holds> holds, Map<String, GuardExemption> lifted) {
+    public Guard {
+        addresses = List.copyOf(addresses);
+        types = List.copyOf(types);
+        holds = Frozen.set(holds);
+        lifted = Frozen.map(lifted);
+    }
+
+    /** With nothing lifted. */
+    public Guard(String name, List<String> addresses, List<String> types, Set<Holds> holds) {
+        this(name, addresses, types, holds, Map.of());
+    }
+
+    /** The same one, lifted for these. */
+    public Guard lifting(Map<String, GuardExemption> addresses) {
+        return new Guard(name, this.addresses, types, holds, addresses);
+    }
+
+    /** Whether the thing at this address is covered. */
+    public boolean covers(String address, TypeFacts facts) {
+        return addresses.stream().anyMatch(pattern -> fitsAddress(pattern, address))
+                || types.stream().anyMatch(pattern -> fits(pattern, facts.type()))
+                || (facts.known()
+                        ? facts.all().stream().anyMatch(holds::contains)
+                        : holds.stream().anyMatch(Holds::stateful));
+    }
+
+    /** Whether one of {@link #addresses} names the thing at an address. */
+    public static boolean fitsAddress(String pattern, String address) {
+        return fits(pattern, address)
+                || fits(pattern, Address.block(address))
+                || fits(pattern, Address.configured(address));
+    }
+
+    /** Whether a text is what a pattern says; {@code *} stands for any characters. Linear but for the last star. */
+    public static boolean fits(String pattern, String text) {
+        int p = 0;
+        int star = -1;
+        int from = 0;
+        for (int t = 0; t < text.length(); ) {
+            // A star comes first: an address may hold one itself, and then both readings fit.
+            if (p < pattern.length() && pattern.charAt(p) == '*') {
+                star = p++;
+                from = t;
+            } else if (p < pattern.length() && pattern.charAt(p) == text.charAt(t)) {
+                p++;
+                t++;
+            } else if (star >= 0) {
+                p = star + 1;
+                t = ++from;
+            } else {
+                return false;
+            }
+        }
+        while (p < pattern.length() && pattern.charAt(p) == '*') {
+            p++;
+        }
+        return p == pattern.length();
+    }
+}

@@ -1,0 +1,37 @@
+package dev.holdpoint.core.verdict.input;
+
+import dev.holdpoint.core.plan.PlannedAction;
+import dev.holdpoint.core.plan.Value;
+import dev.holdpoint.core.verdict.catalog.Catalog;
+import dev.holdpoint.core.verdict.catalog.TypeFacts;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** A thing with its JSON texts read where the catalog names something inside of them, as the columns of a BigQuery table. */
+final class ParsedResource {
+    private ParsedResource() {}
+
+    static ClassifiedChange weigh(Catalog catalog, PlannedAction action) {
+        TypeFacts facts = catalog.facts(action, action.address());
+        PlannedAction read = action;
+        for (String path : facts.traits().contents()) {
+            String name = path.split("\\.", 2)[0];
+            read = read.of(with(catalog, read.before(), name), with(catalog, read.after(), name));
+        }
+        return new ClassifiedChange(read, facts);
+    }
+
+    private static Value with(Catalog catalog, Value thing, String name) {
+        if (!(thing instanceof Value.Fields(var all)) || !all.containsKey(name)) {
+            return thing;
+        }
+        Value written = all.get(name);
+        Map<String, Value> found = new TreeMap<>(all);
+        written.bare()
+                .plain()
+                .flatMap(catalog::document)
+                .ifPresent(document ->
+                        found.put(name, written instanceof Value.Secret ? new Value.Secret(document) : document));
+        return Value.Fields.of(found);
+    }
+}

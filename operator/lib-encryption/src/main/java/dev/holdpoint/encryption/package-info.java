@@ -1,0 +1,2 @@
+/** Encryption of stored states and plans, with Tink. */
+package dev.holdpoint.encryption;

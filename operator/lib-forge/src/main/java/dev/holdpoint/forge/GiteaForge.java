@@ -1,0 +1,280 @@
+package dev.holdpoint.forge;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.holdpoint.api.PullRequestState;
+import dev.holdpoint.core.approval.ForgeReview;
+import dev.holdpoint.ports.Forge;
+import dev.holdpoint.ports.Stalled;
+import dev.holdpoint.ports.Unavailable;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Collectors;
+import javax.net.ssl.SSLContext;
+
+/** Gitea, and Forgejo, which has the same API. */
+public final class GiteaForge implements Forge {
+    /** Gitea accepts megabytes; a page of this size still renders quickly. */
+    private static final int COMMENT_LIMIT = 262_144;
+
+    private static final int PAGE_SIZE = 50;
+    private static final int MAX_PAGES = 100;
+
+    /** Gitea's times have whole seconds, and an update is stamped before its transaction commits. */
+    private static final Duration OVERLAP = Duration.ofSeconds(2);
+
+    private final ForgeAddress address;
+    private final RestClient api;
+    private final String repo;
+    private final AtomicLong self = new AtomicLong();
+
+    /** @param trust empty for the Java platform's certificate authorities */
+    public GiteaForge(ForgeAddress address, String token, Optional<SSLContext> trust, Clock clock) {
+        if (!token.matches("[!-~]+")) {
+            throw new Stalled(
+                    "the forge token is empty or contains spaces or control characters; correct it in the role's Git Secret");
+        }
+        this.address = address;
+        this.repo = "/repos/" + address.path();
+        this.api = new RestClient(
+                address.root() + "/api/v1",
+                "token " + token,
+                trust,
+                "check that the role's token is valid, has the scopes in docs/pull-requests.md, and that its account can"
+                        + " write to " + address.path(),
+                clock);
+    }
+
+    @Override
+    public String address() {
+        return address.forge();
+    }
+
+    @Override
+    public int commentLimit() {
+        return COMMENT_LIMIT;
+    }
+
+    @Override
+    public String fileUrl(String commit, String path) {
+        return address.root() + "/" + address.path() + "/src/commit/" + commit + "/" + path;
+    }
+
+    private long self() {
+        if (self.get() == 0) {
+            self.set(GiteaJson.number(api.get("/user").body(), "/id"));
+        }
+        return self.get();
+    }
+
+    @Override
+    public PullRequest open(String head, String base, String title, String body) {
+        long own = self();
+        RestClient.Response created = api.send(
+                "POST", repo + "/pulls", Map.of("head", head, "base", base, "title", title, "body", body), 409);
+        if (created.ok()) {
+            return GiteaJson.pullRequest(created.body(), own);
+        }
+        // Gitea's lookup by branches may return an older, closed pull request.
+        return all(repo + "/pulls?state=open").stream()
+                .map(json -> GiteaJson.pullRequest(json, own))
+                .filter(open -> open.head().equals(head) && open.base().equals(base))
+                .findFirst()
+                .orElseThrow(() -> new Unavailable(
+                        "the forge reports a pull request for " + head + " that it does not list; Holdpoint retries"));
+    }
+
+    @Override
+    public Optional<PullRequest> get(long number) {
+        RestClient.Response found = api.get(repo + "/pulls/" + number, 404);
+        if (found.ok()) {
+            return Optional.of(GiteaJson.pullRequest(found.body(), self()));
+        }
+        // Lost access gives 404 too, and must not pass for a deleted pull request. This throws then.
+        api.get(repo + "/pulls?state=open&limit=1");
+        return Optional.empty();
+    }
+
+    @Override
+    public void close(long number) {
+        api.send("PATCH", repo + "/pulls/" + number, Map.of("state", "closed"));
+    }
+
+    @Override
+    public Optional<String> markMerged(long number, String commit) {
+        RestClient.Response marked = api.send(
+                "POST",
+                repo + "/pulls/" + number + "/merge",
+                Map.of("Do", "manually-merged", "MergeCommitID", commit),
+                405,
+                409);
+        if (marked.ok()
+                || get(number)
+                        .filter(now -> now.state() == PullRequestState.Merged)
+                        .isPresent()) {
+            return Optional.empty();
+        }
+        String advice =
+                "enable the merge style \"Manually merged\" in the repository's settings, and allow the operator's account to merge";
+        if (api.get(repo).body().path("autodetect_manual_merge").asBoolean()) {
+            throw new Unavailable("waiting for the forge to detect the merge; if this stays, " + advice);
+        }
+        return Optional.of("The forge did not let Holdpoint mark this pull request as merged: " + advice + ".");
+    }
+
+    @Override
+    public Optional<Comment> comment(long number, Optional<Long> id, String marker) {
+        if (id.isPresent()) {
+            return Optional.of(api.get(repo + "/issues/comments/" + id.get(), 404))
+                    .filter(RestClient.Response::ok)
+                    .map(found -> comment(found.body()));
+        }
+        long own = self();
+        // This list has no pages.
+        return GiteaJson.list(api.get(repo + "/issues/" + number + "/comments").body())
+                .valueStream()
+                .filter(json -> json.at("/user/id").asLong() == own)
+                .map(GiteaForge::comment)
+                .filter(comment -> comment.text().startsWith(marker))
+                .findFirst();
+    }
+
+    private static Comment comment(JsonNode json) {
+        return new Comment(GiteaJson.number(json, "/id"), json.path("body").asText(""));
+    }
+
+    @Override
+    public long writeComment(long number, Optional<Long> id, String text) {
+        RestClient.Response written = id.isPresent()
+                ? api.send("PATCH", repo + "/issues/comments/" + id.get(), Map.of("body", text))
+                : api.send("POST", repo + "/issues/" + number + "/comments", Map.of("body", text));
+        return GiteaJson.number(written.body(), "/id");
+    }
+
+    @Override
+    public void setLabel(PullRequest pullRequest, Optional<Label> label) {
+        Set<String> have = pullRequest.labels().stream()
+                .filter(name -> name.startsWith(LABEL_PREFIX))
+                .collect(Collectors.toSet());
+        if (have.equals(label.stream().map(Label::name).collect(Collectors.toSet()))) {
+            return;
+        }
+        String labels = repo + "/issues/" + pullRequest.number() + "/labels";
+        for (JsonNode on : GiteaJson.list(api.get(labels).body())) {
+            if (on.path("name").asText().startsWith(LABEL_PREFIX)) {
+                api.send("DELETE", labels + "/" + GiteaJson.number(on, "/id"), null);
+            }
+        }
+        label.ifPresent(wanted -> api.send("POST", labels, Map.of("labels", List.of(labelId(wanted)))));
+    }
+
+    /** Synchronized because Gitea would create a second label of the same name. */
+    private synchronized long labelId(Label label) {
+        JsonNode known = all(repo + "/labels").stream()
+                .filter(json -> json.path("name").asText().equals(label.name()))
+                .findFirst()
+                .orElseGet(() -> api.send(
+                                "POST",
+                                repo + "/labels",
+                                Map.of(
+                                        "name",
+                                        label.name(),
+                                        "color",
+                                        "#" + label.color(),
+                                        "description",
+                                        label.description()))
+                        .body());
+        return GiteaJson.number(known, "/id");
+    }
+
+    @Override
+    public void setStatus(String commit, CommitStatus status) {
+        api.send(
+                "POST",
+                repo + "/statuses/" + commit,
+                Map.of(
+                        "context", STATUS_NAME,
+                        "state", status.state().name().toLowerCase(Locale.ROOT),
+                        "description", status.description(),
+                        "target_url", status.link()));
+    }
+
+    @Override
+    public void requestReviews(long number, List<Long> accounts) {
+        List<String> names = GiteaJson.list(api.get(repo + "/reviewers").body())
+                .valueStream()
+                .filter(user -> accounts.contains(user.path("id").asLong()))
+                .map(user -> user.path("login").asText())
+                .toList();
+        for (String name : names) {
+            // 422: this account cannot be asked. The others still can.
+            api.send(
+                    "POST",
+                    repo + "/pulls/" + number + "/requested_reviewers",
+                    Map.of("reviewers", List.of(name)),
+                    422);
+        }
+    }
+
+    @Override
+    public List<ForgeReview> reviews(long number) {
+        return all(repo + "/pulls/" + number + "/reviews").stream()
+                .flatMap(json -> GiteaJson.review(json, address(), number).stream())
+                .toList();
+    }
+
+    @Override
+    public Activity activity(Optional<Instant> since) {
+        String issues = repo + "/issues?type=pulls&state=all";
+        RestClient.Response first = api.get(since.map(time -> issues + "&since=" + time + "&limit=" + PAGE_SIZE)
+                .orElse(issues + "&limit=1"));
+        Instant cursor = first.date()
+                .orElseThrow(() -> new Stalled(
+                        "the forge's responses have no Date header; let the proxy in front of it pass that on"))
+                .minus(OVERLAP);
+        if (since.isEmpty() || first.body().isEmpty()) {
+            return new Activity(Set.of(), cursor);
+        }
+        return new Activity(
+                all(issues + "&since=" + since.get()).stream()
+                        .map(json -> GiteaJson.number(json, "/number"))
+                        .collect(Collectors.toSet()),
+                cursor);
+    }
+
+    /**
+     * Every page of a list. A short page does not prove the end: an administrator can lower the page size, and Gitea drops other
+     * people's draft reviews from a page after it has cut it.
+     */
+    private List<JsonNode> all(String path) {
+        List<JsonNode> rows = new ArrayList<>();
+        long largest = 0;
+        long before = -1;
+        for (int page = 1; page <= MAX_PAGES; page++) {
+            RestClient.Response response =
+                    api.get(path + (path.contains("?") ? "&" : "?") + "limit=" + PAGE_SIZE + "&page=" + page);
+            JsonNode list = GiteaJson.list(response.body());
+            list.forEach(rows::add);
+            largest = Math.max(largest, list.size());
+            long total = response.headers().firstValueAsLong("X-Total-Count").orElse(-1);
+            if (page > 1 && total != before) {
+                // Rows have moved between pages, so one may have been skipped.
+                throw new Unavailable("the forge's list changed while it was read; Holdpoint retries");
+            }
+            before = total;
+            long covered = page * (largest == 0 ? PAGE_SIZE : largest);
+            if (total < 0 ? list.isEmpty() : covered >= total && (rows.size() >= total || list.isEmpty())) {
+                return rows;
+            }
+        }
+        throw new Stalled("the forge's list " + path + " has more than " + MAX_PAGES
+                + " pages; withdraw the change and open a new one");
+    }
+}

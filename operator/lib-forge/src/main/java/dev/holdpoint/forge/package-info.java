@@ -1,0 +1,2 @@
+/** Adapters for the REST APIs of forges. */
+package dev.holdpoint.forge;

@@ -1,0 +1,95 @@
+package dev.holdpoint.git;
+
+import dev.holdpoint.ports.Stalled;
+import java.io.IOException;
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.util.Optional;
+import java.util.concurrent.locks.ReentrantLock;
+import javax.net.ssl.SSLSocketFactory;
+import org.eclipse.jgit.errors.TransportException;
+import org.eclipse.jgit.lib.Repository;
+import org.eclipse.jgit.transport.SshTransport;
+import org.eclipse.jgit.transport.Transport;
+import org.eclipse.jgit.transport.TransportHttp;
+import org.eclipse.jgit.transport.URIish;
+
+/** Conversations with one remote, one at a time. */
+final class GitTransport implements AutoCloseable {
+    private final GitRemote remote;
+    private final URI url;
+    private final Optional<SSLSocketFactory> trust;
+
+    /** For an ssh URL alone: whoever speaks https loads nothing of the library behind it. */
+    private final Optional<SshLogin> login;
+
+    private final ReentrantLock lock = new ReentrantLock();
+
+    /** @throws Stalled when the remote's URL, CA, host key or our own key cannot be used */
+    GitTransport(GitRemote remote) {
+        this.remote = remote;
+        this.url = remote.checked();
+        this.trust = remote.authority().map(Trust::in);
+        this.login = GitRemote.isSsh(url) ? Optional.of(new SshLogin(remote)) : Optional.empty();
+    }
+
+    /** What is said to the remote. */
+    @FunctionalInterface
+    interface Talk<T> {
+        T over(Transport transport, TransportSession conversation) throws IOException;
+    }
+
+    /**
+     * Speaks with the remote.
+     *
+     * @param local where objects go to and come from
+     * @param mostBytes that the remote may send
+     * @throws IOException when the local copy cannot be used
+     */
+    <T> T talk(Repository local, long mostBytes, Talk<T> talk) throws IOException {
+        lock.lock();
+        try {
+            return talk(local, new TransportSession(trust, remote.limits(), mostBytes), talk);
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private <T> T talk(Repository local, TransportSession conversation, Talk<T> talk) throws IOException {
+        try (Transport transport = Transport.open(local, new URIish(url.toString()))) {
+            transport.setTimeout((int) remote.limits().silence().toSeconds());
+            // A pack that leans on objects which are here is filled up with them: it would grow beyond what was sent.
+            transport.setFetchThin(false);
+            if (transport instanceof TransportHttp http) {
+                http.setHttpConnectionFactory(conversation);
+                // Never a CredentialsProvider: JGit would also ask it whether to trust an unknown certificate.
+                remote.credential().ifPresent(who -> http.setPreemptiveBasicAuthentication(who.user(), who.secret()));
+            }
+            if (transport instanceof SshTransport ssh) {
+                login.orElseThrow().carry(ssh, conversation);
+            }
+            return talk.over(transport, conversation);
+        } catch (TransportException e) {
+            leave();
+            throw TransportFailures.judge(e, conversation.lastStatus(), remote);
+        } catch (URISyntaxException e) {
+            throw new Stalled("The repository's URL cannot be read. Correct spec.url of the ChangeRepository.", e);
+        }
+    }
+
+    private void leave() {
+        if (login.isPresent()) {
+            login.get().leave();
+        }
+    }
+
+    @Override
+    public void close() {
+        lock.lock();
+        try {
+            leave();
+        } finally {
+            lock.unlock();
+        }
+    }
+}

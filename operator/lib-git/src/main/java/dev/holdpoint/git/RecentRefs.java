@@ -1,0 +1,142 @@
+package dev.holdpoint.git;
+
+import dev.holdpoint.core.approval.SignedTag;
+import dev.holdpoint.core.change.TreeEntry;
+import dev.holdpoint.ports.CommitDraft;
+import dev.holdpoint.ports.PushResult;
+import dev.holdpoint.ports.RefMove;
+import dev.holdpoint.ports.Refs;
+import dev.holdpoint.ports.Repository;
+import dev.holdpoint.ports.UntrustedRef;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.LongSupplier;
+
+/**
+ * A repository that asks the remote for its refs at most once in a short while, for the role that decides nothing on
+ * which an apply rests: a change goes through five passes before its plan starts, each of which reads the refs twice. What
+ * this process pushes is seen at once; what others push is seen a moment later, by its watch and by its passes alike. The
+ * attestor and the apply pod never use it: they read at the source.
+ */
+public final class RecentRefs implements Repository {
+    private final Repository source;
+    private final long nanos;
+    private final LongSupplier clock;
+
+    /** Held while the remote is asked: before Java 24, {@code synchronized} would hold a processor's thread as well. */
+    private final ReentrantLock lock = new ReentrantLock();
+
+    private Refs refs;
+    private long readAt;
+
+    /** @param clock as {@link System#nanoTime} */
+    public RecentRefs(Repository source, Duration atMost, LongSupplier clock) {
+        this.source = source;
+        this.nanos = atMost.toNanos();
+        this.clock = clock;
+    }
+
+    @Override
+    public Refs fetch() {
+        lock.lock();
+        try {
+            if (refs == null || clock.getAsLong() - readAt >= nanos) {
+                refs = null;
+                long began = clock.getAsLong();
+                refs = source.fetch();
+                readAt = began;
+            }
+            return refs;
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    @Override
+    public UntrustedRef bring(Refs seen, String ref) {
+        return source.bring(seen, ref);
+    }
+
+    @Override
+    public UntrustedRef holding(Refs seen, String where, String commit) {
+        return source.holding(seen, where, commit);
+    }
+
+    /** What came of it is known when all of it was done; else what was known before is old. */
+    @Override
+    public PushResult push(List<RefMove> moves) {
+        boolean done = false;
+        try {
+            PushResult result = source.push(moves);
+            done = result instanceof PushResult.Done;
+            return result;
+        } finally {
+            pushed(done ? moves : List.of(), done);
+        }
+    }
+
+    /** A fetch that was under way is waited for: it may have seen the refs before or after. */
+    private void pushed(List<RefMove> moves, boolean done) {
+        lock.lock();
+        try {
+            refs = done && refs != null ? refs.after(moves) : null;
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    @Override
+    public List<TreeEntry> tree(String commit, String folder) {
+        return source.tree(commit, folder);
+    }
+
+    @Override
+    public Optional<byte[]> file(String commit, String path) {
+        return source.file(commit, path);
+    }
+
+    @Override
+    public SortedMap<String, byte[]> files(String commit, Collection<String> paths) {
+        return source.files(commit, paths);
+    }
+
+    @Override
+    public boolean contains(String commit, String ancestor) {
+        return source.contains(commit, ancestor);
+    }
+
+    @Override
+    public Optional<String> mergeBase(String one, String other) {
+        return source.mergeBase(one, other);
+    }
+
+    @Override
+    public SortedMap<String, Integer> touched(String from, String to) {
+        return source.touched(from, to);
+    }
+
+    @Override
+    public Set<String> emails(String from, String to) {
+        return source.emails(from, to);
+    }
+
+    @Override
+    public String write(CommitDraft draft) {
+        return source.write(draft);
+    }
+
+    @Override
+    public byte[] commit(String id) {
+        return source.commit(id);
+    }
+
+    @Override
+    public List<SignedTag> tags(Refs seen, String prefix) {
+        return source.tags(seen, prefix);
+    }
+}

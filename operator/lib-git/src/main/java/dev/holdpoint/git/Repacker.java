@@ -1,0 +1,79 @@
+package dev.holdpoint.git;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.LongSupplier;
+import org.eclipse.jgit.api.errors.JGitInternalException;
+import org.eclipse.jgit.lib.NullProgressMonitor;
+
+/**
+ * Puts a long-lived process's packs together now and then, beside its work. Each fetch makes a pack; JGit wants to tidy up
+ * when there are fifty, and leaves those of the last hour where they are, since somebody may read them. Asked after every
+ * fetch, it did so in every fetch of a busy hour: seconds each, while votes waited.
+ */
+final class Repacker implements AutoCloseable {
+    /** Passes end long before, so what was put together may go then. */
+    static final Duration EVERY = Duration.ofMinutes(10);
+
+    private final BoundedRepository own;
+    private final LongSupplier clock;
+    private long last;
+    private Optional<Thread> working = Optional.empty();
+    private Optional<IOException> failed = Optional.empty();
+
+    /** @param clock as {@link System#nanoTime} */
+    Repacker(BoundedRepository own, LongSupplier clock) {
+        this.own = own;
+        this.clock = clock;
+        this.last = clock.getAsLong();
+    }
+
+    /** Begins to tidy up if it is time. Throws what the last time failed with: a disk that is full mends itself never. */
+    synchronized void whenDue() throws IOException {
+        if (failed.isPresent()) {
+            IOException why = failed.get();
+            failed = Optional.empty();
+            throw why;
+        }
+        if (clock.getAsLong() - last >= EVERY.toNanos() && working.isEmpty()) {
+            last = clock.getAsLong();
+            working =
+                    Optional.of(Thread.ofPlatform().daemon().name("git-tidying").start(this::tidy));
+        }
+    }
+
+    private void tidy() {
+        Optional<IOException> trouble = Optional.of(new IOException("tidying up Git's objects ended without a word"));
+        try {
+            own.autoGC(NullProgressMonitor.INSTANCE);
+            trouble = Optional.empty();
+        } catch (JGitInternalException e) {
+            trouble = Optional.of(new IOException("Git's objects cannot be tidied up", e));
+        } finally {
+            ended(trouble);
+        }
+    }
+
+    private synchronized void ended(Optional<IOException> trouble) {
+        failed = trouble;
+        working = Optional.empty();
+    }
+
+    /** Waits until nothing is written any more. */
+    @Override
+    public void close() {
+        Optional<Thread> last = working();
+        try {
+            if (last.isPresent()) {
+                last.get().join();
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private synchronized Optional<Thread> working() {
+        return working;
+    }
+}

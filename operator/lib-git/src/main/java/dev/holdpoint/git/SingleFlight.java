@@ -1,0 +1,51 @@
+package dev.holdpoint.git;
+
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Supplier;
+
+/**
+ * One look for all who asked before it began: nobody gets an answer that is older than the question, and fifty who ask at
+ * once cost two looks, not fifty. For use by several threads.
+ */
+final class SingleFlight<T> {
+    private final ReentrantLock looking = new ReentrantLock();
+    private CompletableFuture<T> next;
+
+    /** Returns what this look or another one saw that began after this call; throws what it threw. */
+    T look(Supplier<T> look) {
+        CompletableFuture<T> mine;
+        boolean leads;
+        synchronized (this) {
+            leads = next == null;
+            if (leads) {
+                next = new CompletableFuture<>();
+            }
+            mine = next;
+        }
+        if (leads) {
+            lead(mine, look);
+        }
+        try {
+            return mine.join();
+        } catch (CompletionException e) {
+            throw e.getCause() instanceof RuntimeException cause ? cause : e;
+        }
+    }
+
+    private void lead(CompletableFuture<T> mine, Supplier<T> look) {
+        looking.lock();
+        try {
+            synchronized (this) {
+                // Whoever asks from now on wants to know what is so later.
+                next = null;
+            }
+            mine.complete(look.get());
+        } catch (RuntimeException | Error e) {
+            mine.completeExceptionally(e);
+        } finally {
+            looking.unlock();
+        }
+    }
+}

@@ -1,0 +1,116 @@
+package dev.holdpoint.git;
+
+import dev.holdpoint.ports.Stalled;
+import dev.holdpoint.ports.Unavailable;
+import java.security.cert.CertPathBuilderException;
+import java.security.cert.CertPathValidatorException;
+import java.security.cert.CertificateException;
+import java.util.LinkedHashSet;
+import java.util.Optional;
+import java.util.Set;
+import javax.net.ssl.SSLPeerUnverifiedException;
+import org.eclipse.jgit.errors.TooLargeObjectInPackException;
+import org.eclipse.jgit.errors.TooLargePackException;
+import org.eclipse.jgit.errors.TransportException;
+
+/** Who must act when a conversation with the remote fails. Messages name the remote, never a credential. */
+final class TransportFailures {
+    private static final int UNAUTHORIZED = 401;
+    private static final int FORBIDDEN = 403;
+    private static final int TOO_MANY = 429;
+    private static final int FIRST_SERVER_ERROR = 500;
+    private static final int FIRST_REDIRECT = 300;
+
+    private TransportFailures() {}
+
+    static RuntimeException judge(TransportException e, int status, GitRemote remote) {
+        String where = "The remote " + remote.shown();
+        for (Throwable cause : causes(e)) {
+            if (cause instanceof Stalled || cause instanceof Unavailable) {
+                // Who logs in by ssh knows best why it failed.
+                return (RuntimeException) cause;
+            }
+            if (cause instanceof TransportSession.Refused) {
+                return new Stalled(
+                        where + " does not serve a repository there, or not to us (" + cause.getMessage()
+                                + "). Correct spec.url of the ChangeRepository, or give our key access.",
+                        e);
+            }
+            if (isIdentity(cause)) {
+                return new Stalled(
+                        where + " does not prove to be the one that the settings name: its certificate is not trusted."
+                                + " Check spec.url and spec.caBundle of the ChangeRepository; somebody may be in between.",
+                        e);
+            }
+            if (isTooMuch(cause)) {
+                return new Stalled(
+                        where + " sent more than is read (" + remote.limits().transfer() + " bytes in one fetch, "
+                                + remote.limits().object()
+                                + " in one object). Find the branch that holds large files and delete it.",
+                        e);
+            }
+        }
+        return byStatus(e, status, where);
+    }
+
+    private static Set<Throwable> causes(TransportException e) {
+        Set<Throwable> causes = new LinkedHashSet<>();
+        Throwable cause = e;
+        while (cause != null && causes.add(cause)) {
+            cause = cause.getCause();
+        }
+        return causes;
+    }
+
+    /** Why the remote lets us read and not push; empty: something else went wrong. */
+    static Optional<String> readOnly(TransportException e, int status) {
+        return status == FORBIDDEN
+                ? Optional.of("it does not let our user push (HTTP " + FORBIDDEN + ")")
+                : causes(e).stream()
+                        .filter(TransportSession.Refused.class::isInstance)
+                        .map(refused -> "it does not let our key push (" + refused.getMessage() + ")")
+                        .findFirst();
+    }
+
+    /** Whether a conversation ended because of what it brought, and not because of the remote. */
+    static boolean isTooMuch(TransportException e) {
+        return causes(e).stream().anyMatch(TransportFailures::isTooMuch);
+    }
+
+    /** Whether it was one object that is too large. */
+    static boolean isTooLarge(TransportException e) {
+        return causes(e).stream().anyMatch(TooLargeObjectInPackException.class::isInstance);
+    }
+
+    private static boolean isTooMuch(Throwable cause) {
+        return cause instanceof TransportSession.TooMuch
+                || cause instanceof TooLargeObjectInPackException
+                || cause instanceof TooLargePackException;
+    }
+
+    private static boolean isIdentity(Throwable cause) {
+        return cause instanceof CertificateException
+                || cause instanceof CertPathBuilderException
+                || cause instanceof CertPathValidatorException
+                || cause instanceof SSLPeerUnverifiedException;
+    }
+
+    private static RuntimeException byStatus(TransportException e, int status, String where) {
+        if (status == UNAUTHORIZED || status == FORBIDDEN) {
+            return new Stalled(
+                    where + " refuses our credentials (HTTP " + status
+                            + "). Correct the Secret with this repository's user and password.",
+                    e);
+        }
+        if (status == TOO_MANY || status >= FIRST_SERVER_ERROR) {
+            return new Unavailable(where + " has trouble (HTTP " + status + ").", e);
+        }
+        if (status >= FIRST_REDIRECT) {
+            return new Stalled(
+                    where + " does not serve a repository there (HTTP " + status
+                            + "). Correct spec.url of the ChangeRepository, or give our user access.",
+                    e);
+        }
+        return new Unavailable(where + " does not answer, or not to the end.", e);
+    }
+}

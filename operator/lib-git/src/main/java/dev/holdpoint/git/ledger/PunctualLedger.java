@@ -1,0 +1,46 @@
+package dev.holdpoint.git.ledger;
+
+import dev.holdpoint.core.digest.Sha256;
+import dev.holdpoint.core.ledger.History;
+import dev.holdpoint.ports.Ledger;
+import dev.holdpoint.ports.ServerTime;
+import dev.holdpoint.ports.Stalled;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+
+/**
+ * Writes nothing while our clock is ahead of the cluster's: an entry cannot be taken back, and all that come after it would bear
+ * its time, by which votes, lifts and standing rules are judged.
+ */
+public final class PunctualLedger implements Ledger {
+    private static final Duration AHEAD = Duration.ofMinutes(1);
+
+    private final Ledger ledger;
+    private final ServerTime server;
+
+    public PunctualLedger(Ledger ledger, ServerTime server) {
+        this.ledger = ledger;
+        this.server = server;
+    }
+
+    @Override
+    public History read(Optional<Sha256> known) {
+        return ledger.read(known);
+    }
+
+    @Override
+    public Optional<History> append(History after, Draft draft) {
+        Instant there = server.now()
+                .orElseThrow(() -> new Stalled(
+                        "nothing is written into the ledger, because no answer of the API server said what time"
+                                + " it is there: see that no proxy in front of it takes the header Date away"));
+        if (draft.time().isAfter(there.plus(AHEAD))) {
+            throw new Stalled(
+                    "nothing is written into the ledger, because the clock of the attestor's node is ahead: it says "
+                            + draft.time() + ", the API server's says " + there
+                            + ". Set the one that is wrong (see that NTP runs on both nodes); the attestor then goes on by itself");
+        }
+        return ledger.append(after, draft);
+    }
+}

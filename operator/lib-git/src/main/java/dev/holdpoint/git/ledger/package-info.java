@@ -1,0 +1,2 @@
+/** Stores the ledger as a branch of its repository, so that every clone has it. */
+package dev.holdpoint.git.ledger;

@@ -1,0 +1,320 @@
+package dev.holdpoint.kubernetes.runs;
+
+import dev.holdpoint.kubernetes.KubeFailure;
+import dev.holdpoint.kubernetes.Namespaces;
+import dev.holdpoint.ports.Installation;
+import dev.holdpoint.ports.RunEndpoint;
+import dev.holdpoint.ports.RunKind;
+import dev.holdpoint.ports.RunLabels;
+import dev.holdpoint.ports.RunRequest;
+import dev.holdpoint.ports.Runs;
+import io.fabric8.kubernetes.api.model.DeleteOptions;
+import io.fabric8.kubernetes.api.model.DeleteOptionsBuilder;
+import io.fabric8.kubernetes.api.model.DeletionPropagation;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.batch.v1.Job;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.net.HttpURLConnection;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Runs as Jobs. It reads and starts what its role may and nothing else: the operator all three kinds, the attestor
+ * renders. Every read is a quorum read.
+ */
+public final class KubeRuns implements Runs {
+    /**
+     * A pod that ends starts none of its further containers, so there is no apply to wait for. A process that is told to
+     * end in its first moments as number 1 of its container does not hear it, and the pod's own grace is that of an apply.
+     */
+    private static final long UNSTARTED_GRACE_SECONDS = 30;
+
+    /** So many attempts in a row may have stood by for an earlier process. */
+    private static final int MOST_MISSING = 3;
+
+    private static final Logger LOG = LoggerFactory.getLogger(KubeRuns.class);
+    private static final Set<String> OVER = Set.of("Succeeded", "Failed");
+
+    private final KubernetesClient client;
+    private final RunJob shape;
+    private final RunEndpoint desk;
+    private final OwnJobs own;
+    private final WarmPool standbys;
+    private final LastAttempts last = new LastAttempts();
+
+    /**
+     * @param own is told what is started; the proof of the same desk asks it
+     * @param desk where this process takes what its runs hand over
+     */
+    public KubeRuns(KubernetesClient client, Installation installation, RunEndpoint desk, OwnJobs own) {
+        this.client = client;
+        this.shape = new RunJob(installation, desk);
+        this.desk = desk;
+        this.own = own;
+        this.standbys = new WarmPool(client, shape, desk, own, installation.standbyStacks());
+    }
+
+    @Override
+    public void start(RunRequest order) {
+        last.note(new LastAttempts.Run(order.kind(), order.change().uid, order.round()), order.attempt());
+        Optional<Job> standby = own.standbys().give(order);
+        if (standby.isPresent()) {
+            // Its labels name no change: this line does.
+            LOG.info(
+                    "run={} change={} round={} job={} stood by",
+                    order.kind().word(),
+                    RunJob.change(order),
+                    order.round(),
+                    standby.get().getMetadata().getName());
+            return;
+        }
+        Job job = own.marked(shape.of(order));
+        try {
+            own.add(client.resource(job).create());
+        } catch (KubernetesClientException e) {
+            // The name says what the run is, and its mark whether it is ours, whose answer was lost. If it is not, its
+            // sight says so and the next attempt has another name.
+            if (!KubeFailure.isConflict(e)) {
+                throw KubeFailure.of("start " + job.getMetadata().getName(), e);
+            }
+        }
+    }
+
+    @Override
+    public void standBy(RunRequest like) {
+        standbys.standBy(like);
+    }
+
+    @Override
+    public void standDown() {
+        standbys.standDown();
+    }
+
+    @Override
+    public void dismiss() {
+        standbys.dismiss();
+    }
+
+    @Override
+    public Optional<Sight> find(RunKind kind, String asker, String changeUid, int round) {
+        List<Job> attempts = attempts(kind, asker, changeUid, round);
+        List<String> ours = attempts.stream()
+                .filter(own::has)
+                .map(job -> job.getMetadata().getName())
+                .toList();
+        return attempts.stream()
+                .max(Comparator.comparingInt(JobObservation::attempt))
+                .map(job -> sight(job, kind, ours));
+    }
+
+    /**
+     * All attempts of a run, one by one: a list waits until the API server's cache is as new as its storage, 40 ms on the
+     * average, and a review for that at each of its steps. Some may be missing: they stood by, for an earlier process.
+     */
+    private List<Job> attempts(RunKind kind, String asker, String changeUid, int round) {
+        List<Job> all = new ArrayList<>(standbys.of(kind, asker, changeUid, round));
+        LastAttempts.Run run = new LastAttempts.Run(kind, changeUid, round);
+        // What another role starts is not known here, and an apply is looked for as if nothing were.
+        boolean ours = asker.equals(desk.asker()) && kind != RunKind.APPLY;
+        Optional<Integer> known = ours ? last.of(run) : Optional.empty();
+        int missing = 0;
+        for (int attempt = 1; known.isPresent() ? attempt <= known.get() : missing < MOST_MISSING; attempt++) {
+            int number = attempt;
+            boolean stoodBy = all.stream().anyMatch(job -> JobObservation.attempt(job) == number);
+            Optional<Job> job =
+                    stoodBy ? Optional.empty() : job(kind, RunNames.job(kind, asker, changeUid, round, number));
+            job.ifPresent(all::add);
+            missing = stoodBy || job.isPresent() ? 0 : missing + 1;
+        }
+        if (ours) {
+            last.note(run, all.stream().mapToInt(JobObservation::attempt).max().orElse(0));
+        }
+        return all;
+    }
+
+    private Optional<Job> job(RunKind kind, String name) {
+        return Optional.ofNullable(KubeFailure.of(
+                "read " + name,
+                () -> client.batch()
+                        .v1()
+                        .jobs()
+                        .inNamespace(RunNames.namespace(kind))
+                        .withName(name)
+                        .get()));
+    }
+
+    @Override
+    public List<UnderWay> underWay(RunKind kind, String asker) {
+        Map<String, String> labels = Map.of(RunLabels.KIND, kind.word(), RunLabels.ASKER, asker);
+        return jobs(RunNames.namespace(kind), labels).stream()
+                .flatMap(job -> own.standbys().seen(job).stream())
+                .map(job -> new JobObservation(job, Optional.empty(), desk))
+                .filter(job -> !job.isOver())
+                .map(JobObservation::underWay)
+                .toList();
+    }
+
+    private Sight sight(Job job, RunKind kind, List<String> ours) {
+        String name = job.getMetadata().getName();
+        Optional<Pod> pod = KubeFailure.of(
+                "read the pod of " + name,
+                () -> client
+                        .pods()
+                        .inNamespace(RunNames.namespace(kind))
+                        .withLabel(JobObservation.JOB_NAME, name)
+                        .list()
+                        .getItems()
+                        .stream()
+                        .filter(one -> JobObservation.belongs(one, job))
+                        .max(Comparator.comparing(one -> one.getMetadata().getCreationTimestamp())));
+        JobObservation sight = new JobObservation(job, pod, desk);
+        if (sight.findsNoRoom()) {
+            // Whoever has work comes before those that may never have any.
+            standbys.dismiss();
+        }
+        return sight.sight(kind, ours.contains(name)).startedHere(ours);
+    }
+
+    @Override
+    public List<Left> left() {
+        Map<String, String> own = Map.of(RunLabels.ASKER, desk.asker());
+        List<Left> all = new ArrayList<>(left(RunKind.RENDER, own));
+        if (desk.asker().equals(RunEndpoint.OPERATOR)) {
+            all.addAll(left(RunKind.PLAN, own));
+            all.addAll(left(RunKind.APPLY, own));
+        }
+        return all;
+    }
+
+    private List<Left> left(RunKind kind, Map<String, String> labels) {
+        return jobs(RunNames.namespace(kind), labels).stream()
+                .flatMap(job -> own.standbys().seen(job).stream())
+                .flatMap(job -> new JobObservation(job, Optional.empty(), desk).left(kind).stream())
+                .toList();
+    }
+
+    @Override
+    public void discard(String changeUid) {
+        discard(RunKind.RENDER, changeUid);
+        if (desk.asker().equals(RunEndpoint.OPERATOR)) {
+            discard(RunKind.PLAN, changeUid);
+        }
+    }
+
+    private void discard(RunKind kind, String changeUid) {
+        Map<String, String> labels = Map.of(RunLabels.CHANGE_UID, changeUid, RunLabels.ASKER, desk.asker());
+        for (Job job : jobs(RunNames.namespace(kind), labels)) {
+            remove(job);
+        }
+        standbys.discard(kind, changeUid);
+    }
+
+    @Override
+    public void discardSpent(Predicate<String> spent) {
+        Map<String, String> asked = Map.of(RunLabels.ASKER, desk.asker());
+        List<RunKind> kinds = desk.asker().equals(RunEndpoint.OPERATOR)
+                ? List.of(RunKind.PLAN, RunKind.RENDER)
+                : List.of(RunKind.RENDER);
+        kinds.stream()
+                .flatMap(kind -> jobs(RunNames.namespace(kind), asked).stream())
+                .filter(job -> new JobObservation(job, Optional.empty(), desk).isOver())
+                .filter(job -> !own.has(job) || spent.test(job.getMetadata().getName()))
+                .forEach(this::remove);
+    }
+
+    private void remove(Job job) {
+        KubeFailure.of(
+                "remove " + job.getMetadata().getName(),
+                () -> client.resource(job)
+                        .withPropagationPolicy(DeletionPropagation.BACKGROUND)
+                        .delete());
+    }
+
+    @Override
+    public void discardEndedApply(String changeUid) {
+        for (Job job : jobs(Namespaces.RUNS_APPLY, Map.of(RunLabels.CHANGE_UID, changeUid))) {
+            Sight sight = sight(job, RunKind.APPLY, List.of());
+            if (sight.ended().isPresent() || sight.unstarted().isPresent()) {
+                remove(job);
+            }
+        }
+    }
+
+    @Override
+    public void removeUnstartedPod(String changeUid, int round) {
+        Map<String, String> labels = Map.of(RunLabels.CHANGE_UID, changeUid, RunLabels.ROUND, Integer.toString(round));
+        for (Pod pod : applyPods(labels)) {
+            if (!JobObservation.rendererRan(pod)) {
+                remove(pod, Optional.of(UNSTARTED_GRACE_SECONDS));
+            }
+        }
+    }
+
+    @Override
+    public boolean removeFinishedPod(String changeUid, int round) {
+        Map<String, String> labels = Map.of(RunLabels.CHANGE_UID, changeUid, RunLabels.ROUND, Integer.toString(round));
+        for (Pod pod : applyPods(labels)) {
+            if (OVER.contains(pod.getStatus().getPhase())) {
+                remove(pod, Optional.empty());
+            }
+        }
+        return applyPods(labels).isEmpty();
+    }
+
+    /** Only as it was read: a pod that came back to life in between would be an apply that gets signalled. */
+    private void remove(Pod pod, Optional<Long> grace) {
+        try {
+            DeleteOptions options = new DeleteOptionsBuilder()
+                    .withNewPreconditions(
+                            pod.getMetadata().getResourceVersion(),
+                            pod.getMetadata().getUid())
+                    .build();
+            grace.ifPresent(options::setGracePeriodSeconds);
+            client.raw(
+                    "/api/v1/namespaces/" + pod.getMetadata().getNamespace() + "/pods/"
+                            + pod.getMetadata().getName(),
+                    "DELETE",
+                    options);
+        } catch (KubernetesClientException e) {
+            if (!KubeFailure.isConflict(e) && e.getCode() != HttpURLConnection.HTTP_NOT_FOUND) {
+                throw KubeFailure.of("remove the pod " + pod.getMetadata().getName(), e);
+            }
+        }
+    }
+
+    @Override
+    public boolean podExists(String podUid) {
+        return applyPods(Map.of()).stream()
+                .anyMatch(pod -> podUid.equals(pod.getMetadata().getUid()));
+    }
+
+    private List<Job> jobs(String namespace, Map<String, String> labels) {
+        return KubeFailure.of(
+                "read runs in " + namespace,
+                () -> client.batch()
+                        .v1()
+                        .jobs()
+                        .inNamespace(namespace)
+                        .withLabels(labels)
+                        .list()
+                        .getItems());
+    }
+
+    private List<Pod> applyPods(Map<String, String> labels) {
+        return KubeFailure.of(
+                "read pods in " + Namespaces.RUNS_APPLY,
+                () -> client.pods()
+                        .inNamespace(Namespaces.RUNS_APPLY)
+                        .withLabels(labels)
+                        .list()
+                        .getItems());
+    }
+}

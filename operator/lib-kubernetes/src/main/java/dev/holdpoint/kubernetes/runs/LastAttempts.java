@@ -1,0 +1,32 @@
+package dev.holdpoint.kubernetes.runs;
+
+import dev.holdpoint.ports.RunKind;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Which attempt of a run was the last one, once somebody looked at all of them: only this process starts further ones, so
+ * nobody has to look for more. Whoever is forgotten here is looked for again.
+ */
+final class LastAttempts {
+    private static final int MAX_ENTRIES = 1000;
+
+    private final Map<Run, Integer> last = new LinkedHashMap<>();
+
+    /** All attempts of a run. */
+    record Run(RunKind kind, String changeUid, int round) {}
+
+    /** Notes an attempt that is there or will be; 0 says that there was none. */
+    synchronized void note(Run run, int attempt) {
+        last.merge(run, attempt, Math::max);
+        if (last.size() > MAX_ENTRIES) {
+            last.remove(last.keySet().iterator().next());
+        }
+    }
+
+    /** Empty when nobody looked. */
+    synchronized Optional<Integer> of(Run run) {
+        return Optional.ofNullable(last.get(run));
+    }
+}

@@ -1,0 +1,111 @@
+package dev.holdpoint.kubernetes.runs;
+
+import dev.holdpoint.kubernetes.KubeFailure;
+import dev.holdpoint.ports.RunEndpoint;
+import dev.holdpoint.ports.RunKind;
+import dev.holdpoint.ports.RunLabels;
+import dev.holdpoint.ports.RunRequest;
+import io.fabric8.kubernetes.api.model.DeletionPropagation;
+import io.fabric8.kubernetes.api.model.batch.v1.Job;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/**
+ * Starts plan and render runs before a change needs them, and ends those that none needed. Most of the time from an ask to
+ * its review is the start of two pods; whoever pushes a better version gets the next review without that.
+ */
+final class WarmPool {
+    private final KubernetesClient client;
+    private final RunJob shape;
+    private final RunEndpoint desk;
+    private final OwnJobs own;
+    private final int stacks;
+    private final AtomicInteger number = new AtomicInteger();
+
+    /** @param stacks for how many of them runs stand by; 0 for none */
+    WarmPool(KubernetesClient client, RunJob shape, RunEndpoint desk, OwnJobs own, int stacks) {
+        this.client = client;
+        this.shape = shape;
+        this.desk = desk;
+        this.own = own;
+        this.stacks = stacks;
+    }
+
+    /** Has a run stand by for the next order like this one. */
+    void standBy(RunRequest like) {
+        if (stacks == 0) {
+            return;
+        }
+        own.standbys().want(like);
+        if (!own.standbys().has(like)) {
+            Job job = shape.standby(like, number.incrementAndGet());
+            Job created = KubeFailure.of(
+                    "start " + job.getMetadata().getName(),
+                    () -> client.resource(job).create());
+            own.add(created);
+            own.standbys().add(created, like);
+        }
+    }
+
+    /** Those that work or worked for a round of a change, as they are now. */
+    List<Job> of(RunKind kind, String asker, String changeUid, int round) {
+        Map<String, String> labels = Map.of(RunLabels.ASKER, asker, RunLabels.ROUND, Integer.toString(round));
+        return own.standbys().of(kind, changeUid).stream()
+                .flatMap(job -> now(job).stream())
+                .flatMap(job -> own.standbys().seen(job).stream())
+                .filter(job -> job.getMetadata().getLabels().entrySet().containsAll(labels.entrySet()))
+                .toList();
+    }
+
+    private Optional<Job> now(Job job) {
+        return Optional.ofNullable(KubeFailure.of(
+                        "read " + job.getMetadata().getName(),
+                        () -> client.resource(job).get()))
+                .filter(now ->
+                        now.getMetadata().getUid().equals(job.getMetadata().getUid()));
+    }
+
+    /** Removes those that worked for a change. */
+    void discard(RunKind kind, String changeUid) {
+        for (Job job : own.standbys().of(kind, changeUid)) {
+            end(job);
+            own.standbys().forget(job);
+        }
+    }
+
+    /** Ends all that stand by. */
+    void dismiss() {
+        own.standbys().free().forEach(this::end);
+    }
+
+    /** Ends those that nobody needs, and what an earlier process of this role left standing. */
+    void standDown() {
+        own.standbys().superfluous(stacks).forEach(this::end);
+        for (RunKind kind : List.of(RunKind.PLAN, RunKind.RENDER)) {
+            KubeFailure.of(
+                            "read runs that stand by",
+                            () -> client.batch()
+                                    .v1()
+                                    .jobs()
+                                    .inNamespace(RunNames.namespace(kind))
+                                    .withLabels(Map.of(RunLabels.ASKER, desk.asker()))
+                                    .withLabel(RunLabels.STANDBY)
+                                    .list()
+                                    .getItems())
+                    .stream()
+                    .filter(job -> !own.standbys().knows(job))
+                    .forEach(this::end);
+        }
+    }
+
+    private void end(Job job) {
+        KubeFailure.of(
+                "remove " + job.getMetadata().getName(),
+                () -> client.resource(job)
+                        .withPropagationPolicy(DeletionPropagation.BACKGROUND)
+                        .delete());
+    }
+}

@@ -1,0 +1,67 @@
+package dev.holdpoint.kubernetes.storage;
+
+import dev.holdpoint.api.StateVersion;
+import dev.holdpoint.core.digest.Sha256;
+import dev.holdpoint.kubernetes.Namespaces;
+import dev.holdpoint.ports.Cipher;
+import dev.holdpoint.ports.Stalled;
+import dev.holdpoint.ports.StateStore;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The bytes of state versions: compressed (10,000 resources are 20 MB of JSON and 0.6 MB so), in immutable Secrets named
+ * by what they hold, closed with the installation's key where it has one.
+ */
+public final class StateBytes {
+    public static final String STACK_LABEL = "holdpoint.dev/stack";
+
+    /** The same on all parts of one candidate, which no object lists. */
+    private static final String CANDIDATE_LABEL = "holdpoint.dev/candidate";
+
+    private final ByteSecrets secrets;
+    private final ByteSecrets candidates;
+    private final Cipher seal;
+
+    public StateBytes(KubernetesClient client, Cipher seal) {
+        this.seal = seal;
+        this.secrets = new ByteSecrets(client, Namespaces.STATE, "holdpoint.dev/state");
+        this.candidates = new ByteSecrets(client, Namespaces.STATE, "holdpoint.dev/candidate");
+    }
+
+    /** Keeps what never became current, under a type of its own, as it comes: compressed. */
+    public List<String> keepCandidate(String stack, byte[] gzip) {
+        byte[] closed = seal.close(gzip, StoredState.WHAT);
+        return candidates.store(
+                "candidate-" + stack,
+                closed,
+                Map.of(STACK_LABEL, stack, CANDIDATE_LABEL, Sha256.of(closed).shortName(20)));
+    }
+
+    /** @throws Stalled if they are more than custody takes */
+    public List<String> store(String stack, byte[] state) {
+        if (state.length > StateStore.MAX_STATE) {
+            throw new Stalled("the state of " + stack + " has " + state.length + " bytes and may have "
+                    + StateStore.MAX_STATE
+                    + "; split the stack");
+        }
+        return secrets.store("state-" + stack, StoredState.of(state, seal), Map.of(STACK_LABEL, stack));
+    }
+
+    /** @throws Stalled if they are missing or are other ones than the version names */
+    byte[] load(StateVersion version) {
+        Sha256 expected = Sha256.parse(version.digest);
+        byte[] bytes;
+        try {
+            bytes = StoredState.open(secrets.read(version.secrets), seal, StateStore.MAX_STATE + 1);
+        } catch (IOException e) {
+            throw secrets.otherBytes(version.secrets, expected);
+        }
+        if (!Sha256.of(bytes).equals(expected)) {
+            throw secrets.otherBytes(version.secrets, expected);
+        }
+        return bytes;
+    }
+}

@@ -1,0 +1,63 @@
+package dev.holdpoint.kubernetes.storage;
+
+import dev.holdpoint.api.StateSource;
+import dev.holdpoint.core.digest.Sha256;
+import dev.holdpoint.kubernetes.Namespaces;
+import dev.holdpoint.ports.Cipher;
+import dev.holdpoint.ports.Stalled;
+import dev.holdpoint.ports.StateStore;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import java.io.IOException;
+import java.util.Map;
+import java.util.regex.Pattern;
+
+/**
+ * States that people uploaded for an import. They are stored as candidates, so they never become current by themselves and
+ * retention deletes them.
+ */
+public final class StateUploads {
+    /** An encryption context of its own: the ciphertext of another stack's state cannot be passed off as an upload. */
+    private static final String CONTEXT = "import";
+
+    private final ByteSecrets secrets;
+    private final Cipher seal;
+
+    public StateUploads(KubernetesClient client, Cipher seal) {
+        this.secrets = new ByteSecrets(client, Namespaces.STATE, "holdpoint.dev/candidate");
+        this.seal = seal;
+    }
+
+    /** Stores the state and returns the reference that a change names. */
+    public StateSource store(String stack, byte[] state) {
+        StateSource source = new StateSource();
+        source.digest = Sha256.of(state).hex();
+        source.secrets = secrets.store(
+                prefix(stack), StoredState.of(state, seal, CONTEXT), Map.of(StateBytes.STACK_LABEL, stack));
+        return source;
+    }
+
+    /** See {@link StateStore#uploaded}. */
+    byte[] load(String stack, StateSource source) {
+        Pattern own = Pattern.compile(Pattern.quote(prefix(stack)) + "-[a-z0-9]+-[0-9]+");
+        if (!source.secrets.stream().allMatch(own.asMatchPredicate())) {
+            throw new Stalled("spec.source.state.secrets names a Secret that is not an upload for the stack " + stack);
+        }
+        byte[] state;
+        try {
+            state = StoredState.open(secrets.read(source.secrets), seal, CONTEXT, StateStore.MAX_STATE + 1);
+        } catch (IOException e) {
+            throw new Stalled("the upload is damaged or incomplete", e);
+        }
+        if (state.length > StateStore.MAX_STATE) {
+            throw new Stalled("the uploaded state is larger than " + (StateStore.MAX_STATE >> 20) + " MiB");
+        }
+        if (!Sha256.of(state).hex().equals(source.digest)) {
+            throw new Stalled("the upload does not have the digest in spec.source.state.digest");
+        }
+        return state;
+    }
+
+    private static String prefix(String stack) {
+        return "import-" + stack;
+    }
+}

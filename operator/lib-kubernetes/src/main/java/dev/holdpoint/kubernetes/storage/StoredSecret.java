@@ -1,0 +1,44 @@
+package dev.holdpoint.kubernetes.storage;
+
+import java.time.Instant;
+import java.util.Optional;
+
+/**
+ * One Secret of custody as its metadata says; what it holds is nobody's business here.
+ *
+ * @param version see {@code PlanObservation.version}
+ * @param bytes that it takes in etcd
+ * @param changeUid whose plan it is a part of
+ * @param stack whose state it is a part of
+ */
+public record StoredSecret(
+        Kind kind,
+        String name,
+        String uid,
+        String version,
+        Instant made,
+        long bytes,
+        Optional<String> changeUid,
+        Optional<String> stack) {
+    /** What it is a part of: the type of the Secret, which never changes. */
+    public enum Kind {
+        STATE("state"),
+        CANDIDATE("candidate"),
+        PLAN("plan");
+
+        private final String word;
+
+        Kind(String word) {
+            this.word = word;
+        }
+
+        public String word() {
+            return word;
+        }
+
+        /** As the Secret has it. */
+        public String type() {
+            return "holdpoint.dev/" + word;
+        }
+    }
+}

@@ -1,0 +1,47 @@
+package dev.holdpoint.kubernetes.storage;
+
+import dev.holdpoint.ports.Cipher;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.zip.GZIPInputStream;
+import java.util.zip.GZIPOutputStream;
+
+/** How custody stores a state: compressed (10,000 resources are 20 MB of JSON and 0.6 MB so), and closed where there is a key. */
+public final class StoredState {
+    static final String WHAT = "state";
+
+    private StoredState() {}
+
+    static byte[] of(byte[] state, Cipher seal) {
+        return of(state, seal, WHAT);
+    }
+
+    static byte[] of(byte[] state, Cipher seal, String context) {
+        ByteArrayOutputStream compressed = new ByteArrayOutputStream();
+        try (GZIPOutputStream out = new GZIPOutputStream(compressed)) {
+            out.write(state);
+        } catch (IOException e) {
+            throw new UncheckedIOException("memory cannot fail so", e);
+        }
+        return seal.close(compressed.toByteArray(), context);
+    }
+
+    /**
+     * The state as the engine wrote it, or the beginning of a longer one.
+     *
+     * @param limit of its bytes
+     * @throws IOException if it is no state
+     * @throws dev.holdpoint.ports.Stalled if it was closed with another key
+     */
+    public static byte[] open(byte[] stored, Cipher seal, int limit) throws IOException {
+        return open(stored, seal, WHAT, limit);
+    }
+
+    static byte[] open(byte[] stored, Cipher seal, String context, int limit) throws IOException {
+        try (GZIPInputStream in = new GZIPInputStream(new ByteArrayInputStream(seal.open(stored, context)))) {
+            return in.readNBytes(limit);
+        }
+    }
+}

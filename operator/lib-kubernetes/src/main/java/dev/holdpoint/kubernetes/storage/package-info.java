@@ -1,0 +1,2 @@
+/** Stores states, plans and outputs in Secrets, and takes the state lock. */
+package dev.holdpoint.kubernetes.storage;

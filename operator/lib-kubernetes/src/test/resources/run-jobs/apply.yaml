@@ -1,0 +1,301 @@
+# Generated. After a change: mvn -pl operator/lib-kubernetes -am test -Dtest=RunJobTest -Dholdpoint.write
+---
+apiVersion: "batch/v1"
+kind: "Job"
+metadata:
+  annotations:
+    cluster-autoscaler.kubernetes.io/safe-to-evict: "false"
+    eks.amazonaws.com/skip-containers: "engine"
+    holdpoint.dev/change: "holdpoint-agents/bigger-queue"
+    holdpoint.dev/desk: "https://10.0.0.7:8443"
+    holdpoint.dev/desk-pin: "8fa3aab2faa9b79e0a0398da5b5abd0780142442a5be80b9a64608d718cb1fcd"
+    holdpoint.dev/order: "12"
+    holdpoint.dev/plan-digest: "a27fa2bacd5796b82680016a6b8865a616a9e4f6b6a198d3776ddc07536e3158"
+    holdpoint.dev/settings: "cde0fb0dec1400c54a0f7e7eafa73624c53e4da258bbd34b3380a0defeba95c1"
+    karpenter.sh/do-not-disrupt: "true"
+  labels:
+    holdpoint.dev/asker: "operator"
+    holdpoint.dev/attempt: "1"
+    holdpoint.dev/change-uid: "0b0f2c3e-6c1e-4a55-9d5c-6f1f0d1c2b3a"
+    holdpoint.dev/kind: "apply"
+    holdpoint.dev/round: "3"
+    holdpoint.dev/stack: "shop"
+  name: "apply-vj73x7si6hmsfcoozgaajuo3ha6u3ipbzxnijszo"
+  namespace: "holdpoint-runs-apply"
+spec:
+  backoffLimit: 0
+  completions: 1
+  parallelism: 1
+  podReplacementPolicy: "Failed"
+  template:
+    metadata:
+      annotations:
+        cluster-autoscaler.kubernetes.io/safe-to-evict: "false"
+        eks.amazonaws.com/skip-containers: "engine"
+        holdpoint.dev/change: "holdpoint-agents/bigger-queue"
+        holdpoint.dev/desk: "https://10.0.0.7:8443"
+        holdpoint.dev/desk-pin: "8fa3aab2faa9b79e0a0398da5b5abd0780142442a5be80b9a64608d718cb1fcd"
+        holdpoint.dev/order: "12"
+        holdpoint.dev/plan-digest: "a27fa2bacd5796b82680016a6b8865a616a9e4f6b6a198d3776ddc07536e3158"
+        holdpoint.dev/settings: "cde0fb0dec1400c54a0f7e7eafa73624c53e4da258bbd34b3380a0defeba95c1"
+        karpenter.sh/do-not-disrupt: "true"
+      labels:
+        holdpoint.dev/asker: "operator"
+        holdpoint.dev/attempt: "1"
+        holdpoint.dev/change-uid: "0b0f2c3e-6c1e-4a55-9d5c-6f1f0d1c2b3a"
+        holdpoint.dev/kind: "apply"
+        holdpoint.dev/round: "3"
+        holdpoint.dev/stack: "shop"
+    spec:
+      automountServiceAccountToken: false
+      containers:
+      - args:
+        - "run"
+        - "apply"
+        - "--as"
+        - "wrapper"
+        image: "registry.example/holdpoint@sha256:a71580e2958ed6c87a2ade8640e0b58c45d60d02801c0069b28b8f987ac5962a"
+        imagePullPolicy: "IfNotPresent"
+        name: "engine-run"
+        resources:
+          limits:
+            memory: "3Gi"
+          requests:
+            cpu: "250m"
+            memory: "256Mi"
+        securityContext:
+          allowPrivilegeEscalation: false
+          capabilities:
+            drop:
+            - "ALL"
+          readOnlyRootFilesystem: true
+        volumeMounts:
+        - mountPath: "/engine"
+          name: "engine"
+          readOnly: true
+        - mountPath: "/engine-own"
+          name: "own-engine-run"
+        - mountPath: "/work"
+          name: "work"
+        - mountPath: "/tmp"
+          name: "tmp-engine-run"
+      enableServiceLinks: false
+      initContainers:
+      - args:
+        - "run"
+        - "apply"
+        - "--as"
+        - "companion"
+        env:
+        - name: "HOLDPOINT_DESK"
+          valueFrom:
+            fieldRef:
+              apiVersion: "v1"
+              fieldPath: "metadata.annotations['holdpoint.dev/desk']"
+        - name: "HOLDPOINT_DESK_PIN"
+          valueFrom:
+            fieldRef:
+              apiVersion: "v1"
+              fieldPath: "metadata.annotations['holdpoint.dev/desk-pin']"
+        - name: "HOLDPOINT_POD_UID"
+          valueFrom:
+            fieldRef:
+              apiVersion: "v1"
+              fieldPath: "metadata.uid"
+        - name: "HOLDPOINT_POD_NAME"
+          valueFrom:
+            fieldRef:
+              apiVersion: "v1"
+              fieldPath: "metadata.name"
+        - name: "HOLDPOINT_POD_NAMESPACE"
+          valueFrom:
+            fieldRef:
+              apiVersion: "v1"
+              fieldPath: "metadata.namespace"
+        - name: "HOLDPOINT_CHANGE"
+          valueFrom:
+            fieldRef:
+              apiVersion: "v1"
+              fieldPath: "metadata.annotations['holdpoint.dev/change']"
+        - name: "HOLDPOINT_CHANGE_UID"
+          valueFrom:
+            fieldRef:
+              apiVersion: "v1"
+              fieldPath: "metadata.labels['holdpoint.dev/change-uid']"
+        - name: "HOLDPOINT_ROUND"
+          valueFrom:
+            fieldRef:
+              apiVersion: "v1"
+              fieldPath: "metadata.labels['holdpoint.dev/round']"
+        - name: "HOLDPOINT_STACK"
+          valueFrom:
+            fieldRef:
+              apiVersion: "v1"
+              fieldPath: "metadata.labels['holdpoint.dev/stack']"
+        - name: "HOLDPOINT_ORDER"
+          valueFrom:
+            fieldRef:
+              apiVersion: "v1"
+              fieldPath: "metadata.annotations['holdpoint.dev/order']"
+        - name: "HOLDPOINT_PLAN_DIGEST"
+          valueFrom:
+            fieldRef:
+              apiVersion: "v1"
+              fieldPath: "metadata.annotations['holdpoint.dev/plan-digest']"
+        - name: "HOLDPOINT_ROSTER_PIN"
+          value: "ef9f4447314d38babde7c9ac1160117e3c841e612811b1944a50a37cd3ec7463"
+        - name: "HOLDPOINT_STATES_KEY"
+          value: ""
+        image: "registry.example/holdpoint@sha256:a71580e2958ed6c87a2ade8640e0b58c45d60d02801c0069b28b8f987ac5962a"
+        imagePullPolicy: "IfNotPresent"
+        name: "companion"
+        resources:
+          limits:
+            memory: "2Gi"
+          requests:
+            cpu: "100m"
+            memory: "160Mi"
+        restartPolicy: "Always"
+        securityContext:
+          allowPrivilegeEscalation: false
+          capabilities:
+            drop:
+            - "ALL"
+          readOnlyRootFilesystem: true
+        volumeMounts:
+        - mountPath: "/work"
+          name: "work"
+        - mountPath: "/companion"
+          name: "companion"
+        - mountPath: "/tmp"
+          name: "tmp-companion"
+        - mountPath: "/var/run/holdpoint"
+          name: "handover-token"
+          readOnly: true
+        - mountPath: "/var/run/secrets/kubernetes.io/serviceaccount"
+          name: "api-token"
+          readOnly: true
+        - mountPath: "/git-objects"
+          name: "git-objects"
+      - command:
+        - "/bin/cp"
+        - "/engine/tofu"
+        - "/etc/hostname"
+        - "/engine-volume/"
+        image: "registry.example/opentofu@sha256:48189993a28ac7ea2c871d7c7c3ba80052d50958868ff560d01913094889afc8"
+        imagePullPolicy: "IfNotPresent"
+        name: "engine"
+        resources:
+          limits:
+            memory: "256Mi"
+          requests:
+            cpu: "50m"
+            memory: "32Mi"
+        securityContext:
+          allowPrivilegeEscalation: false
+          capabilities:
+            drop:
+            - "ALL"
+          readOnlyRootFilesystem: true
+        volumeMounts:
+        - mountPath: "/engine-volume"
+          name: "engine"
+      - args:
+        - "run"
+        - "apply"
+        - "--as"
+        - "render"
+        image: "registry.example/holdpoint@sha256:a71580e2958ed6c87a2ade8640e0b58c45d60d02801c0069b28b8f987ac5962a"
+        imagePullPolicy: "IfNotPresent"
+        name: "render"
+        resources:
+          limits:
+            memory: "3Gi"
+          requests:
+            cpu: "250m"
+            memory: "256Mi"
+        securityContext:
+          allowPrivilegeEscalation: false
+          capabilities:
+            drop:
+            - "ALL"
+          readOnlyRootFilesystem: true
+        volumeMounts:
+        - mountPath: "/engine"
+          name: "engine"
+          readOnly: true
+        - mountPath: "/engine-own"
+          name: "own-render"
+        - mountPath: "/work"
+          name: "work"
+        - mountPath: "/tmp"
+          name: "tmp-render"
+      restartPolicy: "Never"
+      securityContext:
+        fsGroup: 65532
+        runAsGroup: 65532
+        runAsNonRoot: true
+        runAsUser: 65532
+        seccompProfile:
+          type: "RuntimeDefault"
+      serviceAccountName: "shop"
+      terminationGracePeriodSeconds: 720
+      volumes:
+      - emptyDir:
+          sizeLimit: "512Mi"
+        name: "engine"
+      - emptyDir:
+          sizeLimit: "512Mi"
+        name: "own-engine-run"
+      - emptyDir:
+          medium: "Memory"
+          sizeLimit: "1Gi"
+        name: "work"
+      - emptyDir:
+          medium: "Memory"
+          sizeLimit: "256Mi"
+        name: "companion"
+      - emptyDir:
+          medium: "Memory"
+          sizeLimit: "64Mi"
+        name: "tmp-companion"
+      - emptyDir:
+          medium: "Memory"
+          sizeLimit: "64Mi"
+        name: "tmp-engine-run"
+      - emptyDir:
+          sizeLimit: "512Mi"
+        name: "own-render"
+      - emptyDir:
+          medium: "Memory"
+          sizeLimit: "64Mi"
+        name: "tmp-render"
+      - name: "handover-token"
+        projected:
+          defaultMode: 288
+          sources:
+          - serviceAccountToken:
+              audience: "holdpoint-handover"
+              expirationSeconds: 3600
+              path: "token"
+      - name: "api-token"
+        projected:
+          defaultMode: 288
+          sources:
+          - serviceAccountToken:
+              expirationSeconds: 3600
+              path: "token"
+          - configMap:
+              items:
+              - key: "ca.crt"
+                path: "ca.crt"
+              name: "kube-root-ca.crt"
+          - downwardAPI:
+              items:
+              - fieldRef:
+                  apiVersion: "v1"
+                  fieldPath: "metadata.namespace"
+                path: "namespace"
+      - emptyDir:
+          sizeLimit: "4096Mi"
+        name: "git-objects"

@@ -1,0 +1,108 @@
+package dev.holdpoint.ports;
+
+import dev.holdpoint.api.PullRequestState;
+import dev.holdpoint.core.approval.ForgeReview;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * The pull requests of one repository on a forge, as one account sees them. Every call throws {@link Unavailable} when the forge
+ * is down or limits our rate, and {@link Stalled} when it refuses the token. Every write is safe to repeat.
+ */
+public interface Forge {
+    /** Holdpoint owns the labels that start with this. */
+    String LABEL_PREFIX = "holdpoint/";
+
+    /** The name of Holdpoint's commit status. */
+    String STATUS_NAME = "holdpoint";
+
+    /** The address by which the roster names this forge, such as {@code git.example.com}. */
+    String address();
+
+    /** The most characters that a comment may have. */
+    int commentLimit();
+
+    /** The web page of a file at a commit. */
+    String fileUrl(String commit, String path);
+
+    /** Opens a pull request, or returns the open one that the two branches already have. */
+    PullRequest open(String head, String base, String title, String body);
+
+    /** Empty if the pull request was deleted. */
+    Optional<PullRequest> get(long number);
+
+    void close(long number);
+
+    /**
+     * Shows a pull request as merged by a commit that is on the base branch already and contains the pull request's head.
+     *
+     * @return why the forge does not allow that, and what to change; empty when it is done
+     */
+    Optional<String> markMerged(long number, String commit);
+
+    /** Our comment with this id or, without an id, our first comment that starts with the marker. */
+    Optional<Comment> comment(long number, Optional<Long> id, String marker);
+
+    /** Replaces the text of a comment or, without an id, adds one. Returns its id. */
+    long writeComment(long number, Optional<Long> id, String text);
+
+    /** Makes this the only one of Holdpoint's labels on the pull request, and creates it in the repository if needed. */
+    void setLabel(PullRequest pullRequest, Optional<Label> label);
+
+    void setStatus(String commit, CommitStatus status);
+
+    /** Requests reviews from those of the accounts that can review the repository. */
+    void requestReviews(long number, List<Long> accounts);
+
+    /** All submitted reviews that approve or request changes, dismissed ones included. */
+    List<ForgeReview> reviews(long number);
+
+    /**
+     * The pull requests that changed.
+     *
+     * @param since the cursor of the previous call; without one the result has only a cursor
+     */
+    Activity activity(Optional<Instant> since);
+
+    /**
+     * A pull request.
+     *
+     * @param head the branch with the edits; empty if it is in another repository
+     * @param own whether this account opened it
+     *
+     * @param mergeCommit empty unless it is merged
+     */
+    record PullRequest(
+            long number,
+            String url,
+            PullRequestState state,
+            String head,
+            String base,
+            boolean own,
+            String body,
+            Set<String> labels,
+
+            Optional<String> mergeCommit) {}
+
+    /** A comment on a pull request. */
+    record Comment(long id, String text) {}
+
+    /** @param name starts with {@link #LABEL_PREFIX}
+     * @param color six hexadecimal digits */
+    record Label(String name, String color, String description) {}
+
+    /** @param link the page that the status leads to */
+    record CommitStatus(State state, String description, String link) {
+        /** The colour of a status. */
+        public enum State {
+            PENDING,
+            SUCCESS,
+            FAILURE
+        }
+    }
+
+    /** @param cursor for the next call, by the forge's own clock */
+    record Activity(Set<Long> changed, Instant cursor) {}
+}

@@ -1,0 +1,157 @@
+package dev.holdpoint.ports;
+
+import java.net.URI;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/**
+ * What the installer fixed for the runs of this installation. The admission policies name image and roster literally, so a
+ * run that differs is refused.
+ *
+ * @param image our own image by digest, {@code name@sha256:…}
+ * @param pullPolicy for our image and the engines'
+ * @param rosterPin hexadecimal fingerprint of the first roster, given to apply runs, which judge settings again
+ * @param standbyStacks for how many stacks, those that were worked on last, a plan and a render run stand by
+ * @param statesKey public half of the key that closes states and plans, in base64; empty when none does
+ */
+public record Installation(String image, PullPolicy pullPolicy, String rosterPin, int standbyStacks, String statesKey) {
+    /** Environment of operator and attestor: our own image by digest. */
+    public static final String IMAGE = "HOLDPOINT_IMAGE";
+
+    /** Environment of operator and attestor: {@code Never} or {@code IfNotPresent}. */
+    public static final String PULL_POLICY = "HOLDPOINT_IMAGE_PULL_POLICY";
+
+    /** Environment of operator and attestor, and of an apply run's companion. */
+    public static final String ROSTER_PIN = "HOLDPOINT_ROSTER_PIN";
+
+    /** Environment of operator and attestor, and of an apply run's companion: see {@link #statesKey}. */
+    public static final String STATES_KEY = "HOLDPOINT_STATES_KEY";
+
+    /** Environment of the operator: see {@link #standbyStacks}; empty for none, as Helm leaves it with old values. */
+    public static final String STANDBY_STACKS = "HOLDPOINT_STANDBY_STACKS";
+
+    /**
+     * Environment of all roles: {@code secrets}, or {@code aws-kms} where keys are outside the cluster, with {@code :URL} behind
+     * it for a cloud that answers at one address of its own. Empty, as Helm leaves it with old values, means secrets.
+     */
+    public static final String KEYS = "HOLDPOINT_KEYS";
+
+    /**
+     * Environment of operator and retention: how many megabytes of the cluster's etcd states and plans may take, 20 at least;
+     * empty for {@link #USUAL_CUSTODY}.
+     */
+    public static final String CUSTODY = "HOLDPOINT_CUSTODY_MEGABYTES";
+
+    /** Bytes. */
+    public static final long USUAL_CUSTODY = 200_000_000;
+
+    private static final long MEGABYTE = 1_000_000;
+    private static final Pattern MEGABYTES = Pattern.compile("([2-9][0-9]|[1-9][0-9]{2,5})?");
+    private static final String AWS_KMS = "aws-kms";
+    private static final Pattern KEYS_FORM = Pattern.compile("(secrets|aws-kms(:https?://[A-Za-z0-9.:-]+)?)?");
+    private static final Pattern STACKS = Pattern.compile("[0-9]{0,2}");
+    private static final Pattern BY_DIGEST = Pattern.compile("[^@ ]+@sha256:[0-9a-f]{64}");
+    private static final Pattern PIN = Pattern.compile("[0-9a-f]{64}");
+
+    /** Where images come from. */
+    public enum PullPolicy {
+        /** The node has them: a local cluster without a registry. */
+        NEVER("Never"),
+        IF_NOT_PRESENT("IfNotPresent");
+
+        private final String word;
+
+        PullPolicy(String word) {
+            this.word = word;
+        }
+
+        /** As Kubernetes spells it. */
+        public String word() {
+            return word;
+        }
+    }
+
+    public Installation {
+        check(BY_DIGEST.matcher(image).matches(), IMAGE, "an image by digest, name@sha256:<64 digits>", image);
+        check(PIN.matcher(rosterPin).matches(), ROSTER_PIN, "64 hexadecimal digits", rosterPin);
+    }
+
+    /**
+     * From a role's environment.
+     *
+     * @throws Stalled if a value is missing or has another form
+     */
+    public static Installation of(Map<String, String> environment) {
+        return new Installation(
+                value(environment, IMAGE),
+                pullPolicy(environment.getOrDefault(PULL_POLICY, "")),
+                value(environment, ROSTER_PIN),
+                stacks(environment.getOrDefault(STANDBY_STACKS, "")),
+                value(environment, STATES_KEY));
+    }
+
+    /**
+     * A value that the installation always sets, though it may be empty. The API server's rules hold what it says; whoever
+     * takes it out would have states stored open, or plain keys accepted, so its absence is never a default.
+     *
+     * @throws Stalled if it is not there
+     */
+    public static String value(Map<String, String> environment, String name) {
+        String value = environment.get(name);
+        if (value == null) {
+            throw new Stalled(
+                    name + " is not set, and whatever installs Holdpoint sets it: somebody or some webhook took"
+                            + " it out of the pod; install again");
+        }
+        return value;
+    }
+
+    /**
+     * Whether whoever reads Secrets finds no key there, and nothing that is not closed with one.
+     *
+     * @throws Stalled if the value has another form
+     */
+    public static boolean keysAreOutside(String keys) {
+        check(KEYS_FORM.matcher(keys).matches(), KEYS, "secrets, aws-kms or aws-kms:URL", keys);
+        return keys.startsWith(AWS_KMS);
+    }
+
+    /** Where the key service answers; empty for the cloud's usual place. */
+    public static Optional<URI> keyService(String keys) {
+        return keys.startsWith(AWS_KMS + ":")
+                ? Optional.of(URI.create(keys.substring(AWS_KMS.length() + 1)))
+                : Optional.empty();
+    }
+
+    /**
+     * How many bytes of the cluster's etcd states and plans may take.
+     *
+     * @throws Stalled if the value has another form
+     */
+    public static long custody(Map<String, String> environment) {
+        String megabytes = environment.getOrDefault(CUSTODY, "");
+        check(MEGABYTES.matcher(megabytes).matches(), CUSTODY, "a number from 20 to 999999", megabytes);
+        return megabytes.isEmpty() ? USUAL_CUSTODY : Long.parseLong(megabytes) * MEGABYTE;
+    }
+
+    private static int stacks(String number) {
+        check(STACKS.matcher(number).matches(), STANDBY_STACKS, "a number from 0 to 99", number);
+        return number.isEmpty() ? 0 : Integer.parseInt(number);
+    }
+
+    private static PullPolicy pullPolicy(String word) {
+        for (PullPolicy policy : PullPolicy.values()) {
+            if (policy.word.equals(word)) {
+                return policy;
+            }
+        }
+        throw new Stalled(PULL_POLICY + " must be Never or IfNotPresent, not `" + word + "`; install again");
+    }
+
+    private static void check(boolean ok, String name, String form, String value) {
+        if (!ok) {
+            throw new Stalled(name + " must be " + form + ", not `" + value + "`; install again");
+        }
+    }
+}

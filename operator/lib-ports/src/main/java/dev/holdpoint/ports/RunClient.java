@@ -1,0 +1,21 @@
+package dev.holdpoint.ports;
+
+import java.util.Optional;
+
+/** A run pod's line to the role that started it: {@link RunApi} as seen from inside the pod. */
+public interface RunClient {
+    /**
+     * What to do; empty when there is nothing for this pod any more. Waits as long as the role says that it is being
+     * made.
+     *
+     * @throws Unavailable if the role does not answer
+     */
+    Optional<RunApi.Assignment> assignment();
+
+    /**
+     * Hands a product over.
+     *
+     * @throws Unavailable if the role does not answer; trying again is harmless
+     */
+    RunApi.Receipt deliver(RunApi.Delivery delivery);
+}

@@ -1,0 +1,26 @@
+package dev.holdpoint.reconcile;
+
+import dev.holdpoint.api.InfrastructureChange;
+import java.time.Duration;
+
+/** A role whose passes give back the {@link MemoryBudget} that they took, however they end. */
+public record BudgetedRole(Role role, MemoryBudget headroom) implements Role {
+    @Override
+    public String name() {
+        return role.name();
+    }
+
+    @Override
+    public Duration pass(InfrastructureChange change) {
+        try {
+            return role.pass(change);
+        } finally {
+            headroom.leave();
+        }
+    }
+
+    @Override
+    public void trouble(InfrastructureChange change, String why, boolean administrator) {
+        role.trouble(change, why, administrator);
+    }
+}

@@ -1,0 +1,155 @@
+package dev.holdpoint.reconcile;
+
+import dev.holdpoint.api.InfrastructureChange;
+import dev.holdpoint.ports.Pages;
+import dev.holdpoint.ports.Stalled;
+import dev.holdpoint.ports.Unavailable;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.javaoperatorsdk.operator.api.config.informer.Informer;
+import io.javaoperatorsdk.operator.api.reconciler.Context;
+import io.javaoperatorsdk.operator.api.reconciler.ControllerConfiguration;
+import io.javaoperatorsdk.operator.api.reconciler.EventSourceContext;
+import io.javaoperatorsdk.operator.api.reconciler.MaxReconciliationInterval;
+import io.javaoperatorsdk.operator.api.reconciler.Reconciler;
+import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
+import io.javaoperatorsdk.operator.processing.event.ResourceID;
+import io.javaoperatorsdk.operator.processing.event.source.EventSource;
+import io.javaoperatorsdk.operator.processing.event.source.inbound.SimpleInboundEventSource;
+import java.net.HttpURLConnection;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Runs a role's passes. The SDK's own retry gives up after some attempts, and a gate that waits for people must not, so
+ * every failure that is not a bug becomes a time to look again.
+ */
+@ControllerConfiguration(
+        informer = @Informer(itemStore = PrunedItemStore.class, informerListLimit = Pages.SIZE),
+        generationAwareEventProcessing = false,
+        maxReconciliationInterval = @MaxReconciliationInterval(interval = 10, timeUnit = TimeUnit.MINUTES))
+public final class ChangeReconciler implements Reconciler<InfrastructureChange> {
+    private static final Logger LOG = LoggerFactory.getLogger(ChangeReconciler.class);
+
+    /** An admission policy says Forbidden, a rule or a limit of the kind itself says Unprocessable Content (RFC 9110, 15.5.21). */
+    private static final Set<Integer> REFUSALS = Set.of(HttpURLConnection.HTTP_FORBIDDEN, 422);
+
+    private final Role role;
+    private final Changes changes;
+    private final SimpleInboundEventSource<InfrastructureChange> wakes = new SimpleInboundEventSource<>("wakes");
+    private final EndedChanges atRest = new EndedChanges();
+    private final Backoff patience = new Backoff();
+    private volatile Supplier<Stream<InfrastructureChange>> known = Stream::empty;
+    private volatile Predicate<ResourceID> cached = any -> true;
+
+    public ChangeReconciler(Role role, Changes changes) {
+        this.role = role;
+        this.changes = changes;
+    }
+
+    @Override
+    public List<EventSource<?, InfrastructureChange>> prepareEventSources(
+            EventSourceContext<InfrastructureChange> context) {
+        known = () -> context.getPrimaryCache().list();
+        cached = id -> context.getPrimaryCache().get(id).isPresent();
+        return List.of(wakes);
+    }
+
+    /** Looks at a change soon. */
+    public void wake(String namespace, String name) {
+        wakes.propagateEvent(new ResourceID(name, namespace));
+    }
+
+    /** Whether the informer still has it; one of the same name counts. */
+    public boolean exists(InfrastructureChange change) {
+        return cached.test(ResourceID.fromResource(change));
+    }
+
+    /** Whether its end is recorded and cleaned up, so that what moves elsewhere does not concern it. */
+    public boolean isOver(InfrastructureChange change) {
+        return atRest.has(change);
+    }
+
+    /** All changes in outline: good enough to wake them, and no list of thousands for every move in Git. */
+    public List<InfrastructureChange> known() {
+        List<InfrastructureChange> all = known.get().toList();
+        atRest.keep(all);
+        return all;
+    }
+
+    @Override
+    public UpdateControl<InfrastructureChange> reconcile(
+            InfrastructureChange cached, Context<InfrastructureChange> context) {
+        Optional<InfrastructureChange> change;
+        try {
+            // The cache may lag behind our own last write; a decision on it would only lose the race.
+            change = changes.find(
+                    cached.getMetadata().getNamespace(), cached.getMetadata().getName());
+        } catch (KubernetesClientException e) {
+            LOG.warn("role={} change={} not read: {}", role.name(), nameOf(cached), e.getMessage());
+            return UpdateControl.<InfrastructureChange>noUpdate().rescheduleAfter(patience.after(nameOf(cached)));
+        }
+        if (change.isEmpty()) {
+            patience.reset(nameOf(cached));
+            return UpdateControl.noUpdate();
+        }
+        Duration again = pass(change.get());
+        atRest.saw(change.get().getMetadata().getUid(), again);
+        return UpdateControl.<InfrastructureChange>noUpdate().rescheduleAfter(again);
+    }
+
+    private Duration pass(InfrastructureChange change) {
+        try {
+            Duration again = role.pass(change);
+            patience.reset(nameOf(change));
+            return again;
+        } catch (Unavailable e) {
+            say(change, e.getMessage(), false);
+            return patience.after(nameOf(change));
+        } catch (Stalled e) {
+            say(change, e.getMessage(), true);
+            return patience.after(nameOf(change));
+        } catch (StackOverflowError e) {
+            // It ends this pass alone; the role would start again and meet the same change.
+            say(change, "something of it is nested too deeply to be looked at", true);
+            return RequeueIntervals.IDLE;
+        } catch (KubernetesClientException e) {
+            if (e.getCode() == HttpURLConnection.HTTP_CONFLICT) {
+                return RequeueIntervals.AT_ONCE;
+            }
+            LOG.warn("role={} change={} api={} {}", role.name(), nameOf(change), e.getCode(), e.getMessage());
+            if (REFUSALS.contains(e.getCode())) {
+                // Asked again it says the same; who looks at the change must see that it does not move and why.
+                say(change, "the API server denies what comes next: " + reason(e), true);
+            }
+            return patience.after(nameOf(change));
+        }
+    }
+
+    private void say(InfrastructureChange change, String why, boolean administrator) {
+        LOG.warn(
+                "role={} change={} {}={}", role.name(), nameOf(change), administrator ? "stalled" : "unavailable", why);
+        try {
+            role.trouble(change, why, administrator);
+        } catch (KubernetesClientException e) {
+            LOG.warn("role={} change={} status not written: {}", role.name(), nameOf(change), e.getMessage());
+        }
+    }
+
+    private static String reason(KubernetesClientException e) {
+        return e.getStatus() == null || e.getStatus().getMessage() == null
+                ? e.getMessage()
+                : e.getStatus().getMessage();
+    }
+
+    private static String nameOf(InfrastructureChange change) {
+        return change.getMetadata().getNamespace() + "/" + change.getMetadata().getName();
+    }
+}

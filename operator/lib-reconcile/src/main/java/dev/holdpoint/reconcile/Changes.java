@@ -1,0 +1,82 @@
+package dev.holdpoint.reconcile;
+
+import dev.holdpoint.api.InfrastructureChange;
+import dev.holdpoint.ports.Pages;
+import io.fabric8.kubernetes.api.model.ListOptions;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.javaoperatorsdk.operator.processing.event.ResourceID;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/** Changes as the API server has them at this moment. */
+public final class Changes {
+    private final KubernetesClient client;
+
+    /** Where a change was; an object never moves, and another one of its name has another UID. */
+    private final BoundedCache<ResourceID> places = new BoundedCache<>();
+
+    public Changes(KubernetesClient client) {
+        this.client = client;
+    }
+
+    /** Empty when there is none of this name. */
+    public Optional<InfrastructureChange> find(String namespace, String name) {
+        Optional<InfrastructureChange> found = Optional.ofNullable(client.resources(InfrastructureChange.class)
+                .inNamespace(namespace)
+                .withName(name)
+                .get());
+        found.ifPresent(this::place);
+        return found;
+    }
+
+    /** One after the other: nobody knows how many there are, nor how large agents made them. */
+    public void each(Consumer<InfrastructureChange> look) {
+        Pages.each(
+                (ListOptions page) -> client.resources(InfrastructureChange.class)
+                        .inAnyNamespace()
+                        .list(page),
+                look);
+    }
+
+    /** The UIDs of all that exist. */
+    public Set<String> uids() {
+        Set<String> all = new HashSet<>();
+        each(change -> all.add(change.getMetadata().getUid()));
+        return all;
+    }
+
+    /** Of all that exist, namespace/name. */
+    public Set<String> names() {
+        Set<String> all = new HashSet<>();
+        each(change -> all.add(
+                change.getMetadata().getNamespace() + "/" + change.getMetadata().getName()));
+        return all;
+    }
+
+    /** A list of all waits until the API server's cache is as new as its storage; one object does not. */
+    public Optional<InfrastructureChange> byUid(String uid) {
+        Optional<InfrastructureChange> known = places.get(uid)
+                .flatMap(place -> find(place.getNamespace().orElseThrow(), place.getName()))
+                .filter(change -> uid.equals(change.getMetadata().getUid()));
+        return known.isPresent() ? known : search(uid);
+    }
+
+    private Optional<InfrastructureChange> search(String uid) {
+        List<InfrastructureChange> found = new ArrayList<>();
+        each(change -> {
+            if (change.getMetadata().getUid().equals(uid)) {
+                found.add(change);
+            }
+        });
+        found.forEach(this::place);
+        return found.stream().findFirst();
+    }
+
+    private void place(InfrastructureChange change) {
+        places.put(change.getMetadata().getUid(), ResourceID.fromResource(change));
+    }
+}

@@ -1,0 +1,88 @@
+package dev.holdpoint.reconcile;
+
+import dev.holdpoint.api.ChangeRepository;
+import dev.holdpoint.ports.AdmissionHealth;
+import dev.holdpoint.ports.Grants;
+import dev.holdpoint.ports.LedgerReader;
+import dev.holdpoint.ports.Plans;
+import dev.holdpoint.ports.Repository;
+import dev.holdpoint.ports.Runs;
+import dev.holdpoint.ports.SecretStore;
+import dev.holdpoint.ports.SettingsSource;
+import dev.holdpoint.ports.StateStore;
+import dev.holdpoint.review.derive.RoundDerivation;
+import dev.holdpoint.settings.SettingsVerifier;
+import java.time.Clock;
+import java.util.function.Function;
+
+/**
+ * The outside, as both roles see it.
+ *
+ * @param ledgers to read; whoever may append holds a ledger of its own
+ * @param clock shows dates
+ * @param steady for waiting: see {@code SteadyClock}
+ * @param vigil whether the rules that an apply rests on are in force
+ * @param secrets that stacks name; only the controller may read them
+ */
+public record Ports(
+        SettingsSource settings,
+        SettingsVerifier court,
+        Function<ChangeRepository, Repository> repositories,
+        Function<ChangeRepository, LedgerReader> ledgers,
+        Plans plans,
+        Grants grants,
+        Runs runs,
+        StateStore custody,
+        RoundDerivation rounds,
+        Clock clock,
+        Clock steady,
+        AdmissionHealth vigil,
+        SecretStore secrets) {
+    /** Ports without the Secrets that stacks name. */
+    public Ports(
+            SettingsSource settings,
+            SettingsVerifier court,
+            Function<ChangeRepository, Repository> repositories,
+            Function<ChangeRepository, LedgerReader> ledgers,
+            Plans plans,
+            Grants grants,
+            Runs runs,
+            StateStore custody,
+            RoundDerivation rounds,
+            Clock clock,
+            Clock steady,
+            AdmissionHealth vigil) {
+        this(
+                settings,
+                court,
+                repositories,
+                ledgers,
+                plans,
+                grants,
+                runs,
+                custody,
+                rounds,
+                clock,
+                steady,
+                vigil,
+                SecretStore.NONE);
+    }
+
+    /** The same, with settings as they are read elsewhere. */
+    public Ports with(SettingsSource elsewhere) {
+        return new Ports(
+                elsewhere,
+                court.over(elsewhere),
+                repositories,
+                ledgers,
+                plans,
+                grants,
+                runs,
+                custody,
+                rounds,
+                clock,
+                steady,
+                vigil,
+                secrets);
+    }
+}

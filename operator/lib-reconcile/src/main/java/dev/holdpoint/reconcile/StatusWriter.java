@@ -1,0 +1,97 @@
+package dev.holdpoint.reconcile;
+
+import dev.holdpoint.api.ChangeStatus;
+import dev.holdpoint.api.InfrastructureChange;
+import dev.holdpoint.api.PullRequestStatus;
+import dev.holdpoint.core.flow.Actor;
+import dev.holdpoint.core.text.Excerpt;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
+import java.time.Clock;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A role's only writer of a change's status. It replaces the status of exactly the version that was observed, so a
+ * decision on an old observation is refused by the API server and made again.
+ */
+public final class StatusWriter {
+    private static final Logger LOG = LoggerFactory.getLogger(StatusWriter.class);
+    private static final int MAX_MESSAGE = 2000;
+
+    private final KubernetesClient client;
+    private final KubernetesSerialization json;
+    private final Clock clock;
+    private final BiConsumer<InfrastructureChange, ChangeStatus> announce;
+    private final Alarms alarms;
+
+    /** @param announce is told what was before and what was written */
+    public StatusWriter(KubernetesClient client, Clock clock, BiConsumer<InfrastructureChange, ChangeStatus> announce) {
+        this.client = client;
+        this.json = client.getKubernetesSerialization();
+        this.clock = clock;
+        this.announce = announce;
+        this.alarms = new Alarms(client, clock);
+    }
+
+    /** Wakes somebody, whatever the status says. */
+    public void alarm(InfrastructureChange about, String what) {
+        alarms.raise(about, what);
+    }
+
+    /** Whether the status is what the edit makes of it already, as after a write whose answer was lost. */
+    public boolean stands(InfrastructureChange seen, Consumer<ChangeStatus> edit) {
+        InfrastructureChange copy = json.clone(seen);
+        apply(edit, copy.getStatus());
+        return json.asJson(copy.getStatus()).equals(json.asJson(seen.getStatus()));
+    }
+
+    /** What an engine says about its end may be long; a status that does not fit is refused as a whole, for ever. */
+    private static void apply(Consumer<ChangeStatus> edit, ChangeStatus status) {
+        edit.accept(status);
+        if (status.outcome != null && status.outcome.message != null) {
+            status.outcome.message = Excerpt.marked(status.outcome.message, MAX_MESSAGE);
+        }
+    }
+
+    /** Writes the status if the edit changes it. Returns true when something was written. */
+    public boolean report(InfrastructureChange seen, Actor actor, String message, Consumer<ChangeStatus> edit) {
+        InfrastructureChange copy = json.clone(seen);
+        ChangeStatus status = copy.getStatus() == null ? new ChangeStatus() : copy.getStatus();
+        copy.setStatus(status);
+        apply(edit, status);
+        Optional<PullRequestStatus> troubled =
+                Optional.ofNullable(status.pullRequest).filter(pull -> pull.problem != null);
+        boolean administrator = troubled.filter(pull -> Actor.PLATFORM.word().equals(pull.nextActor))
+                .isPresent();
+        Actor next = administrator && actor != Actor.REQUESTER ? Actor.PLATFORM : actor;
+        String problem = troubled.filter(pull -> !message.contains(pull.problem))
+                .map(pull -> "; pull request: " + pull.problem)
+                .orElse("");
+        status.message = Excerpt.marked(message + problem, MAX_MESSAGE);
+        status.nextActor = next.word();
+        status.observedGeneration = seen.getMetadata().getGeneration();
+        status.stack = seen.getSpec().stacks.getFirst();
+        if (status.phase != null) {
+            ChangeConditions.set(status, next, seen.getMetadata().getGeneration(), clock.instant());
+        }
+        if (json.asJson(copy.getStatus()).equals(json.asJson(seen.getStatus()))) {
+            return false;
+        }
+        client.resource(copy).updateStatus();
+        announce.accept(seen, status);
+        LOG.info(
+                "change={}/{} round={} phase={} next={} message={}",
+                seen.getMetadata().getNamespace(),
+                seen.getMetadata().getName(),
+                status.round,
+                status.phase,
+                status.nextActor,
+                // An agent's reason to withdraw stands in it: a new line would begin another entry.
+                status.message.replaceAll("\\p{Cntrl}+", " "));
+        return true;
+    }
+}

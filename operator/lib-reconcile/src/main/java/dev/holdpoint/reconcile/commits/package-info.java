@@ -1,0 +1,2 @@
+/** Builds a change's commit and its merge commit. */
+package dev.holdpoint.reconcile.commits;

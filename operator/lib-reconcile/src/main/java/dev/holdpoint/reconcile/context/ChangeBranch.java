@@ -1,0 +1,273 @@
+package dev.holdpoint.reconcile.context;
+
+import dev.holdpoint.api.InfrastructurePlan;
+import dev.holdpoint.api.StackSpec;
+import dev.holdpoint.core.approval.SignedAutoApprovalRule;
+import dev.holdpoint.core.change.EditFinding;
+import dev.holdpoint.core.change.RepoPath;
+import dev.holdpoint.core.change.Tree;
+import dev.holdpoint.core.flow.Objection;
+import dev.holdpoint.core.flow.SourceStatus;
+import dev.holdpoint.core.scan.ScanFinding;
+import dev.holdpoint.ports.Repository;
+import dev.holdpoint.ports.Stalled;
+import dev.holdpoint.reconcile.CommitSignatures;
+import dev.holdpoint.reconcile.Ports;
+import dev.holdpoint.review.scan.StaticScan;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * The edits of a change and its branch, as they are now. The change commit is a function of the change and the base
+ * commit, so the branch is right exactly when building it again gives the same commit.
+ */
+public final class ChangeBranch {
+    private static final String MOVED = "somebody moved the branch ";
+
+    private final EditsOfChange edits;
+    private final CommitSignatures signatures;
+    private final Ports ports;
+    private final BaseTrees baseTrees = new BaseTrees();
+    private final OtherStacks others;
+
+    public ChangeBranch(EditsOfChange edits, CommitSignatures signatures, Ports ports) {
+        this.edits = edits;
+        this.signatures = signatures;
+        this.ports = ports;
+        this.others = new OtherStacks(ports.settings());
+    }
+
+    /** What was found: how it stands, and the commit when it stands. */
+    public record Found(SourceStatus source, Optional<Standing> standing) {
+        /** Where there is no branch to work with. */
+        public static Found only(SourceStatus source) {
+            return new Found(source, Optional.empty());
+        }
+    }
+
+    /**
+     * A branch that holds exactly the edits.
+     *
+     * @param head what the branch points at: the change commit, or a commit on top of it
+     * @param tree of the stack at the change commit
+     * @param baseTree of the stack at the base commit; empty where it cannot be read
+     * @param emails of those who wrote what was pushed
+     * @param shared effects of the edits outside this stack
+     */
+    public record Standing(
+            String changeCommit,
+            String base,
+            String head,
+            Optional<String> sourceCommit,
+            Tree tree,
+            Optional<Tree> baseTree,
+            Set<String> emails,
+            SharedEdits shared) {
+        /** For a change that affects its own stack only. */
+        public Standing(
+                String changeCommit,
+                String base,
+                String head,
+                Optional<String> sourceCommit,
+                Tree tree,
+                Optional<Tree> baseTree,
+                Set<String> emails) {
+            this(changeCommit, base, head, sourceCommit, tree, baseTree, emails, SharedEdits.NONE);
+        }
+
+        /** The remarks of the review: on other stacks, and on the roster. */
+        public List<String> remarks(ChangeContext scene, InfrastructurePlan plan) {
+            List<String> remarks = new ArrayList<>(shared.remarks(scene, plan));
+            if (!remarks.isEmpty() && !scene.standing(plan).isEmpty()) {
+                remarks.add(
+                        "Auto-approval rules do not apply, because the plan does not show all effects of this change");
+            }
+            remarks.addAll(scene.remarks(plan));
+            return remarks;
+        }
+
+        /** The auto-approval rules that may cover the plan. A rule judges the plan alone, so none covers effects outside it. */
+        public List<SignedAutoApprovalRule> rules(ChangeContext scene, InfrastructurePlan plan) {
+            List<SignedAutoApprovalRule> rules = scene.standing(plan);
+            return rules.isEmpty() || shared.remarks(scene, plan).isEmpty() ? rules : List.of();
+        }
+    }
+
+    /** What a new branch would hold, on the base branch as it is now. */
+    public EditsOfChange.Building fresh(ChangeContext scene) {
+        return edits.build(scene, baseHead(scene));
+    }
+
+    /** How the branch of the change stands, as it is now. */
+    public Found of(ChangeContext scene) {
+        List<Objection> refused = RequesterChecks.mayAsk(scene);
+        if (!refused.isEmpty()) {
+            return Found.only(new SourceStatus.Refused(refused));
+        }
+        Optional<String> head =
+                scene.refs().at(scene.branchRef()).filter(commit -> !PlaceholderCommit.is(scene, commit));
+        return head.isEmpty() ? unbuilt(scene) : built(scene, head.get());
+    }
+
+    private Found unbuilt(ChangeContext scene) {
+        List<Objection> findings = against(scene, fresh(scene));
+        return Found.only(findings.isEmpty() ? new SourceStatus.Unbuilt() : new SourceStatus.Refused(findings));
+    }
+
+    /** Why what was built may not become a branch; empty when it may. */
+    public List<Objection> against(ChangeContext scene, EditsOfChange.Building building) {
+        return switch (building) {
+            case EditsOfChange.Building.Refused refused -> objections(refused.findings());
+            case EditsOfChange.Building.Ready ready ->
+                judge(
+                        scene,
+                        diff(
+                                scene,
+                                ready.draft().parents().getFirst(),
+                                scene.repository().write(ready.draft())));
+        };
+    }
+
+    private Found built(ChangeContext scene, String head) {
+        for (String commit : candidates(scene, head)) {
+            Optional<String> base = CommitText.parents(scene.repository().commit(commit)).stream()
+                    .findFirst();
+            if (base.isEmpty() || !scene.repository().contains(baseHead(scene), base.get())) {
+                continue;
+            }
+            switch (edits.build(scene, base.get())) {
+                case EditsOfChange.Building.Refused refused -> {
+                    return Found.only(new SourceStatus.Refused(objections(refused.findings())));
+                }
+                case EditsOfChange.Building.Ready ready -> {
+                    if (holds(scene, commit, ready)) {
+                        return standing(scene, ready, new Commits(commit, base.get(), head));
+                    }
+                }
+            }
+        }
+        return Found.only(new SourceStatus.Moved(
+                isRewritten(scene)
+                        ? "the base branch was rewritten and no longer holds the commit that this change was made on"
+                        : MOVED + scene.branchRef() + ", or the edits are other ones now"));
+    }
+
+    private static boolean isRewritten(ChangeContext scene) {
+        return Optional.ofNullable(scene.change().getStatus())
+                .map(status -> status.branch)
+                .map(branch -> branch.base)
+                .filter(base -> !scene.repository().contains(baseHead(scene), base))
+                .isPresent();
+    }
+
+    /** The commit is what is built from the change again, byte for byte but for the operator's signature on it. */
+    private boolean holds(ChangeContext scene, String commit, EditsOfChange.Building.Ready ready) {
+        byte[] raw = scene.repository().commit(commit);
+        byte[] again = scene.repository().commit(scene.repository().write(ready.draft()));
+        return Arrays.equals(CommitText.withoutSignature(raw), again)
+                && signatures.good(raw, scene.settings().repository().getSpec().operatorKey);
+    }
+
+    private record Commits(String change, String base, String head) {}
+
+    private Found standing(ChangeContext scene, EditsOfChange.Building.Ready ready, Commits commits) {
+        ChangeDiff diff = diff(scene, commits.base(), commits.change());
+        if (inputsMoved(scene, diff)) {
+            return Found.only(
+                    new SourceStatus.Moved("the base branch changed files of the stack since the change was made"));
+        }
+        List<Objection> findings = new ArrayList<>(judge(scene, diff));
+        findings.addAll(RequesterChecks.strangers(scene, ready.emails()));
+        if (!findings.isEmpty()) {
+            return Found.only(new SourceStatus.Refused(findings));
+        }
+        return switch (diff.after().tree()) {
+            case Tree.Reading.Refused refused -> Found.only(new SourceStatus.Refused(objections(refused.findings())));
+            case Tree.Reading.Sound sound ->
+                new Found(
+                        new SourceStatus.Built(commits.change()),
+                        Optional.of(new Standing(
+                                commits.change(),
+                                commits.base(),
+                                commits.head(),
+                                ready.sourceCommit(),
+                                sound.tree(),
+                                diff.baseTree(),
+                                ready.emails(),
+                                SharedEditRemarks.of(others, diff))));
+        };
+    }
+
+    /** The change commit is the head itself, or the parent of the preview commit on top of it. */
+    private static List<String> candidates(ChangeContext scene, String head) {
+        List<String> all = new ArrayList<>(List.of(head));
+        all.addAll(CommitText.parents(scene.repository().commit(head)).stream()
+                .limit(1)
+                .toList());
+        return all;
+    }
+
+    /** Whether the base branch has since changed an input of the stack, which outdates the plan, or an edited file, which would not merge. */
+    private boolean inputsMoved(ChangeContext scene, ChangeDiff diff) {
+        String now = baseHead(scene);
+        if (now.equals(diff.base())) {
+            return false;
+        }
+        Set<String> touched = scene.repository().touched(diff.base(), now).keySet();
+        // Beyond that limit the list is incomplete.
+        return touched.size() > Repository.MAX_TOUCHED
+                || others.isOutdated(scene, diff, now, touched)
+                || touched.stream()
+                        .anyMatch(path -> diff.isInput(path)
+                                || diff.edited().stream()
+                                        .anyMatch(edited ->
+                                                RepoPath.isWithin(path, edited) || RepoPath.isWithin(edited, path)));
+    }
+
+    /** Why a change is refused before any of its code runs. */
+    private List<Objection> judge(ChangeContext scene, ChangeDiff diff) {
+        List<Objection> findings = new ArrayList<>(others.objections(scene, diff, baseHead(scene)));
+        findings.addAll(
+                switch (diff.after().tree()) {
+                    case Tree.Reading.Refused refused -> objections(refused.findings());
+                    case Tree.Reading.Sound sound -> scan(scene, diff, sound.tree());
+                });
+        return findings;
+    }
+
+    private List<Objection> scan(ChangeContext scene, ChangeDiff diff, Tree tree) {
+        StackSpec stack = scene.settings().stack().getSpec();
+        List<ScanFinding> refused = ports.rounds().scan(tree, stack);
+        return (refused.isEmpty() ? StaticScan.secretChanges(diff.baseTree(), Optional.of(tree), stack) : refused)
+                .stream()
+                        .map(it -> new Objection(it.rule(), it.place(), it.saw(), it.remedy()))
+                        .toList();
+    }
+
+    private ChangeDiff diff(ChangeContext scene, String base, String commit) {
+        StackSpec stack = scene.settings().stack().getSpec();
+        return new ChangeDiff(
+                base,
+                commit,
+                List.copyOf(scene.repository().touched(base, commit).keySet()),
+                baseTrees.of(scene, base, () -> ChangeDiff.inputs(scene, stack, base)),
+                ChangeDiff.inputs(scene, stack, commit));
+    }
+
+    private static String baseHead(ChangeContext scene) {
+        return scene.refs()
+                .at(scene.baseRef())
+                .orElseThrow(() -> new Stalled("the repository "
+                        + scene.settings().repository().getSpec().url + " has no branch " + scene.baseRef()
+                        + "; create it, or name the right one in the ChangeRepository"));
+    }
+
+    private static List<Objection> objections(List<EditFinding> findings) {
+        return findings.stream()
+                .map(it -> new Objection(it.rule(), it.path(), it.saw(), it.remedy()))
+                .toList();
+    }
+}

@@ -1,0 +1,120 @@
+package dev.holdpoint.reconcile.context;
+
+import dev.holdpoint.api.InfrastructureChange;
+import dev.holdpoint.api.InfrastructurePlan;
+import dev.holdpoint.api.StackState;
+import dev.holdpoint.core.approval.ApprovalStatement;
+import dev.holdpoint.core.approval.SignedAutoApprovalRule;
+import dev.holdpoint.core.digest.Sha256;
+import dev.holdpoint.core.ledger.History;
+import dev.holdpoint.core.ledger.PlanApproved;
+import dev.holdpoint.core.ledger.Proven;
+import dev.holdpoint.ports.LedgerReader;
+import dev.holdpoint.ports.Refs;
+import dev.holdpoint.ports.Repository;
+import dev.holdpoint.review.derive.GuardLifts;
+import dev.holdpoint.review.derive.SettingsInForce;
+import dev.holdpoint.settings.AutoApprovalHistory;
+import dev.holdpoint.settings.LiftHistory;
+import dev.holdpoint.settings.RosterHistory;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/**
+ * The place where one change happens, read in this pass: its settings, its repository as it is now, the ledger and the
+ * stack's state.
+ */
+public record ChangeContext(
+        InfrastructureChange change,
+        SettingsInForce settings,
+        Repository repository,
+        Refs refs,
+        LedgerReader ledger,
+        History history,
+        StackState state) {
+
+    /** The same place, for another change. */
+    public ChangeContext with(InfrastructureChange other) {
+        return new ChangeContext(other, settings, repository, refs, ledger, history, state);
+    }
+
+    /** Of the change; its name alone may be that of an older one. */
+    public String uid() {
+        return change.getMetadata().getUid();
+    }
+
+    /** Name of the change's stack. */
+    public String stack() {
+        return settings.stack().getMetadata().getName();
+    }
+
+    /** Folder of the stack in its repository; empty for the root. */
+    public String stackPath() {
+        String path = settings.stack().getSpec().path;
+        return path == null ? "" : path;
+    }
+
+    /** The change's own branch. */
+    public String branchRef() {
+        return "refs/heads/holdpoint/" + change.getMetadata().getNamespace() + "/"
+                + change.getMetadata().getName();
+    }
+
+    /** Below this stand all votes on the change, of every round. */
+    public String tagPrefix() {
+        return "refs/tags/holdpoint/" + change.getMetadata().getNamespace() + "/"
+                + change.getMetadata().getName() + "/";
+    }
+
+    /**
+     * Of the guards in force, as the ledger has them. A copy for which people signed serves one order; one that came after the
+     * plan moves the state, and ends this round by that.
+     */
+    public GuardLifts lifts(InfrastructurePlan plan) {
+        GuardLifts lifts = new GuardLifts(settings.guards().stream()
+                .collect(Collectors.toMap(
+                        guard -> guard.getMetadata().getName(), guard -> LiftHistory.of(history, guard))));
+        // By the API server's word: the controller might name an old ledger.
+        Instant planned = Instant.parse(plan.getMetadata().getCreationTimestamp());
+        return LiftHistory.lastLoss(history, stack(), uid(), planned)
+                .map(lifts::after)
+                .orElse(lifts);
+    }
+
+    /** Rules of the policies in force, as the ledger had them when the plan was made. */
+    public List<SignedAutoApprovalRule> standing(InfrastructurePlan plan) {
+        return standing(AutoApprovalHistory.upTo(
+                history.proven(), Optional.ofNullable(plan.getSpec().ledger).flatMap(Sha256::tryParse)));
+    }
+
+    /** The same now, but for the use that this very round may have made of one. */
+    public List<SignedAutoApprovalRule> standing(ApprovalStatement template) {
+        return standing(history.proven().stream()
+                .takeWhile(entry -> !(entry.fact() instanceof PlanApproved approved
+                        && approved.template().equals(template)))
+                .toList());
+    }
+
+    private List<SignedAutoApprovalRule> standing(List<Proven> entries) {
+        return settings.policies().stream()
+                .filter(policy -> policy.getSpec().standing != null)
+                .flatMap(policy ->
+                        AutoApprovalHistory.of(entries, policy.getMetadata().getName(), policy.getSpec().version)
+                                .stream())
+                .toList();
+    }
+
+    /** What is said of the roster that was in force when the plan was made. */
+    public List<String> remarks(InfrastructurePlan plan) {
+        return RosterHistory.at(history, plan.getSpec().ledger)
+                .orElse(settings.roster())
+                .remarks();
+    }
+
+    /** The branch into which changes are merged. */
+    public String baseRef() {
+        return "refs/heads/" + settings.repository().getSpec().baseBranch;
+    }
+}

@@ -1,0 +1,94 @@
+package dev.holdpoint.reconcile.context;
+
+import dev.holdpoint.api.ChangeRepository;
+import dev.holdpoint.api.InfrastructureChange;
+import dev.holdpoint.api.InfrastructureStack;
+import dev.holdpoint.api.StackState;
+import dev.holdpoint.core.flow.Actor;
+import dev.holdpoint.core.ledger.History;
+import dev.holdpoint.ports.LedgerReader;
+import dev.holdpoint.ports.Refs;
+import dev.holdpoint.ports.Repository;
+import dev.holdpoint.reconcile.Ports;
+import dev.holdpoint.review.derive.SettingsInForce;
+import dev.holdpoint.settings.SettingsVerifier;
+import java.util.Optional;
+
+/** Sets the scene of one pass. The repository is read before anything that depends on it; nothing is remembered. */
+public final class ChangeContextLoader {
+    private final Ports ports;
+
+    public ChangeContextLoader(Ports ports) {
+        this.ports = ports;
+    }
+
+    /** What was found. */
+    public sealed interface Found {
+        /** All of it. */
+        record Set(ChangeContext scene) implements Found {}
+
+        /**
+         * Something is not in force or is missing.
+         *
+         * @param why one sentence that says what
+         * @param next who can help it
+         */
+        record Missing(String why, Actor next) implements Found {
+            Missing(String why) {
+                this(why, Actor.PLATFORM);
+            }
+        }
+    }
+
+    /** Reads all that a pass over this change needs, or says what keeps it from that. */
+    public Found of(InfrastructureChange change) {
+        String name = change.getSpec().stacks.getFirst();
+        Optional<InfrastructureStack> stack = ports.settings().stack(name);
+        if (stack.isEmpty()) {
+            return missing(change, name);
+        }
+        Optional<ChangeRepository> spec =
+                ports.settings().repository(stack.get().getSpec().repository);
+        if (spec.isEmpty()) {
+            return new Found.Missing("InfrastructureStack " + name + " names the ChangeRepository "
+                    + stack.get().getSpec().repository + ", and there is none");
+        }
+        Optional<StackState> state = ports.custody().find(name);
+        if (state.isEmpty()) {
+            return new Found.Missing("the stack " + name + " has no StackState; the installer creates it");
+        }
+        Repository repository = ports.repositories().apply(spec.get());
+        LedgerReader ledger = ports.ledgers().apply(spec.get());
+        Refs refs = repository.fetch();
+        History history = ledger.read(LedgerHeads.of(state.get()));
+        SettingsVerifier.Finding<SettingsInForce> finding = ports.court().settings(name, history::settings);
+        return switch (finding) {
+            case SettingsVerifier.Finding.Missing<SettingsInForce>(var why) -> new Found.Missing(why);
+            case SettingsVerifier.Finding.InForce<SettingsInForce>(var settings) -> {
+                StackState now = atLeast(history, name, state.get());
+                yield StateFloor.problem(name, history, now)
+                        .<Found>map(Found.Missing::new)
+                        .orElseGet(() -> new Found.Set(
+                                new ChangeContext(change, settings, repository, refs, ledger, history, now)));
+            }
+        };
+    }
+
+    /** A change that was planned once named a stack that was there. */
+    private static Found missing(InfrastructureChange change, String stack) {
+        boolean mistaken = change.getStatus() == null || change.getStatus().plan == null;
+        return mistaken
+                ? new Found.Missing(
+                        "there is no InfrastructureStack " + stack
+                                + "; withdraw this change and open one that names a stack which is there",
+                        Actor.REQUESTER)
+                : new Found.Missing("there is no InfrastructureStack " + stack + " any more; install it again");
+    }
+
+    /** An order may have ended, in state and ledger, since the state was read. */
+    private StackState atLeast(History history, String stack, StackState seen) {
+        return StateFloor.problem(stack, history, seen).isEmpty()
+                ? seen
+                : ports.custody().find(stack).orElse(seen);
+    }
+}

@@ -1,0 +1,104 @@
+package dev.holdpoint.reconcile.context;
+
+import dev.holdpoint.api.StackState;
+import dev.holdpoint.api.StateVersion;
+import dev.holdpoint.core.flow.Objection;
+import dev.holdpoint.core.plan.Address;
+import dev.holdpoint.core.plan.ResourceIdentity;
+import dev.holdpoint.ports.Stalled;
+import dev.holdpoint.ports.StateHead;
+import dev.holdpoint.reconcile.Ports;
+import dev.holdpoint.review.derive.ImportDerivation;
+import dev.holdpoint.review.derive.Preview;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Finds imported resources that another stack already manages. Two stacks with one resource undo each other's work, and either
+ * can destroy it. Other stacks change during a review, so this check cannot be part of the reproducible review text.
+ */
+public final class HeldElsewhere {
+    private static final String RULE = "adopts";
+
+    private final Ports ports;
+
+    public HeldElsewhere(Ports ports) {
+        this.ports = ports;
+    }
+
+    /**
+     * One objection for each such resource. Reads nothing when the change imports nothing.
+     *
+     * @throws Stalled when another stack's state cannot be read, since it may contain the resource
+     */
+    public List<Objection> of(ChangeContext scene, Preview preview) {
+        Map<String, ResourceIdentity> imported = preview.derived().imported();
+        if (imported.isEmpty()) {
+            return List.of();
+        }
+        Optional<String> lineage = StateImports.source(scene)
+                .flatMap(upload -> StateHead.read(ports.custody().uploaded(scene.stack(), upload)))
+                .map(StateHead::lineage);
+        return ports.custody().all().stream()
+                .filter(other -> !other.getSpec().stack.equals(scene.stack()))
+                .flatMap(other -> in(other, imported, lineage))
+                .toList();
+    }
+
+    /** @param lineage of the uploaded state; empty for {@code import} blocks */
+    private Stream<Objection> in(StackState other, Map<String, ResourceIdentity> imported, Optional<String> lineage) {
+        Optional<StateVersion> version = new StateView(other).current();
+        if (version.isEmpty()) {
+            return Stream.empty();
+        }
+        String stack = other.getSpec().stack;
+        Map<String, ResourceIdentity> theirs = ports.rounds()
+                .things(ports.custody().bytes(version.get()))
+                .orElseThrow(
+                        () -> new Stalled(
+                                "the state of the stack " + stack
+                                        + " cannot be read, so it is unknown whether that stack manages the imported resources; repair that state, or remove the import"));
+        Map<String, List<String>> byKey = new HashMap<>();
+        theirs.forEach((address, resource) -> resource.keys()
+                .forEach(key ->
+                        byKey.computeIfAbsent(key, any -> new ArrayList<>()).add(address)));
+        // Two accounts may give out the same id, so an id alone counts only between copies of one state.
+        boolean copy = lineage.equals(Optional.of(version.get().lineage));
+        return imported.entrySet().stream()
+                .sorted(Map.Entry.comparingByKey())
+                .flatMap(one -> one.getValue()
+                        .keys()
+                        .flatMap(key -> byKey.getOrDefault(key, List.of()).stream())
+                        .filter(address -> one.getValue().is(theirs.get(address))
+                                && (copy || one.getValue().isSure(theirs.get(address))))
+                        .sorted()
+                        .limit(1)
+                        // Instance keys may be secret.
+                        .map(Address::configured)
+                        .map(there -> lineage.isPresent()
+                                ? inUpload(Address.configured(one.getKey()), stack, there)
+                                : inImportBlock(one.getKey(), stack, there)));
+    }
+
+    private static Objection inUpload(String address, String stack, String there) {
+        return new Objection(
+                ImportDerivation.RULE.name(),
+                address,
+                "the stack " + stack + " already manages this resource, as " + there + ".",
+                "Check that this is the right state. If so, remove the resource from a copy of it with `tofu state rm`, or"
+                        + " from " + stack + " with a `removed` block, and import again.");
+    }
+
+    private static Objection inImportBlock(String address, String stack, String place) {
+        return new Objection(
+                RULE,
+                address,
+                "it is imported, and the stack " + stack + " has it already, as " + place + ".",
+                "Let that stack forget it first, by a `removed` block with `destroy = false` in place of " + place
+                        + "; when that is applied, open this change again.");
+    }
+}

@@ -1,0 +1,29 @@
+package dev.holdpoint.reconcile.context;
+
+import dev.holdpoint.core.change.EditScope;
+import dev.holdpoint.reconcile.commits.BaseBranch;
+import dev.holdpoint.reconcile.commits.BuildResult;
+import dev.holdpoint.reconcile.commits.ChangeBuilder;
+import java.util.List;
+import java.util.Objects;
+
+/** The change commit as the intake builds it, without a signature: every role can build it again and compare. */
+public final class IntakeEdits implements EditsOfChange {
+    @Override
+    public Building build(ChangeContext scene, String base) {
+        BaseBranch target = new BaseBranch(scene.settings().repository().getSpec().baseBranch, base, scope(scene));
+        BuildResult built = new ChangeBuilder(scene.repository(), PreviewCommit.OPERATOR)
+                .build(scene.change(), target, scene.refs());
+        return switch (built) {
+            case BuildResult.Refused refused -> new Building.Refused(refused.findings());
+            case BuildResult.Ready ready -> new Building.Ready(ready.draft(), ready.source(), ready.emails());
+        };
+    }
+
+    /** The folders that the scene's change may edit. */
+    static EditScope scope(ChangeContext scene) {
+        return new EditScope(
+                scene.stackPath(),
+                Objects.requireNonNullElse(scene.settings().stack().getSpec().sharedPaths, List.of()));
+    }
+}

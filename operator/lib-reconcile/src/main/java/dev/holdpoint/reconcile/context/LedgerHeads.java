@@ -1,0 +1,71 @@
+package dev.holdpoint.reconcile.context;
+
+import dev.holdpoint.api.InfrastructureStack;
+import dev.holdpoint.api.StackState;
+import dev.holdpoint.core.digest.Sha256;
+import dev.holdpoint.core.ledger.History;
+import dev.holdpoint.ports.LedgerReader;
+import dev.holdpoint.ports.Stalled;
+import dev.holdpoint.ports.StateStore;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * The heads of ledgers that the cluster has seen: a ledger that lacks one of them was cut or rolled back. The newest does not
+ * speak for the others: a ledger that was rolled back and written on has higher numbers soon.
+ */
+public final class LedgerHeads {
+    private LedgerHeads() {}
+
+    /** What a stack has seen last; empty before its first change. */
+    public static Optional<Sha256> of(StackState state) {
+        return Optional.ofNullable(state.getStatus())
+                .map(status -> status.ledger)
+                .map(head -> Sha256.parse(head.head));
+    }
+
+    /** What each of some stacks, all of one repository, has seen last, by stack; without those that have seen nothing. */
+    public static SortedMap<String, Sha256> of(StateStore custody, List<InfrastructureStack> stacks) {
+        SortedMap<String, Sha256> seen = new TreeMap<>();
+        for (InfrastructureStack stack : stacks) {
+            String name = stack.getMetadata().getName();
+            custody.find(name).flatMap(LedgerHeads::of).ifPresent(head -> seen.put(name, head));
+        }
+        return seen;
+    }
+
+    /**
+     * Reads a ledger in which all of these are.
+     *
+     * @param seen by stack, as it was before this call
+     * @throws Stalled if one is missing, or as {@link LedgerReader#read} does
+     */
+    public static History read(LedgerReader ledger, Map<String, Sha256> seen) {
+        History history = ledger.read(Optional.empty());
+        for (Map.Entry<String, Sha256> one : seen.entrySet()) {
+            if (!history.contains(one.getValue())) {
+                history = read(ledger, one.getKey(), one.getValue());
+            }
+        }
+        return history;
+    }
+
+    /**
+     * Reads a ledger again, because what was read of it lacks what this stack has seen: that may have come since.
+     *
+     * @throws Stalled if it is still missing; says for which stack
+     */
+    public static History read(LedgerReader ledger, String stack, Sha256 head) {
+        try {
+            return ledger.read(Optional.of(head));
+        } catch (Stalled e) {
+            throw new Stalled(
+                    "the ledger must have all that the stack " + stack
+                            + " has seen of it, also when the repository has moved: " + e.getMessage(),
+                    e);
+        }
+    }
+}

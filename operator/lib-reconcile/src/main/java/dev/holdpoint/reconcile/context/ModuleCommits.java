@@ -1,0 +1,35 @@
+package dev.holdpoint.reconcile.context;
+
+import dev.holdpoint.api.ModuleSpec;
+import dev.holdpoint.core.change.TreeEntry;
+import dev.holdpoint.ports.Repository;
+import dev.holdpoint.ports.Stalled;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The files of modules that a stack shares with others, by the commit that its settings name. It has to be in the stack's own
+ * repository: no role has a credential for another one, and whoever verifies from a clone finds it there.
+ */
+final class ModuleCommits {
+    private ModuleCommits() {}
+
+    /** @throws Stalled when no branch holds the commit: a role that starts tomorrow would not find it */
+    static List<TreeEntry> files(ChangeContext scene, ModuleSpec module) {
+        Repository repository = scene.repository();
+        Set<String> heads = Stream.concat(Stream.of(scene.baseRef()), scene.refs().below(Repository.MODULES).stream())
+                .flatMap(ref -> scene.refs().at(ref).stream())
+                .collect(Collectors.toSet());
+        boolean held = heads.contains(module.commit)
+                || heads.stream().anyMatch(head -> repository.contains(head, module.commit));
+        if (!held) {
+            throw new Stalled("the stack " + scene.stack() + " lists the module " + module.name + " at the commit "
+                    + module.commit + ", which neither the base branch nor one below modules/ holds; push it:"
+                    + " git push REPOSITORY " + module.commit + ":" + Repository.MODULES + module.name);
+        }
+        return repository.tree(module.commit, Objects.requireNonNullElse(module.path, ""));
+    }
+}

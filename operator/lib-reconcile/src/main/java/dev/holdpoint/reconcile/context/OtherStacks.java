@@ -1,0 +1,142 @@
+package dev.holdpoint.reconcile.context;
+
+import dev.holdpoint.api.StackSpec;
+import dev.holdpoint.core.change.EditRules;
+import dev.holdpoint.core.change.EditScope;
+import dev.holdpoint.core.change.Tree;
+import dev.holdpoint.core.flow.Objection;
+import dev.holdpoint.core.scan.InputPaths;
+import dev.holdpoint.ports.SettingsSource;
+import dev.holdpoint.reconcile.BoundedCache;
+import dev.holdpoint.review.scan.StaticScan;
+import dev.holdpoint.settings.RecordedStack;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+
+/** Finds the other stacks of a repository that a change's edits affect. Stacks come from the ledger, so only signed versions count. */
+final class OtherStacks {
+    private final SettingsSource settings;
+    private final BoundedCache<InputPaths> used = new BoundedCache<>();
+    private final BoundedCache<List<Objection>> secretChanges = new BoundedCache<>();
+
+    OtherStacks(SettingsSource settings) {
+        this.settings = settings;
+    }
+
+    /** Those of the edited files that a stack uses at a commit. */
+    List<String> usedBy(ChangeContext scene, RecordedStack stack, String commit, Collection<String> edited) {
+        if (edited.isEmpty()) {
+            return List.of();
+        }
+        return edited.stream().filter(paths(scene, stack, commit)::contains).toList();
+    }
+
+    private InputPaths paths(ChangeContext scene, RecordedStack stack, String commit) {
+        String key = key(stack, commit);
+        InputPaths paths = used.get(key)
+                .orElseGet(() -> StaticScan.inputs(path -> scene.repository().tree(commit, path), stack.spec())
+                        .used());
+        used.put(key, paths);
+        return paths;
+    }
+
+    /**
+     * Whether the base branch has outdated what was found on the change's base: another stack began to use an edited file, or a stack
+     * with secrets that uses one changed.
+     */
+    boolean isOutdated(ChangeContext scene, ChangeDiff diff, String baseHead, Set<String> touched) {
+        return RecordedStack.besides(scene.stack(), scene.history().proven()).stream()
+                .anyMatch(other -> {
+                    List<String> now = usedBy(scene, other, baseHead, diff.edited());
+                    return !now.isEmpty()
+                            && (!usedBy(scene, other, diff.base(), diff.edited())
+                                            .containsAll(now)
+                                    || (other.spec().secrets != null
+                                            && touched.stream().anyMatch(paths(scene, other, baseHead)::contains)));
+                });
+    }
+
+    /** Why the edits are not allowed, judged by today's stacks on today's base branch. Deleted stacks do not count. */
+    List<Objection> objections(ChangeContext scene, ChangeDiff diff, String baseHead) {
+        List<Objection> all = new ArrayList<>();
+        for (RecordedStack other :
+                RecordedStack.besides(scene.stack(), scene.history().proven())) {
+            List<Objection> found = objections(scene, diff, baseHead, other);
+            if (!found.isEmpty() && isInstalled(other)) {
+                all.addAll(found);
+            }
+        }
+        return all;
+    }
+
+    private boolean isInstalled(RecordedStack stack) {
+        return settings.stack(stack.name())
+                .filter(installed -> installed.getSpec().repository.equals(stack.spec().repository))
+                .isPresent();
+    }
+
+    private List<Objection> objections(ChangeContext scene, ChangeDiff diff, String baseHead, RecordedStack other) {
+        EditScope scope = IntakeEdits.scope(scene);
+        String root = Objects.requireNonNullElse(other.spec().path, "");
+        List<Objection> foreign = diff.edited().stream()
+                .filter(file -> scope.belongsTo(root, file))
+                .map(file -> new Objection(
+                        "edit-other-stack",
+                        EditRules.printable(file),
+                        "it is in the root module of the stack " + other.name() + ".",
+                        "Open a separate change for that stack."))
+                .toList();
+        String requester = scene.change().getSpec().requester;
+        if (!foreign.isEmpty()) {
+            return foreign;
+        }
+        if (allows(other.spec(), requester)) {
+            return other.spec().secrets == null
+                            || usedBy(scene, other, diff.base(), diff.edited()).isEmpty()
+                    ? List.of()
+                    : secrets(scene, diff, other);
+        }
+        return usedBy(scene, other, baseHead, diff.edited()).stream()
+                .limit(1)
+                .map(file -> new Objection(
+                        "requester-not-allowed",
+                        EditRules.printable(file),
+                        "the stack " + other.name() + " also uses this file, and " + requester
+                                + " may not request changes to that stack.",
+                        "Leave the file unchanged, or ask the platform team to add the requester to that stack."))
+                .toList();
+    }
+
+    /** Once merged, an edit is part of the other stack's base, and its next plan runs it with its secrets. */
+    private List<Objection> secrets(ChangeContext scene, ChangeDiff diff, RecordedStack other) {
+        String key = key(other, diff.commit());
+        List<Objection> found = secretChanges.get(key).orElseGet(() -> compare(scene, diff, other));
+        secretChanges.put(key, found);
+        return found;
+    }
+
+    private static List<Objection> compare(ChangeContext scene, ChangeDiff diff, RecordedStack other) {
+        Optional<Tree> after = ChangeDiff.files(ChangeDiff.inputs(scene, other.spec(), diff.commit()));
+        Optional<Tree> before = ChangeDiff.files(ChangeDiff.inputs(scene, other.spec(), diff.base()));
+        return StaticScan.secretChanges(before, after, other.spec()).stream()
+                .map(it -> new Objection(
+                        it.rule(), it.place(), "in the stack " + other.name() + ", " + it.saw(), it.remedy()))
+                .toList();
+    }
+
+    private static String key(RecordedStack stack, String commit) {
+        return stack.spec().repository + " " + stack.name() + " " + stack.version() + " " + commit;
+    }
+
+    /** Whether a stack lists a requester, by name or by a name that ends in {@code :*}. */
+    static boolean allows(StackSpec stack, String requester) {
+        return stack.requesters.stream()
+                .anyMatch(allowed -> allowed.endsWith(":*")
+                        ? requester.startsWith(allowed.substring(0, allowed.length() - 1))
+                        : allowed.equals(requester));
+    }
+}

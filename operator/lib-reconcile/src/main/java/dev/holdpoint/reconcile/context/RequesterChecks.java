@@ -1,0 +1,66 @@
+package dev.holdpoint.reconcile.context;
+
+import dev.holdpoint.api.ChangeSpec;
+import dev.holdpoint.core.approval.Origin;
+import dev.holdpoint.core.approval.Parsed;
+import dev.holdpoint.core.change.EditRules;
+import dev.holdpoint.core.flow.Objection;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+
+/** Checks who requested a change and who wrote its commits. */
+final class RequesterChecks {
+    /** As many as a repository reads. */
+    private static final int MAX_AUTHORS = 1000;
+
+    private static final String AUTHOR_UNKNOWN = "author-unknown";
+
+    private RequesterChecks() {}
+
+    /** Who may ask at all: listed for the stack, and answered for by somebody on the roster. */
+    static List<Objection> mayAsk(ChangeContext scene) {
+        ChangeSpec spec = scene.change().getSpec();
+        List<Objection> findings = new ArrayList<>(StateImports.objections(scene));
+        if (!OtherStacks.allows(scene.settings().stack().getSpec(), spec.requester)) {
+            findings.add(new Objection(
+                    "requester-not-allowed",
+                    "",
+                    spec.requester + " may not ask for changes of the stack " + scene.stack() + ".",
+                    "Ask the platform team to list it in the InfrastructureStack."));
+        }
+        if (spec.baseBranch != null
+                && !spec.baseBranch.equals(scene.settings().repository().getSpec().baseBranch)) {
+            findings.add(new Objection(
+                    "base-branch-unknown",
+                    "spec.baseBranch",
+                    "it is " + spec.baseBranch + ", the repository's is "
+                            + scene.settings().repository().getSpec().baseBranch + ".",
+                    "Leave it out."));
+        }
+        if (scene.settings().roster().barred(new Origin(spec.requester, Set.of()))
+                instanceof Parsed.Bad<Set<String>>(var reason)) {
+            findings.add(new Objection(
+                    "requester-unanswered", "", reason + ".", "Ask the platform team to put it on the roster."));
+        }
+        return findings;
+    }
+
+    /** Nobody could be barred from voting for what an unknown author wrote, so such commits are refused. */
+    static List<Objection> strangers(ChangeContext scene, Set<String> emails) {
+        if (emails.size() >= MAX_AUTHORS) {
+            return List.of(new Objection(
+                    AUTHOR_UNKNOWN, "", "the pushed commits have more authors than can be looked up.", "Squash them."));
+        }
+        return emails.stream()
+                .filter(email -> !scene.settings().roster().answersFor(email))
+                .sorted()
+                .map(email -> new Objection(
+                        AUTHOR_UNKNOWN,
+                        "",
+                        "nobody on the roster stands behind an address among the pushed commits' authors ("
+                                + (email.isEmpty() ? "one without an address" : EditRules.printable(email)) + ").",
+                        "Commit with an address that the roster lists."))
+                .toList();
+    }
+}

@@ -1,0 +1,210 @@
+package dev.holdpoint.reconcile.context;
+
+import dev.holdpoint.api.InfrastructurePlan;
+import dev.holdpoint.core.approval.ApprovalStatement;
+import dev.holdpoint.core.approval.AutoApproval;
+import dev.holdpoint.core.approval.Origin;
+import dev.holdpoint.core.approval.Recorded;
+import dev.holdpoint.core.approval.ReviewVerifier;
+import dev.holdpoint.core.approval.RoundFacts;
+import dev.holdpoint.core.approval.SignedTag;
+import dev.holdpoint.core.approval.VoteContext;
+import dev.holdpoint.core.digest.Sha256;
+import dev.holdpoint.core.flow.PreviewCheck;
+import dev.holdpoint.core.ledger.Fact;
+import dev.holdpoint.core.ledger.PlanApproved;
+import dev.holdpoint.core.ledger.ReviewWitnessed;
+import dev.holdpoint.core.ledger.VoteRecorded;
+import dev.holdpoint.core.verdict.Verdict;
+import dev.holdpoint.ports.Refs;
+import dev.holdpoint.ports.Stalled;
+import dev.holdpoint.reconcile.CommitSignatures;
+import dev.holdpoint.review.derive.Preview;
+import dev.holdpoint.review.derive.RoundSources;
+import dev.holdpoint.review.derive.StackLock;
+import dev.holdpoint.review.derive.VoteCount;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Holds the published preview against what this identity derives itself, and counts the votes. Attestor and apply pod
+ * judge with the same code, each over what it read.
+ */
+public final class RoundJudge {
+    private final CommitSignatures signatures;
+
+    public RoundJudge(CommitSignatures signatures) {
+        this.signatures = signatures;
+    }
+
+    /** Whether the branch shows the reviewers exactly what follows from the sources. */
+    public PreviewCheck compare(
+            ChangeContext scene, ChangeBranch.Standing standing, InfrastructurePlan plan, Preview preview) {
+        if (preview.derived().verdict() instanceof Verdict.Refused refused) {
+            return new PreviewCheck.Differs("the verdict refuses this plan ("
+                    + refused.findings().getFirst().rule() + "), and it was put before the reviewers all the same");
+        }
+        Optional<String> lock = StackLock.problem(
+                scene.stack(),
+                scene.settings().stack().getSpec(),
+                Objects.requireNonNullElse(plan.getSpec().lockFile, ""));
+        if (lock.isPresent()) {
+            return new PreviewCheck.Differs(lock.get());
+        }
+        byte[] raw = scene.repository().commit(standing.head());
+        if (!CommitText.parents(raw).equals(List.of(standing.changeCommit()))) {
+            return new PreviewCheck.Differs("the branch's head is no preview of the change commit");
+        }
+        if (!signatures.good(raw, scene.settings().repository().getSpec().operatorKey)) {
+            return new PreviewCheck.Differs("the preview commit is not signed by the operator");
+        }
+        var touched = scene.repository()
+                .touched(standing.changeCommit(), standing.head())
+                .keySet();
+        if (!touched.equals(preview.files().keySet())) {
+            return new PreviewCheck.Differs("the preview commit touches other files than review, plan and template");
+        }
+        for (Map.Entry<String, byte[]> file : preview.files().entrySet()) {
+            Optional<byte[]> published = scene.repository().file(standing.head(), file.getKey());
+            if (published.isEmpty() || !Arrays.equals(published.get(), file.getValue())) {
+                return new PreviewCheck.Differs(file.getKey() + " is not what follows from the plan");
+            }
+        }
+        return new PreviewCheck.Same();
+    }
+
+    /**
+     * The votes of a round, with what they were verified against.
+     *
+     * @param reviews the entries about forge reviews that the ledger lacks
+     */
+    public record Counted(VoteContext poll, List<SignedTag> tags, VoteCount votes, List<ReviewWitnessed> reviews) {
+        /** All that the attestor must append to the ledger before the count is final. */
+        public List<Fact> unrecorded(Recorded recorded) {
+            return Stream.<Fact>concat(votes.toRecord(poll, tags, recorded).stream(), reviews.stream())
+                    .toList();
+        }
+    }
+
+    /**
+     * A vote that cannot be read may be a reject, so it is never counted as not there.
+     *
+     * @throws Stalled when there is one below this prefix
+     */
+    static void demandAllRead(Refs refs, String prefix) {
+        for (String tag : refs.unread().keySet()) {
+            if (tag.startsWith(prefix)) {
+                throw new Stalled("The vote " + tag + " is there and could not be read: "
+                        + refs.unread().get(tag) + ". Nothing is counted until somebody deletes it.");
+            }
+        }
+    }
+
+    /** Verifies and counts all tags of the round, and the forge reviews that the ledger records. */
+    public Counted count(
+            ChangeContext scene, ChangeBranch.Standing standing, RoundSources sources, Preview preview, Instant now) {
+        return count(scene, standing, sources, preview, RoundReviews.recorded(scene, sources.plan()), now);
+    }
+
+    /** Verifies and counts all tags of the round, and these forge reviews. */
+    public Counted count(
+            ChangeContext scene,
+            ChangeBranch.Standing standing,
+            RoundSources sources,
+            Preview preview,
+            RoundReviews reviews,
+            Instant now) {
+        InfrastructurePlan plan = sources.plan();
+        VoteContext poll = new VoteContext(
+                preview.template(),
+                standing.head(),
+                scene.stack(),
+                new Origin(scene.change().getSpec().requester, standing.emails()));
+        String prefix = preview.template().tagPrefix();
+        demandAllRead(scene.refs(), prefix);
+        List<SignedTag> tags = scene.repository().tags(scene.refs(), prefix);
+        RoundFacts facts = new RoundFacts(
+                scene.change().getStatus().round,
+                Sha256.of(sources.planFile()),
+                RoundReader.inputs(scene, standing, plan),
+                scene.settings().digest(),
+                new StateView(scene.state()).templateState());
+        return counted(
+                scene,
+                poll,
+                tags,
+                reviews,
+                new VoteCount.Standing(
+                        facts,
+                        scene.history().recorded(scene.uid(), plan.getSpec().round),
+                        preview.derived().quorum(),
+                        cover(scene, preview, facts, now)),
+                now);
+    }
+
+    private static Counted counted(
+            ChangeContext scene,
+            VoteContext poll,
+            List<SignedTag> tags,
+            RoundReviews reviews,
+            VoteCount.Standing standing,
+            Instant now) {
+        List<ReviewVerifier.Result> verified = reviews.verify(scene, poll, standing.facts(), now);
+        VoteCount votes = VoteCount.of(poll, scene.settings().roster(), tags, verified, standing, now);
+        return new Counted(poll, tags, votes, reviews.unrecorded(scene, poll, verified));
+    }
+
+    /**
+     * Votes that came after the approval, by what was approved. A reject that was seen once holds even when its tag is
+     * deleted, and an order may wait long behind others: so it has to come into the ledger before its pod looks.
+     */
+    public Counted late(ChangeContext scene, PlanApproved approved, RoundReviews reviews, Instant now) {
+        ApprovalStatement template = approved.template();
+        VoteContext poll = new VoteContext(template, approved.previewCommit(), scene.stack(), origin(scene, template));
+        List<SignedTag> tags = scene.repository().tags(scene.refs(), template.tagPrefix());
+        ApprovalStatement.Pins pins = template.pins();
+        return counted(
+                scene,
+                poll,
+                tags,
+                reviews,
+                new VoteCount.Standing(
+                        new RoundFacts(template.round(), pins.plan(), pins.inputs(), pins.settings(), template.state()),
+                        scene.history().recorded(scene.uid(), template.round()),
+                        approved.ballot().quorum(),
+                        Optional.empty()),
+                now);
+    }
+
+    /** From the votes before: the branch may be unreadable by now, and an order has to come to its end all the same. */
+    private static Origin origin(ChangeContext scene, ApprovalStatement template) {
+        return scene.history().proven().stream()
+                .flatMap(entry -> entry.fact() instanceof VoteRecorded vote
+                        ? Stream.of(vote.poll())
+                        : entry.fact() instanceof ReviewWitnessed review ? Stream.of(review.poll()) : Stream.empty())
+                .filter(poll -> poll.template().equals(template))
+                .map(VoteContext::origin)
+                .findFirst()
+                .orElseGet(() -> new Origin(scene.change().getSpec().requester, Set.of()));
+    }
+
+    /**
+     * The standing rule that covers the plan, if it holds now: as a vote is, it is judged on each look, by the ledger and our
+     * own clock. No vote tells whether the round still stands, so that is asked here.
+     */
+    private static Optional<AutoApproval> cover(ChangeContext scene, Preview preview, RoundFacts facts, Instant now) {
+        ApprovalStatement template = preview.template();
+        return preview.derived()
+                .cover()
+                .filter(cover -> facts.fit(template) && now.isBefore(template.expires()))
+                .filter(cover -> scene.standing(template).stream()
+                        .anyMatch(rule ->
+                                rule.cover().equals(cover) && rule.problem(now).isEmpty()));
+    }
+}

@@ -1,0 +1,114 @@
+package dev.holdpoint.reconcile.context;
+
+import dev.holdpoint.api.InfrastructurePlan;
+import dev.holdpoint.api.StateVersion;
+import dev.holdpoint.core.digest.Sha256;
+import dev.holdpoint.reconcile.MemoryBudget;
+import dev.holdpoint.reconcile.Ports;
+import dev.holdpoint.review.derive.Preview;
+import dev.holdpoint.review.derive.RoundDerivation;
+import dev.holdpoint.review.derive.RoundSources;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * Gathers a round's sources and derives its preview. The last previews are kept by the digest of all that they were
+ * derived from, since deriving is pure: a kept one is the same bytes.
+ */
+public final class RoundReader {
+    private static final int KEPT = 64;
+
+    /** Bytes of the files in all of these; the newest is kept in any case. */
+    private static final long MOST = 8 << 20;
+
+    /** So many times its size may be in a plan file: configuration and two states, compressed. */
+    private static final int PACKED = 8;
+
+    private final Ports ports;
+    private final RenderCache renders;
+    private final MemoryBudget headroom = new MemoryBudget();
+    private final Map<String, Preview> previews = new LinkedHashMap<>();
+
+    public RoundReader(Ports ports, RenderCache renders) {
+        this.ports = ports;
+        this.renders = renders;
+    }
+
+    /** What passes hold of sources; each gives it back at its end. */
+    public MemoryBudget headroom() {
+        return headroom;
+    }
+
+    /** A round's sources, when its plan is rendered and its state is still the registered one. */
+    public Optional<RoundSources> sources(
+            ChangeContext scene, ChangeBranch.Standing standing, InfrastructurePlan plan) {
+        Optional<Integer> length = renders.length(scene.uid(), plan.getSpec().round, plan.getSpec().digest);
+        if (length.isEmpty()) {
+            return Optional.empty();
+        }
+        StateView state = new StateView(scene.state());
+        Optional<StateVersion> current = state.current();
+        headroom.enter(length.get()
+                + PACKED * Objects.requireNonNullElse(plan.getSpec().size, 0L)
+                + current.map(version -> version.size).orElse(0L));
+        Optional<byte[]> json = renders.find(scene.uid(), plan.getSpec().round, plan.getSpec().digest);
+        if (json.isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(new RoundSources(
+                scene.change(),
+                scene.settings(),
+                scene.lifts(plan),
+                standing.rules(scene, plan),
+                standing.remarks(scene, plan),
+                plan,
+                ports.plans().bytes(plan),
+                json.get(),
+                standing.tree(),
+                standing.baseTree(),
+                standing.base(),
+                standing.changeCommit(),
+                StateImports.plannedState(scene, ports.custody()),
+                state.established()));
+    }
+
+    /** What is put before the reviewers, derived from these sources. */
+    public Preview preview(ChangeContext scene, RoundSources sources) {
+        String key = sources.plan().getMetadata().getUid() + "/"
+                + Sha256.of(sources.planJson()).hex() + "/"
+                + scene.settings().digest().hex()
+                + new TreeMap<>(sources.lifts().byGuard()) + "/" + sources.standing() + "/"
+                + sources.tree().digest().hex() + "/" + sources.base() + "/"
+                + sources.state().map(Sha256::of).map(Sha256::hex).orElse("none") + sources.established();
+        synchronized (previews) {
+            Preview kept = previews.get(key);
+            if (kept != null) {
+                return kept;
+            }
+        }
+        Preview fresh = ports.rounds().derive(sources);
+        synchronized (previews) {
+            previews.put(key, fresh);
+            long size = previews.values().stream().mapToLong(RoundReader::size).sum();
+            var oldest = previews.values().iterator();
+            while (previews.size() > 1 && (previews.size() > KEPT || size > MOST)) {
+                size -= size(oldest.next());
+                oldest.remove();
+            }
+        }
+        return fresh;
+    }
+
+    private static long size(Preview preview) {
+        return preview.files().values().stream().mapToLong(file -> file.length).sum();
+    }
+
+    /** Digest of what the plan of this round is made from, as this role reads it. */
+    public static Sha256 inputs(ChangeContext scene, ChangeBranch.Standing standing, InfrastructurePlan plan) {
+        String lock = plan.getSpec().lockFile;
+        return RoundDerivation.inputs(scene.change(), scene.settings(), standing.tree(), lock == null ? "" : lock);
+    }
+}

@@ -1,0 +1,17 @@
+package dev.holdpoint.reconcile.context;
+
+import dev.holdpoint.api.InfrastructurePlan;
+import java.util.List;
+
+/** Tells reviewers about effects of a change that its plan does not show, because they are in other stacks or in no stack. */
+@FunctionalInterface
+public interface SharedEdits {
+    /** Of a change that affects its own stack only. */
+    SharedEdits NONE = (scene, plan) -> List.of();
+
+    /**
+     * Sentences for the review. They depend only on the change's commits and on the ledger as it was when the plan was made, so every role
+     * derives the same ones, whatever happens to other stacks during the round.
+     */
+    List<String> remarks(ChangeContext scene, InfrastructurePlan plan);
+}

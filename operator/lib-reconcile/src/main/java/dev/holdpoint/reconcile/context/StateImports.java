@@ -1,0 +1,62 @@
+package dev.holdpoint.reconcile.context;
+
+import dev.holdpoint.api.StateSource;
+import dev.holdpoint.core.flow.Objection;
+import dev.holdpoint.ports.StateStore;
+import dev.holdpoint.review.derive.ImportDerivation;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A state import is a change without edits. It is planned against the uploaded state, so that reviewers see whether the
+ * configuration matches. After approval the apply pod stores that state and never applies the plan.
+ */
+public final class StateImports {
+    private StateImports() {}
+
+    /** The upload that the change asks to import; empty for an ordinary change. */
+    public static Optional<StateSource> source(ChangeContext scene) {
+        return Optional.ofNullable(scene.change().getSpec().source.state);
+    }
+
+    /** The state that the change is planned against: the upload of an import, otherwise the stack's current state. */
+    public static Optional<byte[]> plannedState(ChangeContext scene, StateStore custody) {
+        return source(scene)
+                .map(upload -> custody.uploaded(scene.stack(), upload))
+                .or(() -> new StateView(scene.state()).current().map(custody::bytes));
+    }
+
+    /** The digest of {@link #plannedState}, for a role that cannot read Secrets. */
+    public static Optional<String> plannedDigest(ChangeContext scene) {
+        return source(scene)
+                .map(upload -> upload.digest)
+                .or(() -> new StateView(scene.state()).current().map(version -> version.digest));
+    }
+
+    /** Why this requester may not import into this stack now; empty for an ordinary change. */
+    public static List<Objection> objections(ChangeContext scene) {
+        if (source(scene).isEmpty()) {
+            return List.of();
+        }
+        List<Objection> found = new ArrayList<>();
+        String requester = scene.change().getSpec().requester;
+        if (scene.settings().roster().content().agents().stream()
+                .anyMatch(agent -> agent.account().equals(requester))) {
+            found.add(objection(
+                    requester + " is an agent, and agents may not import state.",
+                    "Ask a person on the roster to run `holdpoint state import`."));
+        }
+        new StateView(scene.state())
+                .current()
+                .ifPresent(current -> found.add(objection(
+                        "the stack " + scene.stack() + " already has state (serial " + current.serial + ").",
+                        "Import into a new stack, or add single resources to this one with `import` blocks.")));
+        return found;
+    }
+
+    /** A refusal under the rule for imports. */
+    public static Objection objection(String saw, String remedy) {
+        return new Objection(ImportDerivation.RULE.name(), "", saw, remedy);
+    }
+}

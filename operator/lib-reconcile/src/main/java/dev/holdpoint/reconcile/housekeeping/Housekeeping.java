@@ -1,0 +1,41 @@
+package dev.holdpoint.reconcile.housekeeping;
+
+import dev.holdpoint.ports.Stalled;
+import dev.holdpoint.ports.Unavailable;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** What a role does besides its passes, in this order. One that fails comes again in the next round and keeps no other back. */
+public record Housekeeping(List<Chore> all) implements Runnable {
+    private static final Logger LOG = LoggerFactory.getLogger(Housekeeping.class);
+
+    /** @param name for the log */
+    public record Chore(String name, Runnable work) {}
+
+    /** In the order in which they are done. */
+    public static Housekeeping of(Chore... chores) {
+        return new Housekeeping(List.of(chores));
+    }
+
+    @Override
+    public void run() {
+        for (Chore chore : all) {
+            if (Thread.currentThread().isInterrupted()) {
+                return;
+            }
+            run(chore);
+        }
+    }
+
+    private static void run(Chore chore) {
+        try {
+            chore.work().run();
+        } catch (Unavailable | Stalled | KubernetesClientException e) {
+            LOG.warn("chore={} not done: {}", chore.name(), e.getMessage());
+        } catch (RuntimeException e) {
+            LOG.error("chore={} bug", chore.name(), e);
+        }
+    }
+}

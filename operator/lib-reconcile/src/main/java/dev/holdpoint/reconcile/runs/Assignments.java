@@ -1,0 +1,76 @@
+package dev.holdpoint.reconcile.runs;
+
+import dev.holdpoint.api.StackSpec;
+import dev.holdpoint.core.change.Tree;
+import dev.holdpoint.ports.PlanBundle;
+import dev.holdpoint.ports.RunApi.Assignment;
+import dev.holdpoint.ports.RunKind;
+import dev.holdpoint.ports.SecretValues;
+import dev.holdpoint.reconcile.context.ChangeBranch;
+import dev.holdpoint.reconcile.context.ChangeContext;
+import dev.holdpoint.review.derive.CloudEnvironment;
+import dev.holdpoint.review.derive.StackEngine;
+import dev.holdpoint.review.derive.StackLock;
+import dev.holdpoint.review.derive.StackVariables;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+
+/** What runs are given: each kind the least that it can work with. */
+public final class Assignments {
+    private Assignments() {}
+
+    /** A plan run sees the tree and the state, and starts from the dependency lock that the stack's settings stand for. */
+    public static Assignment plan(ChangeContext scene, ChangeBranch.Standing standing, Optional<byte[]> state) {
+        String lock =
+                StackLock.of(scene.stack(), scene.settings().stack().getSpec()).text();
+        return withTree(scene, standing, RunKind.PLAN, new Product(lock, state, Optional.empty()));
+    }
+
+    /** A render run sees the plan file alone, without the files and secrets that are stored with it. */
+    public static Assignment render(ChangeContext scene, byte[] plan, String lock) {
+        byte[] planFile = PlanBundle.read(plan).map(PlanBundle::planFile).orElse(plan);
+        return of(scene, Map.of(), "", new Product(lock, Optional.empty(), Optional.of(planFile)));
+    }
+
+    /** An apply run sees the same tree in the same place, since the plan may read files of it. */
+    public static Assignment apply(
+            ChangeContext scene, ChangeBranch.Standing standing, byte[] plan, String lock, Optional<byte[]> state) {
+        return withTree(scene, standing, RunKind.APPLY, new Product(lock, state, Optional.of(plan)));
+    }
+
+    private static Assignment withTree(
+            ChangeContext scene, ChangeBranch.Standing standing, RunKind kind, Product product) {
+        StackSpec stack = scene.settings().stack().getSpec();
+        Tree tree = StackVariables.tree(standing.tree(), stack);
+        return of(scene, files(tree), tree.digest().hex(), product)
+                .in(CloudEnvironment.of(scene.stack(), kind, stack))
+                .with(StackVariables.inputs(stack, SecretValues.NONE));
+    }
+
+    private record Product(String lock, Optional<byte[]> state, Optional<byte[]> plan) {}
+
+    private static Map<String, byte[]> files(Tree tree) {
+        Map<String, byte[]> files = new LinkedHashMap<>();
+        tree.files().forEach((path, bytes) -> files.put(path.text(), bytes));
+        return files;
+    }
+
+    private static Assignment of(ChangeContext scene, Map<String, byte[]> files, String manifest, Product product) {
+        StackSpec stack = scene.settings().stack().getSpec();
+        StackEngine engine = StackEngine.of(stack);
+        StackTimes times = StackTimes.of(stack);
+        boolean apply = product.plan().isPresent() && !files.isEmpty();
+        return new Assignment(
+                engine.name().name(),
+                engine.version(),
+                engine.sha256(),
+                scene.stackPath(),
+                files,
+                manifest,
+                product.lock(),
+                product.state(),
+                product.plan(),
+                Math.toIntExact((apply ? times.apply() : times.plan()).toSeconds()));
+    }
+}

@@ -1,0 +1,151 @@
+package dev.holdpoint.reconcile.runs;
+
+import dev.holdpoint.api.InfrastructureChange;
+import dev.holdpoint.api.StackSpec;
+import dev.holdpoint.core.change.Tree;
+import dev.holdpoint.core.change.TreeEntry;
+import dev.holdpoint.core.plan.ProviderLock;
+import dev.holdpoint.ports.NotYet;
+import dev.holdpoint.ports.ProviderCache;
+import dev.holdpoint.ports.RunApi;
+import dev.holdpoint.ports.RunKind;
+import dev.holdpoint.ports.Sleeper;
+import dev.holdpoint.ports.Stalled;
+import dev.holdpoint.ports.Unavailable;
+import dev.holdpoint.reconcile.BoundedCache;
+import dev.holdpoint.reconcile.Changes;
+import dev.holdpoint.reconcile.Ports;
+import dev.holdpoint.reconcile.context.ChangeContextLoader;
+import dev.holdpoint.review.derive.ProviderResolver;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
+/**
+ * Gives a run its assignment only when this role's provider cache has the run's providers. A plan run gets the lock that
+ * this role resolved. For later runs the plan's lock is compared with this role's own downloads, so the attestor
+ * approves no hash on the word of a plan pod or of the controller.
+ */
+public final class ProviderRunApi implements RunApi {
+    /** An apply is started only once, and people would have to approve again. Its stack waits meanwhile. */
+    private static final Duration APPLY_WAITS = Duration.ofMinutes(10);
+
+    private static final Duration BETWEEN_DOWNLOADS = Duration.ofSeconds(15);
+
+    private final RunApi desk;
+    private final ProviderCache cache;
+    private final Function<RunPod, Optional<Stack>> downloading;
+    private final Sleeper sleeper;
+    private final BoundedCache<Long> failingSince = new BoundedCache<>();
+
+    /** A stack's name and its settings in force. */
+    public record Stack(String name, StackSpec spec) {}
+
+    /** @param downloading the stack that a pod works on; empty if it downloads no providers */
+    ProviderRunApi(RunApi desk, ProviderCache cache, Function<RunPod, Optional<Stack>> downloading, Sleeper sleeper) {
+        this.sleeper = sleeper;
+        this.desk = desk;
+        this.cache = cache;
+        this.downloading = downloading;
+    }
+
+    public ProviderRunApi(RunApi desk, ProviderCache cache, Ports ports, Changes changes) {
+        this(
+                desk,
+                cache,
+                pod -> changes.byUid(pod.changeUid()).flatMap(change -> downloading(ports, change)),
+                Sleeper.REAL);
+    }
+
+    private static Optional<Stack> downloading(Ports ports, InfrastructureChange change) {
+        if (ports.settings()
+                .stack(change.getSpec().stacks.getFirst())
+                .filter(stack -> stack.getSpec().providerDownloads != null)
+                .isEmpty()) {
+            return Optional.empty();
+        }
+        return switch (new ChangeContextLoader(ports).of(change)) {
+            case ChangeContextLoader.Found.Set(var scene) ->
+                Optional.of(new Stack(scene.stack(), scene.settings().stack().getSpec()))
+                        .filter(stack -> stack.spec().providerDownloads != null);
+            case ChangeContextLoader.Found.Missing missing -> throw new NotYet(missing.why());
+        };
+    }
+
+    @Override
+    public Optional<Assignment> assignment(RunPod pod) {
+        return desk.assignment(pod).flatMap(given -> {
+            Optional<Stack> stack = downloading.apply(pod);
+            return stack.isEmpty() ? Optional.of(given) : supplied(pod, stack.get(), given);
+        });
+    }
+
+    /** A failure is reported as the run's own, so it reaches the change's status and is retried like any other. */
+    private Optional<Assignment> supplied(RunPod pod, Stack stack, Assignment given) {
+        Delivery failure;
+        try {
+            ProviderResolver resolver = new ProviderResolver(stack.name(), stack.spec(), cache);
+            boolean plans = pod.kind() == RunKind.PLAN;
+            ProviderLock lock = plans ? resolver.resolve(tree(given), given.state()) : lock(given);
+            if (!plans) {
+                resolver.verify(lock);
+            }
+            cache.used(
+                    stack.name(),
+                    lock.entries().stream().map(ProviderLock.Entry::h1).toList());
+            return Optional.of(plans ? given.withLockFile(lock.text()) : given);
+        } catch (ProviderResolver.Unresolvable e) {
+            failure = new Delivery.Rejected(List.of(e.diagnostic()));
+        } catch (Stalled e) {
+            // The status of an apply that did not start shows only a failure's text.
+            failure = pod.kind() == RunKind.APPLY
+                    ? new Delivery.Failed(e.getMessage())
+                    : new Delivery.Stalled(e.getMessage());
+        } catch (Unavailable e) {
+            if (pod.kind() == RunKind.APPLY && waitsForRetry(pod)) {
+                throw new NotYet(e.getMessage());
+            }
+            failure = new Delivery.Failed(e.getMessage());
+        }
+        desk.deliver(pod, failure);
+        return Optional.empty();
+    }
+
+    /** Pauses before the pod asks again; false when it has waited long enough. */
+    private boolean waitsForRetry(RunPod pod) {
+        long since = failingSince.get(pod.job()).orElseGet(sleeper::nanoTime);
+        failingSince.put(pod.job(), since);
+        if (sleeper.nanoTime() - since >= APPLY_WAITS.toNanos()) {
+            return false;
+        }
+        try {
+            sleeper.sleep(BETWEEN_DOWNLOADS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        return true;
+    }
+
+    private static Tree tree(Assignment given) {
+        List<TreeEntry> entries = given.files().entrySet().stream()
+                .map(file -> new TreeEntry(file.getKey(), TreeEntry.REGULAR, file.getValue()))
+                .toList();
+        return switch (Tree.read(entries)) {
+            case Tree.Reading.Sound(var tree) -> tree;
+            case Tree.Reading.Refused refused -> throw new IllegalStateException("a plan run was given a refused tree");
+        };
+    }
+
+    private static ProviderLock lock(Assignment given) {
+        return switch (ProviderLock.read(given.lockFile())) {
+            case ProviderLock.Reading.Sound(var lock) -> lock;
+            case ProviderLock.Reading.Unreadable(var why) -> throw new Stalled(why);
+        };
+    }
+
+    @Override
+    public Receipt deliver(RunPod pod, Delivery delivery) {
+        return desk.deliver(pod, delivery);
+    }
+}

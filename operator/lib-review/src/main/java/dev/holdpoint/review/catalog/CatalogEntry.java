@@ -1,0 +1,139 @@
+package dev.holdpoint.review.catalog;
+
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonToken;
+import dev.holdpoint.core.verdict.catalog.Holds;
+import dev.holdpoint.core.verdict.catalog.SafeSide;
+import dev.holdpoint.core.verdict.catalog.Traits;
+import dev.holdpoint.core.verdict.catalog.TypeFacts;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** What the catalog says of one type, while it is read. */
+final class CatalogEntry {
+    private final JsonParser parser;
+    private final String place;
+    private final Map<String, String> words = new LinkedHashMap<>();
+    private final Map<String, SafeSide> protections = new LinkedHashMap<>();
+    private final Set<String> backups = new LinkedHashSet<>();
+    private final Set<String> standards = new LinkedHashSet<>();
+    private final Set<String> contents = new LinkedHashSet<>();
+    private final List<String> settings = new ArrayList<>();
+    private final Map<String, Set<String>> exposures = new LinkedHashMap<>();
+    private final Map<String, Set<String>> privileges = new LinkedHashMap<>();
+    private final Map<String, Set<String>> acts = new LinkedHashMap<>();
+    private final List<Traits.Door> doors = new ArrayList<>();
+    private final List<String> policies = new ArrayList<>();
+    private final List<String> holders = new ArrayList<>();
+    private final List<String> serves = new ArrayList<>();
+    private final List<String> filled = new ArrayList<>();
+    private final List<String> identity = new ArrayList<>();
+    private final List<TypeFacts.Protector> protector = new ArrayList<>();
+    private final Map<String, Map<String, Holds>> where = new LinkedHashMap<>();
+
+    CatalogEntry(JsonParser parser, String place) {
+        this.parser = parser;
+        this.place = place;
+    }
+
+    /** One field, at whose value the parser stands. */
+    void read(String name) throws IOException {
+        switch (name) {
+            case "holds", "replace", "restore", "credential", "beyond", "overwrites" ->
+                words.put(name, CatalogFiles.word(parser, place));
+            case "protections" -> sides(path -> {});
+            case "backups" -> sides(backups::add);
+            case "standards" -> sides(standards::add);
+            case "contents" -> sides(contents::add);
+            case "settings" -> settings.addAll(CatalogFiles.words(parser, place));
+            case "exposures" -> warned(exposures);
+            case "privileges" -> warned(privileges);
+            case "acts" -> warned(acts);
+            case "doors" -> {
+                demand(parser.currentToken() == JsonToken.START_ARRAY, "doors is a list");
+                while (parser.nextToken() != JsonToken.END_ARRAY) {
+                    doors.add(CatalogFiles.door(parser, place));
+                }
+            }
+            case "policies" -> policies.addAll(CatalogFiles.words(parser, place));
+            case "holders" -> holders.addAll(CatalogFiles.words(parser, place));
+            case "serves" -> serves.addAll(CatalogFiles.words(parser, place));
+            case "filled" -> filled.addAll(CatalogFiles.words(parser, place));
+            case "identity" -> identity.addAll(CatalogFiles.words(parser, place));
+            case "protects" -> protector.add(CatalogFiles.protector(parser, place));
+            case "where" -> CatalogFiles.each(parser, place, path -> where.put(path, told()));
+            default -> throw new IllegalArgumentException(place + ": there is no field " + name);
+        }
+    }
+
+    private void sides(CatalogFiles.Field each) throws IOException {
+        CatalogFiles.each(parser, place, path -> {
+            protections.put(path, CatalogFiles.side(parser, place));
+            each.read(path);
+        });
+    }
+
+    private void warned(Map<String, Set<String>> into) throws IOException {
+        CatalogFiles.each(parser, place, path -> into.put(path, CatalogFiles.warned(parser, place)));
+    }
+
+    private Map<String, Holds> told() throws IOException {
+        Map<String, Holds> told = new LinkedHashMap<>();
+        CatalogFiles.each(
+                parser, place, value -> told.put(value, CatalogFiles.holds(CatalogFiles.word(parser, place), place)));
+        return told;
+    }
+
+    TypeFacts facts(String type) {
+        demand(words.containsKey("holds"), "holds is missing");
+        String replace = words.getOrDefault("replace", "new-thing");
+        demand(replace.equals("new-thing") || replace.equals("new-version"), "replace is new-version or absent");
+        // Of some types only a thing itself tells; the rest of them is judged like a type that no catalog knows.
+        boolean known = !words.get("holds").equals("unknown");
+        demand(known || !where.isEmpty(), "holds is unknown, and nothing tells where it is not");
+        Holds holds = known ? CatalogFiles.holds(words.get("holds"), place) : Holds.NOTHING;
+        String restore = words.getOrDefault("restore", "");
+        demand(
+                holds.stateful() || !restore.startsWith("nothing"),
+                "what nothing brings back holds data, keys or secrets");
+        return new TypeFacts(
+                        type,
+                        known,
+                        holds,
+                        protections,
+                        replace.equals("new-version"),
+                        protector.stream().findFirst(),
+                        identity,
+                        traits(),
+                        restore)
+                .where(where);
+    }
+
+    private Traits traits() {
+        return new Traits(
+                exposures,
+                doors,
+                privileges,
+                policies,
+                CatalogFiles.flag(words, "credential", place),
+                backups,
+                standards,
+                contents,
+                settings,
+                acts,
+                holders,
+                serves,
+                Set.copyOf(filled),
+                CatalogFiles.flag(words, "beyond", place),
+                CatalogFiles.flag(words, "overwrites", place));
+    }
+
+    private void demand(boolean holds, String otherwise) {
+        CatalogFiles.demand(holds, place, otherwise);
+    }
+}

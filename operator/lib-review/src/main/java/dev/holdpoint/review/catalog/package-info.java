@@ -1,0 +1,2 @@
+/** Reads the catalog of resource types. */
+package dev.holdpoint.review.catalog;

@@ -1,0 +1,100 @@
+package dev.holdpoint.review.derive;
+
+import dev.holdpoint.api.StackSpec;
+import dev.holdpoint.core.change.RepoPath;
+import dev.holdpoint.core.change.Tree;
+import dev.holdpoint.core.plan.Plan;
+import dev.holdpoint.core.scan.GivenVariable;
+import dev.holdpoint.core.scan.ScanFinding;
+import dev.holdpoint.core.scan.StackSource;
+import dev.holdpoint.core.scan.hcl.Expr;
+import dev.holdpoint.ports.PlanBundle;
+import dev.holdpoint.ports.RunKind;
+import dev.holdpoint.ports.SecretValues;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** What the files and secrets that are stored with a plan add to its verdict and review. */
+final class BundleEvidence {
+    private static final String RULE = "plan-writes-file";
+    private static final int MOST_LISTED = 20;
+
+    private BundleEvidence() {}
+
+    /** Why this bundle cannot come from a plan run of this stack; empty if it can. */
+    static Optional<String> problem(PlanBundle bundle, StackSpec stack) {
+        return StackSecretValues.areNamedBy(stack, RunKind.PLAN, bundle.secrets())
+                ? Optional.empty()
+                : Optional.of("it was made with other secrets than the stack names");
+    }
+
+    /** Lists the written files for the reviewers, and refuses those that may not reach the apply. */
+    static List<ScanFinding> files(PlanBundle bundle, Tree tree) {
+        List<ScanFinding> found = new ArrayList<>();
+        int unlisted = 0;
+        for (Map.Entry<String, byte[]> file : bundle.files().entrySet()) {
+            String path = file.getKey();
+            boolean valid = RepoPath.problem(path).isEmpty();
+            Optional<String> problem =
+                    PlanBundle.problem(path, valid && tree.files().containsKey(new RepoPath(path)));
+            if (problem.isPresent()) {
+                String saw = "The plan wrote this file, and " + problem.get() + ".";
+                return List.of(new ScanFinding(
+                        RULE, valid ? path : "", 0, 0, saw, "Write it to another path.", ScanFinding.Weight.REFUSE));
+            }
+            if (found.size() < MOST_LISTED) {
+                found.add(note(path, "The plan wrote this file (" + file.getValue().length + " bytes)."));
+            } else {
+                unlisted++;
+            }
+        }
+        if (unlisted > 0) {
+            found.add(note("", "Further files that the plan wrote: " + unlisted + "."));
+        }
+        return found;
+    }
+
+    private static ScanFinding note(String path, String saw) {
+        return new ScanFinding(
+                RULE,
+                path,
+                0,
+                0,
+                saw,
+                "The apply gets the same bytes; the plan's digest covers them.",
+                ScanFinding.Weight.NOTE);
+    }
+
+    /** The plan with these values among its secrets, so that they are masked wherever they occur. */
+    static Plan masking(Plan plan, SecretValues secrets) {
+        return secrets.isEmpty()
+                ? plan
+                : new Plan(
+                        plan.engine(),
+                        plan.health(),
+                        plan.actions(),
+                        plan.drift(),
+                        plan.outputs(),
+                        plan.prior(),
+                        plan.programs(),
+                        plan.failed(),
+                        plan.configured(),
+                        plan.variables(),
+                        new Plan.Words(
+                                secrets.and(plan.words().secrets()),
+                                plan.words().literals()));
+    }
+
+    /** The source with the secret variables' values, which the plan file must then contain. */
+    static StackSource giving(StackSource source, SecretValues secrets) {
+        Map<String, GivenVariable> variables = new HashMap<>(source.variables());
+        secrets.variables()
+                .forEach((name, value) -> variables.put(
+                        name,
+                        new GivenVariable(new Expr.Text(0, List.of(new Expr.Part.Chars(value))), Optional.empty())));
+        return new StackSource(source.files(), variables, source.things());
+    }
+}

@@ -1,0 +1,31 @@
+package dev.holdpoint.review.derive;
+
+import dev.holdpoint.api.PolicySpec;
+import dev.holdpoint.core.plan.ResourceIdentity;
+import dev.holdpoint.core.verdict.catalog.Catalog;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+
+/** From evidence to verdict, quorum, review and redacted plan: pure, deterministic, the same for every deriver. */
+public interface Derivation {
+    /** Derives. Evidence that cannot be read is a refusal with a finding, never an exception and never a yes. */
+    Derived derive(Evidence evidence);
+
+    /** Takes out of an engine's words what is known to be secret; of words that cannot be judged nothing is left. */
+    UnaryOperator<String> scrub(KnownSecrets known);
+
+    /** Addresses of the managed things in a state as {@code state pull} prints it; empty when it cannot be read. */
+    Optional<Set<String>> managed(byte[] state);
+
+    /** What stands at these addresses, where it can be told from others; empty when the state cannot be read. */
+    Optional<Map<String, ResourceIdentity>> things(byte[] state);
+
+    /** What in a policy cannot be read: while it stands there, every plan is refused or nothing is applied. */
+    Optional<String> problem(PolicySpec policy);
+
+    /** What types are, with what policies add. */
+    Catalog catalog(List<PolicySpec> policies);
+}

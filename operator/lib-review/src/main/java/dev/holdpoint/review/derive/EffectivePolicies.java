@@ -1,0 +1,178 @@
+package dev.holdpoint.review.derive;
+
+import dev.holdpoint.api.CatalogAddition;
+import dev.holdpoint.api.DeclaredEffect;
+import dev.holdpoint.api.DeclaredIntent;
+import dev.holdpoint.api.GuardSpec;
+import dev.holdpoint.api.HoldsKind;
+import dev.holdpoint.api.IntentKind;
+import dev.holdpoint.api.MassDestroySpec;
+import dev.holdpoint.api.Permission;
+import dev.holdpoint.api.PermitsSpec;
+import dev.holdpoint.api.PolicySpec;
+import dev.holdpoint.api.StackSpec;
+import dev.holdpoint.api.Stage;
+import dev.holdpoint.api.StandingRuleSpec;
+import dev.holdpoint.core.plan.Effect;
+import dev.holdpoint.core.text.Frozen;
+import dev.holdpoint.core.verdict.Intent;
+import dev.holdpoint.core.verdict.catalog.Catalog;
+import dev.holdpoint.core.verdict.catalog.CatalogAddend;
+import dev.holdpoint.core.verdict.catalog.Holds;
+import dev.holdpoint.core.verdict.check.AutoApprovalRule;
+import dev.holdpoint.core.verdict.input.EffectivePolicy;
+import dev.holdpoint.core.verdict.input.Guard;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/** What the specs say, in the words of the verdict. What is missing is read as the strict side. */
+public final class EffectivePolicies {
+    private EffectivePolicies() {}
+
+    /**
+     * The terms of a stack, to judge one plan by.
+     *
+     * @param stack empty: production, nothing permitted
+     * @param guards by name
+     */
+    public static EffectivePolicy of(
+            Optional<StackSpec> stack, List<PolicySpec> policies, Map<String, GuardSpec> guards, Catalog catalog) {
+        Stage stage = stack.map(spec -> spec.stage).orElse(null);
+        return new EffectivePolicy(
+                        stage == null || stage == Stage.Production,
+                        guards(guards),
+                        massDestroy(policies),
+                        permits(stack.map(spec -> spec.permits)),
+                        catalog(catalog, policies).readingOnce())
+                .living(stack.map(spec -> orEmpty(spec.gate)).orElse(List.of()));
+    }
+
+    /** With what the policies add. */
+    static Catalog catalog(Catalog catalog, List<PolicySpec> policies) {
+        return catalog.with(addends(policies));
+    }
+
+    private static List<Guard> guards(Map<String, GuardSpec> guards) {
+        return new TreeMap<>(guards)
+                .entrySet().stream()
+                        .map(entry -> guard(entry.getKey(), entry.getValue()))
+                        .toList();
+    }
+
+    /** A guard in the words of the verdict. */
+    public static Guard guard(String name, GuardSpec spec) {
+        return new Guard(
+                name,
+                orEmpty(spec.addresses),
+                orEmpty(spec.types),
+                orEmpty(spec.holds).stream().map(EffectivePolicies::holds).collect(Collectors.toSet()));
+    }
+
+    /** A guard of whatever holds this, and of nothing else. */
+    public static Guard guard(HoldsKind holds) {
+        return new Guard(holds.name(), List.of(), List.of(), Set.of(holds(holds)));
+    }
+
+    private static EffectivePolicy.MassDestroy massDestroy(List<PolicySpec> policies) {
+        return policies.stream()
+                .map(policy -> policy.massDestroy == null
+                        ? EffectivePolicy.MassDestroy.DEFAULT
+                        : massDestroy(policy.massDestroy))
+                .reduce(EffectivePolicy.MassDestroy::and)
+                .orElse(EffectivePolicy.MassDestroy.DEFAULT);
+    }
+
+    private static EffectivePolicy.MassDestroy massDestroy(MassDestroySpec spec) {
+        EffectivePolicy.Share share = spec.percent == null
+                ? EffectivePolicy.MassDestroy.DEFAULT.shares().getFirst()
+                : new EffectivePolicy.Share(spec.percent, EffectivePolicy.MassDestroy.STATED_MINIMUM);
+        return new EffectivePolicy.MassDestroy(
+                spec.count == null ? EffectivePolicy.MassDestroy.DEFAULT.count() : spec.count,
+                List.of(spec.minCount == null ? share : new EffectivePolicy.Share(share.percent(), spec.minCount)));
+    }
+
+    private static EffectivePolicy.Permits permits(Optional<PermitsSpec> spec) {
+        return spec.map(permits -> new EffectivePolicy.Permits(
+                        permits.provisioners == Permission.Ask, permits.external == Permission.Ask))
+                .orElse(EffectivePolicy.Permits.NONE);
+    }
+
+    private static List<CatalogAddend> addends(List<PolicySpec> policies) {
+        List<CatalogAddend> all = new ArrayList<>();
+        for (PolicySpec policy : policies) {
+            for (CatalogAddition one : orEmpty(policy.catalog)) {
+                all.add(new CatalogAddend(
+                        one.type == null ? "" : one.type,
+                        one.address == null ? "" : one.address,
+                        holds(one.holds),
+                        orEmpty(one.protections)));
+            }
+        }
+        return all;
+    }
+
+    private static Holds holds(HoldsKind kind) {
+        if (kind == null) {
+            return Holds.DATA;
+        }
+        return switch (kind) {
+            case Data -> Holds.DATA;
+            case Secrets -> Holds.SECRETS;
+            case Keys -> Holds.KEYS;
+            case Identity -> Holds.IDENTITY;
+            case Actor -> Holds.ACTOR;
+            case Network -> Holds.NETWORK;
+            case Compute -> Holds.COMPUTE;
+            case Routing -> Holds.ROUTING;
+            case Nothing -> Holds.NOTHING;
+        };
+    }
+
+    /** A standing rule in the words of the verdict; one without types covers nothing. */
+    public static AutoApprovalRule standing(StandingRuleSpec spec) {
+        return new AutoApprovalRule(
+                spec.name == null ? "" : spec.name,
+                Frozen.set(orEmpty(spec.types)),
+                orEmpty(spec.effects).stream()
+                        .map(effect -> switch (effect) {
+                            case Create -> Effect.CREATE;
+                            case Update -> Effect.UPDATE;
+                        })
+                        .collect(Collectors.toSet()),
+                Frozen.set(orEmpty(spec.attributes)),
+                orEmpty(spec.addresses),
+                spec.atMost == null ? 0 : spec.atMost);
+    }
+
+    /** What was declared; nothing declared is an answer, too. */
+    public static Intent intent(Optional<DeclaredIntent> declared) {
+        if (declared.isEmpty()) {
+            return Intent.nothing();
+        }
+        List<Intent.Allowance> allowances = new ArrayList<>();
+        for (DeclaredEffect one : orEmpty(declared.get().effects)) {
+            allowances.add(new Intent.Allowance(
+                    switch (one.effect) {
+                        case Create -> Intent.Kind.CREATE;
+                        case Update -> Intent.Kind.UPDATE;
+                        case Replace -> Intent.Kind.REPLACE;
+                        case Delete -> Intent.Kind.DELETE;
+                        case Forget -> Intent.Kind.FORGET;
+                        case Import -> Intent.Kind.IMPORT;
+                        case Move -> Intent.Kind.MOVE;
+                    },
+                    one.type == null ? "" : one.type,
+                    one.atMost == null ? 0 : one.atMost));
+        }
+        return new Intent(declared.get().kind == IntentKind.Decommission, allowances);
+    }
+
+    private static <T> List<T> orEmpty(List<T> list) {
+        return list == null ? List.of() : list;
+    }
+}

@@ -1,0 +1,46 @@
+package dev.holdpoint.review.derive;
+
+import dev.holdpoint.core.scan.QuietChange;
+import dev.holdpoint.core.scan.ScanFinding;
+import dev.holdpoint.core.scan.StackSource;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * All that a verdict and a review are derived from. Controller, attestor and apply pod gather it on their own; the same
+ * evidence gives the same bytes.
+ *
+ * @param change what was asked
+ * @param settings in force
+ * @param lifts of guards, those that count
+ * @param disposable the last day on which the platform gives up what the stack holds, while that counts
+ * @param standing rules of the policies in force
+ * @param remarks about the roster under which the plan was made
+ * @param planJson {@code show -json} of the plan file, made by the deriver's own render run
+ * @param planFile the stored plan ({@code PlanBundle}), opened strictly for what the JSON does not tell (lineage, serial)
+ * @param state bytes of the registered state; empty when the stack has none yet
+ * @param established whether the stack's state ever held a managed resource
+ * @param source what Git has for the engine to load
+ * @param quiet what changed in the configuration and shows in no plan; empty where the one before cannot be read
+ * @param scan what the static scan of the tree found
+ */
+public record Evidence(
+        ChangeFacts change,
+        SettingsInForce settings,
+        GuardLifts lifts,
+        Optional<LocalDate> disposable,
+        AutoApprovalRules standing,
+        List<String> remarks,
+        byte[] planJson,
+        byte[] planFile,
+        Optional<byte[]> state,
+        boolean established,
+        StackSource source,
+        Optional<List<QuietChange>> quiet,
+        List<ScanFinding> scan) {
+    public Evidence {
+        remarks = List.copyOf(remarks);
+        scan = List.copyOf(scan);
+    }
+}

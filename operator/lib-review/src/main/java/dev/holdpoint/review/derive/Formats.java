@@ -1,0 +1,30 @@
+package dev.holdpoint.review.derive;
+
+import dev.holdpoint.core.plan.PlanContents;
+import dev.holdpoint.core.plan.PlanReading;
+import dev.holdpoint.core.plan.StateReading;
+
+/** How an engine's bytes are read: pure, and bad input is a value. */
+public interface Formats {
+    /** {@code show -json}. */
+    PlanReading plan(byte[] json);
+
+    /** A state, as {@code state pull} prints it. */
+    StateReading state(byte[] json);
+
+    /**
+     * What the plan file holds besides the plan.
+     *
+     * @param root folder in the repository that the engine worked in
+     */
+    PlanFileReading planFile(byte[] file, String root);
+
+    /** What became of opening a plan file. */
+    sealed interface PlanFileReading {
+        /** It could be opened. */
+        record Opened(PlanContents contents) implements PlanFileReading {}
+
+        /** It could not; words about its shape that hold none of its content. */
+        record Refused(String why) implements PlanFileReading {}
+    }
+}

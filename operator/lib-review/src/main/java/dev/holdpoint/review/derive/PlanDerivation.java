@@ -1,0 +1,218 @@
+package dev.holdpoint.review.derive;
+
+import dev.holdpoint.api.PolicySpec;
+import dev.holdpoint.api.StackSpec;
+import dev.holdpoint.core.approval.ApprovalStatement;
+import dev.holdpoint.core.approval.Quorum;
+import dev.holdpoint.core.approval.SignedAutoApprovalRule;
+import dev.holdpoint.core.plan.EffectCounts;
+import dev.holdpoint.core.plan.Plan;
+import dev.holdpoint.core.plan.PlanContents;
+import dev.holdpoint.core.plan.PlanReading;
+import dev.holdpoint.core.plan.ResourceIdentity;
+import dev.holdpoint.core.plan.StateReading;
+import dev.holdpoint.core.verdict.Verdict;
+import dev.holdpoint.core.verdict.catalog.Catalog;
+import dev.holdpoint.core.verdict.check.Checks;
+import dev.holdpoint.core.verdict.input.CheckInput;
+import dev.holdpoint.core.verdict.input.EffectivePolicy;
+import dev.holdpoint.core.verdict.input.StateFacts;
+import dev.holdpoint.ports.PlanBundle;
+import dev.holdpoint.ports.SecretValues;
+import dev.holdpoint.review.text.PlanSummary;
+import dev.holdpoint.review.text.Redactor;
+import dev.holdpoint.review.text.Review;
+import dev.holdpoint.review.text.ReviewModel;
+import dev.holdpoint.review.text.Subject;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+
+/** The one derivation: read the evidence, judge it, write what may be shown. Pure; three roles compare its bytes. */
+public final class PlanDerivation implements Derivation {
+    /** Instead of words among which a secret could not be told from the rest. */
+    private static final String WITHHELD = "(withheld: what is secret in it is not known)";
+
+    private final Formats formats;
+    private final Catalog catalog;
+    private final CustomRules own;
+
+    /**
+     * @param formats how the engine's bytes are read
+     * @param catalog what types are, before the policies' additions
+     * @param own how the rules are judged that stand in policies
+     */
+    public PlanDerivation(Formats formats, Catalog catalog, CustomRules own) {
+        this.formats = formats;
+        this.catalog = catalog;
+        this.own = own;
+    }
+
+    @Override
+    public Derived derive(Evidence evidence) {
+        SettingsInForce settings = evidence.settings();
+        StackSpec stack = settings.stack().getSpec();
+        EffectivePolicy terms = EffectivePolicies.of(
+                        Optional.of(stack), settings.policySpecs(), settings.guardSpecs(), catalog)
+                .lifting(evidence.lifts().addresses())
+                .disposable(evidence.disposable());
+        String place = "Stack " + settings.stack().getMetadata().getName() + " ("
+                + (terms.production() ? "production" : "not production") + "). ";
+        Optional<PlanBundle> stored = PlanBundle.read(evidence.planFile());
+        if (stored.isEmpty()) {
+            return withoutPlan(evidence, SecretValues.NONE, terms, seen -> Checks.unopenable(seen, "it is damaged"));
+        }
+        PlanBundle bundle = stored.get();
+        Optional<String> foreign = BundleEvidence.problem(bundle, stack);
+        if (foreign.isPresent()) {
+            return withoutPlan(evidence, bundle.secrets(), terms, seen -> Checks.unopenable(seen, foreign.get()));
+        }
+        return switch (formats.plan(evidence.planJson())) {
+            case PlanReading.Unreadable(var where, var why) ->
+                withoutPlan(evidence, bundle.secrets(), terms, seen -> Checks.unreadable(seen, where, why));
+            case PlanReading.Sound(var plan) ->
+                withPlan(evidence, bundle, terms, BundleEvidence.masking(plan, bundle.secrets()), place);
+        };
+    }
+
+    @Override
+    public Optional<String> problem(PolicySpec policy) {
+        return Calendars.problem(policy).or(() -> own.problem(policy));
+    }
+
+    @Override
+    public Catalog catalog(List<PolicySpec> policies) {
+        return EffectivePolicies.catalog(catalog, policies);
+    }
+
+    @Override
+    public Optional<Set<String>> managed(byte[] state) {
+        return switch (formats.state(state)) {
+            case StateReading.Sound(var sound) -> Optional.of(sound.managed());
+            case StateReading.Unreadable unreadable -> Optional.empty();
+        };
+    }
+
+    @Override
+    public Optional<Map<String, ResourceIdentity>> things(byte[] state) {
+        return switch (formats.state(state)) {
+            case StateReading.Sound(var sound) -> Optional.of(sound.things());
+            case StateReading.Unreadable unreadable -> Optional.empty();
+        };
+    }
+
+    @Override
+    public UnaryOperator<String> scrub(KnownSecrets known) {
+        if (known.literals().isEmpty()) {
+            return text -> WITHHELD;
+        }
+        Set<String> secrets = new HashSet<>(known.literals().get());
+        Set<String> addresses = new HashSet<>();
+        for (byte[] bytes : known.states()) {
+            if (!(formats.state(bytes) instanceof StateReading.Sound(var state))) {
+                return text -> WITHHELD;
+            }
+            secrets.addAll(state.secrets());
+            addresses.addAll(state.managed());
+        }
+        Plan plan = Plan.nothing();
+        if (known.planJson().isPresent()) {
+            if (!(formats.plan(known.planJson().get()) instanceof PlanReading.Sound(var read))) {
+                return text -> WITHHELD;
+            }
+            plan = read;
+        }
+        return Redactor.of(catalog, plan, secrets, addresses)::sentence;
+    }
+
+    private Derived withPlan(Evidence evidence, PlanBundle bundle, EffectivePolicy terms, Plan plan, String place) {
+        PlanContents contents;
+        StackSpec stack = evidence.settings().stack().getSpec();
+        switch (formats.planFile(bundle.planFile(), stack.path == null ? "" : stack.path)) {
+            case Formats.PlanFileReading.Refused(var why) -> {
+                return withoutPlan(evidence, bundle.secrets(), terms, seen -> Checks.unopenable(seen, why));
+            }
+            case Formats.PlanFileReading.Opened(var made) -> contents = made;
+        }
+        StateFacts registered = new StateFacts.None(evidence.established());
+        if (evidence.state().isPresent()) {
+            switch (formats.state(evidence.state().get())) {
+                case StateReading.Unreadable(var where, var why) -> {
+                    return withoutPlan(
+                            evidence,
+                            bundle.secrets(),
+                            terms,
+                            seen -> Checks.unreadable(seen, "the registered state, " + where, why));
+                }
+                case StateReading.Sound(var state) -> registered = new StateFacts.At(state, evidence.established());
+            }
+        }
+        CheckInput seen = CheckInput.of(plan, terms)
+                .on(registered, Optional.of(contents.madeOn()))
+                .from(contents, Optional.of(BundleEvidence.giving(evidence.source(), bundle.secrets())))
+                .declaring(
+                        Optional.of(EffectivePolicies.intent(evidence.change().intent())))
+                .scanned(evidence.scan());
+        if (evidence.quiet().isPresent()) {
+            seen = seen.after(evidence.quiet().get());
+        }
+        seen = seen.ruled(own.judge(evidence.settings().policySpecs(), seen));
+        return write(seen, Checks.judge(seen), evidence, place);
+    }
+
+    /** The same dossier over an empty plan: the finding says that there is none to show. */
+    private Derived withoutPlan(
+            Evidence evidence, SecretValues secrets, EffectivePolicy terms, Function<CheckInput, Verdict> judge) {
+        CheckInput seen = CheckInput.of(BundleEvidence.masking(Plan.nothing(), secrets), terms)
+                .scanned(evidence.scan());
+        // The requester's words are shown all the same, and may hold what the state marks.
+        Optional<StateReading> state = evidence.state().map(formats::state);
+        if (state.isPresent() && state.get() instanceof StateReading.Sound(var known)) {
+            seen = seen.on(new StateFacts.At(known, evidence.established()), Optional.empty());
+        }
+        return write(seen, judge.apply(seen), evidence, "The plan could not be read. ");
+    }
+
+    private static Derived write(CheckInput seen, Verdict raw, Evidence evidence, String place) {
+        Redactor redactor = Redactor.of(seen);
+        Verdict verdict = redactor.verdict(raw);
+        Quorum quorum = Quorums.toApply(verdict.tier(), evidence.settings().policySpecs());
+        ChangeFacts change = evidence.change();
+        Subject subject = new Subject(
+                change.namespace(),
+                change.name(),
+                change.round(),
+                change.title(),
+                change.reasoning(),
+                change.requester(),
+                change.branch());
+        AutoApprovalRules.Answer standing = evidence.standing().judge(seen, verdict, evidence.settings());
+        List<String> remarks = new ArrayList<>(evidence.remarks());
+        remarks.addAll(standing.remarks());
+        ReviewModel dossier = new ReviewModel(
+                seen,
+                verdict,
+                standing.covering().isPresent() ? Quorum.nobody() : quorum,
+                standing.covering(),
+                redactor,
+                Optional.of(subject),
+                place,
+                remarks);
+        EffectCounts counts = EffectCounts.of(seen.plan());
+        return new Derived(
+                verdict,
+                quorum,
+                standing.covering().map(SignedAutoApprovalRule::cover),
+                new ApprovalStatement.Actions(
+                        counts.create(), counts.update(), counts.replace(), counts.delete(), counts.forget()),
+                seen.plan().imported(),
+                Review.of(dossier.on(evidence.settings().stack().getSpec())).getBytes(StandardCharsets.UTF_8),
+                PlanSummary.of(dossier));
+    }
+}

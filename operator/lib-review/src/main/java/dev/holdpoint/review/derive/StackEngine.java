@@ -1,0 +1,40 @@
+package dev.holdpoint.review.derive;
+
+import dev.holdpoint.api.EngineName;
+import dev.holdpoint.api.EngineSpec;
+import dev.holdpoint.api.StackSpec;
+import dev.holdpoint.ports.BundledEngine;
+import dev.holdpoint.ports.Stalled;
+import java.util.Optional;
+
+/**
+ * The exact engine of a stack: the one that its settings pin, or the bundled OpenTofu.
+ *
+ * @param sha256 of the binary, in hexadecimal digits
+ */
+public record StackEngine(EngineName name, String version, String sha256) {
+    /** @throws Stalled if the stack asks for a bundled engine that this image does not have */
+    public static StackEngine of(StackSpec stack) {
+        return of(stack.engine, BundledEngine.ofThisImage());
+    }
+
+    static StackEngine of(EngineSpec engine, Optional<BundledEngine> image) {
+        if (engine.image != null || engine.sha256 != null) {
+            return new StackEngine(engine.name, engine.version, engine.sha256);
+        }
+        BundledEngine bundled = image.filter(it -> engine.name == EngineName.OpenTofu)
+                .orElseThrow(() -> new Stalled("Holdpoint's image does not include " + engine.name
+                        + "; set `version`, `image` and `sha256` in the stack's `engine` and sign the stack again"));
+        if (engine.version != null && !engine.version.equals(bundled.version())) {
+            throw new Stalled("the stack asks for OpenTofu " + engine.version + ", but Holdpoint's image includes "
+                    + bundled.version() + "; remove `engine.version`, or set `engine.image` and `engine.sha256`, and"
+                    + " sign the stack again");
+        }
+        return new StackEngine(engine.name, bundled.version(), bundled.sha256());
+    }
+
+    /** Name and version, as {@code OpenTofu 1.11.5}. */
+    public String label() {
+        return name + " " + version;
+    }
+}

@@ -1,0 +1,124 @@
+package dev.holdpoint.review.engine;
+
+import dev.holdpoint.core.plan.Plan;
+import dev.holdpoint.core.scan.EngineSnapshot;
+import dev.holdpoint.core.verdict.catalog.Catalog;
+import dev.holdpoint.ports.Engine;
+import dev.holdpoint.ports.RunApi.Diagnostic;
+import dev.holdpoint.review.text.Redactor;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Redacts the engine's errors before they leave a run pod. The role that publishes them masks them again with the secrets in
+ * the state and the plan.
+ */
+final class Diagnostics {
+    private static final String VALUE = "(value)";
+
+    /** More than is ever shown, so that a secret at the end of the shown part is still found whole. */
+    private static final int MAX_RAW = 16 << 10;
+
+    private static final Pattern QUOTED = Pattern.compile("\"(?:[^\"\\\\]++|\\\\.)*+\"|`[^`]*+`");
+
+    /** The engine quotes names from the configuration after these words. */
+    private static final List<String> BEFORE_NAME =
+            List.of("named ", "Did you mean ", "Invalid value for ", "function ", "argument ", "attribute ");
+
+    /** Provisioners and the external provider append whatever their program printed. */
+    private static final Pattern PROGRAM_OUTPUT = Pattern.compile("(?s)\\b(Output|Error Message):.*");
+
+    /** Summaries of failed conditions, whose detail starts with the configuration's own {@code error_message}. */
+    private static final Pattern CONDITION =
+            Pattern.compile(".*(condition|assertion) failed|Invalid value for variable");
+
+    private final Map<String, byte[]> files;
+    private final String stackPath;
+    private final UnaryOperator<String> mask;
+
+    Diagnostics(Engine.Context context) {
+        this.files = context.files();
+        this.stackPath = context.stackPath();
+        this.mask = context.secrets().isEmpty()
+                ? UnaryOperator.identity()
+                : Redactor.of(
+                        Catalog.of(List.of(), text -> Optional.empty(), text -> Optional.empty()),
+                        Plan.nothing(),
+                        context.secrets(),
+                        Set.of())::string;
+    }
+
+    /**
+     * A diagnostic as the engine printed it.
+     *
+     * @param file relative to the stack's folder
+     * @param values the engine's statements about the values in the failed expression, as {@code is "abc"}
+     */
+    record Raw(String severity, String summary, String detail, String file, int line, List<String> values) {}
+
+    Diagnostic redact(Raw raw) {
+        return new Diagnostic(
+                raw.severity(),
+                EngineText.summary(mask.apply(raw.summary())),
+                file(raw.file()),
+                raw.line(),
+                detail(raw));
+    }
+
+    private String file(String relative) {
+        return relative.isEmpty() || relative.startsWith("/")
+                ? ""
+                : EngineSnapshot.folder(stackPath, relative)
+                        .map(EngineText::file)
+                        .orElse("");
+    }
+
+    private String detail(Raw raw) {
+        if (CONDITION.matcher(raw.summary()).matches()) {
+            String message = raw.detail()
+                    .replaceFirst("(?s)\\s*This was checked by the validation rule.*", "")
+                    .strip();
+            return isWritten(message)
+                    ? EngineText.detail(mask.apply(message))
+                    : "(the error_message contains computed values and is not shown)";
+        }
+        String text = mask.apply(raw.detail());
+        text = text.substring(0, Math.min(text.length(), MAX_RAW));
+        text = PROGRAM_OUTPUT.matcher(text).replaceFirst("(the program's output is not shown)");
+        boolean evaluated = !raw.values().isEmpty() || raw.summary().contains("function");
+        return EngineText.detail(evaluated ? withoutValues(text, raw.values()) : text);
+    }
+
+    /** Whether a configuration file contains this text literally. */
+    private boolean isWritten(String message) {
+        String escaped = message.replace("\\", "\\\\").replace("\"", "\\\"").replace("\n", "\\n");
+        return files.entrySet().stream()
+                .filter(file -> file.getKey().matches(".*\\.(tf|tofu)(\\.json)?"))
+                .map(file -> new String(file.getValue(), StandardCharsets.UTF_8))
+                .anyMatch(source -> source.contains(escaped) || source.contains(message));
+    }
+
+    /** A failed plan has no sensitivity marks to consult, so no value that an expression produced is shown. */
+    private static String withoutValues(String detail, List<String> statements) {
+        String text = QUOTED.matcher(detail).replaceAll(quoted -> {
+            boolean name =
+                    BEFORE_NAME.stream().anyMatch(words -> detail.startsWith(words, quoted.start() - words.length()));
+            return name ? Matcher.quoteReplacement(quoted.group()) : VALUE;
+        });
+        for (String statement : statements) {
+            String value = statement.replaceFirst("(?s)^is \"?(.*?)\"?$", "$1");
+            boolean describesType = !statement.startsWith("is \"") && value.contains(" ");
+            if (!describesType && value.length() >= EngineText.SHORTEST_SECRET) {
+                // The value may be a part of a secret, so the rest of its word goes with it.
+                text = text.replace(value, "\0").replaceAll("(?<!\\S)\\S*\0\\S*", VALUE);
+            }
+        }
+        return text;
+    }
+}

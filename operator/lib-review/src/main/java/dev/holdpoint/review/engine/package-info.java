@@ -1,0 +1,2 @@
+/** Arguments, event streams, plan files and states of OpenTofu and Terraform. */
+package dev.holdpoint.review.engine;

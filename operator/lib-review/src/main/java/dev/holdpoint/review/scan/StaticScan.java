@@ -1,0 +1,212 @@
+package dev.holdpoint.review.scan;
+
+import dev.holdpoint.api.EngineName;
+import dev.holdpoint.api.ModuleSpec;
+import dev.holdpoint.api.Permission;
+import dev.holdpoint.api.PermitsSpec;
+import dev.holdpoint.api.ProviderSpec;
+import dev.holdpoint.api.StackSecrets;
+import dev.holdpoint.api.StackSpec;
+import dev.holdpoint.core.change.Tree;
+import dev.holdpoint.core.change.TreeEntry;
+import dev.holdpoint.core.scan.BlindSpots;
+import dev.holdpoint.core.scan.ConfigurationScan;
+import dev.holdpoint.core.scan.Loading;
+import dev.holdpoint.core.scan.ProviderRequirement;
+import dev.holdpoint.core.scan.QuietChange;
+import dev.holdpoint.core.scan.QuietChanges;
+import dev.holdpoint.core.scan.ScanFinding;
+import dev.holdpoint.core.scan.ScanPolicy;
+import dev.holdpoint.core.scan.ScanReport;
+import dev.holdpoint.core.scan.SecretChanges;
+import dev.holdpoint.core.scan.SensitiveLiterals;
+import dev.holdpoint.core.scan.SharedModule;
+import dev.holdpoint.core.scan.SharedModules;
+import dev.holdpoint.core.scan.SharedTree;
+import dev.holdpoint.core.scan.StackInputs;
+import dev.holdpoint.core.scan.StackSource;
+import dev.holdpoint.core.scan.VariableSources;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The static scan of a tree under a stack's settings. Pure: the same tree and settings give the same report. */
+public final class StaticScan {
+    /** In such a file any program may stand. */
+    private static final Set<String> UNREAD = Set.of("scan-unreadable", "scan-hidden-text");
+
+    private StaticScan() {}
+
+    /**
+     * Scans a tree whose paths start at the root of the repository.
+     *
+     * @param stack whose {@code path} is the root module's folder
+     */
+    public static ScanReport of(Tree tree, StackSpec stack) {
+        return ConfigurationScan.of(tree, law(stack), JsonConfiguration.AS_LOADED);
+    }
+
+    /** Scans a tree whose root is the root module, for a stack that nobody named: strict, but no provider is compared. */
+    public static ScanReport withoutStack(Tree tree) {
+        return withoutStack(tree, "");
+    }
+
+    /** The same with the root module in this folder. */
+    public static ScanReport withoutStack(Tree tree, String root) {
+        return ConfigurationScan.of(tree, ScanPolicy.strict(root), JsonConfiguration.AS_LOADED);
+    }
+
+    /**
+     * Reads a stack's inputs from a commit or checkout, without the modules of other repositories.
+     *
+     * @param repository lists a path, as {@code Repository.tree} does
+     */
+    public static StackInputs inputs(Function<String, List<TreeEntry>> repository, StackSpec stack) {
+        return StackInputs.read(repository, loading(stack));
+    }
+
+    /**
+     * Programs that run with the apply and stand in no plan, as provisioners of {@code removed} blocks; refused, as production
+     * does. For a stack that nobody named: its backend, providers and modules are nobody's business then.
+     */
+    public static List<ScanFinding> unseenPrograms(Tree tree, StackSpec stack) {
+        ScanPolicy asking = new ScanPolicy(
+                Objects.requireNonNullElse(stack.path, ""),
+                Optional.empty(),
+                ScanPolicy.Permit.ASK,
+                ScanPolicy.Permit.ASK,
+                Set.of(),
+                modules(stack));
+        ScanReport report = ConfigurationScan.of(tree, asking, JsonConfiguration.AS_LOADED);
+        Stream<ScanFinding> programs = report.permitted().stream()
+                .filter(found -> found.weight() == ScanFinding.Weight.ASK)
+                .map(found -> new ScanFinding(
+                        found.rule(),
+                        found.file(),
+                        found.line(),
+                        found.column(),
+                        found.saw(),
+                        "Remove it, or give a stack that permits it (`--stack FILE`).",
+                        ScanFinding.Weight.REFUSE));
+        return Stream.concat(programs, report.refused().stream().filter(found -> UNREAD.contains(found.rule())))
+                .toList();
+    }
+
+    /**
+     * A tree with the modules from elsewhere that it calls. All other methods take such a tree.
+     *
+     * @param own the tree as Git has it
+     * @param files of a module that the stack lists, with paths from the root of its package
+     */
+    public static Tree.Reading whole(Tree own, StackSpec stack, Function<ModuleSpec, List<TreeEntry>> files) {
+        return SharedTree.of(
+                own,
+                loading(stack),
+                module -> files.apply(listed(stack).stream()
+                        .filter(one -> one.name.equals(module.name()))
+                        .findFirst()
+                        .orElseThrow()));
+    }
+
+    /** What an engine loads of a tree whose paths start at the root of the repository. */
+    public static StackSource source(Tree tree, StackSpec stack) {
+        return StackSource.of(tree, loading(stack));
+    }
+
+    /** The providers that the root module and the modules that it calls need. */
+    public static List<ProviderRequirement> providers(Tree tree, StackSpec stack) {
+        return ProviderRequirement.of(tree, loading(stack));
+    }
+
+    /** What changes from one tree to the next and shows in no plan. */
+    public static List<QuietChange> quiet(Tree before, Tree after, StackSpec stack) {
+        return QuietChanges.between(before, after, loading(stack));
+    }
+
+    /** Why a change may not be planned with the stack's secrets; empty if it may, or if the stack has none. */
+    public static List<ScanFinding> secretChanges(Optional<Tree> before, Optional<Tree> after, StackSpec stack) {
+        return SecretChanges.between(before, after, loading(stack));
+    }
+
+    /** What only whoever reads a change would notice. */
+    public static List<String> blindSpots(Tree before, Tree after, StackSpec stack) {
+        return BlindSpots.between(before, after, loading(stack));
+    }
+
+    private static Loading loading(StackSpec stack) {
+        boolean openTofu = stack.engine != null && stack.engine.name == EngineName.OpenTofu;
+        return new Loading(
+                Objects.requireNonNullElse(stack.path, ""),
+                openTofu,
+                JsonConfiguration.AS_LOADED,
+                modules(stack),
+                variables(stack));
+    }
+
+    private static VariableSources variables(StackSpec stack) {
+        StackSecrets secrets = Objects.requireNonNullElseGet(stack.secrets, StackSecrets::new);
+        return new VariableSources(
+                orNone(stack.varFiles),
+                orNone(stack.variables).stream()
+                        .collect(Collectors.toMap(one -> one.name, one -> one.value, (first, last) -> last)),
+                orNone(secrets.variables).stream().map(one -> one.name).collect(Collectors.toSet()),
+                !orNone(secrets.planEnv).isEmpty() || !orNone(secrets.applyEnv).isEmpty(),
+                Objects.requireNonNullElse(stack.workspace, VariableSources.NONE.workspace()));
+    }
+
+    private static <T> List<T> orNone(List<T> list) {
+        return Objects.requireNonNullElse(list, List.of());
+    }
+
+    private static List<ModuleSpec> listed(StackSpec stack) {
+        return Objects.requireNonNullElse(stack.modules, List.of());
+    }
+
+    private static SharedModules modules(StackSpec stack) {
+        return new SharedModules(
+                Objects.requireNonNullElse(stack.path, ""),
+                listed(stack).stream()
+                        .map(one -> new SharedModule(one.name, one.source, Objects.requireNonNullElse(one.version, "")))
+                        .toList());
+    }
+
+    /** Texts that a tree gives to variables which it calls sensitive; empty when nobody can know them. */
+    public static Optional<Set<String>> sensitive(Tree tree) {
+        return SensitiveLiterals.of(tree, JsonConfiguration.LITERALLY);
+    }
+
+    /** The same with the stack's variable files and plain variables. */
+    public static Optional<Set<String>> sensitive(Tree tree, StackSpec stack) {
+        return SensitiveLiterals.of(
+                tree, JsonConfiguration.LITERALLY, Objects.requireNonNullElse(stack.path, ""), variables(stack));
+    }
+
+    /** What a stack allows. What it does not say is no. */
+    static ScanPolicy law(StackSpec stack) {
+        Set<String> providers = Objects.requireNonNullElse(stack.providers, List.<ProviderSpec>of()).stream()
+                .map(provider -> provider.source)
+                .collect(Collectors.toSet());
+        Optional<PermitsSpec> permits = Optional.ofNullable(stack.permits);
+        return new ScanPolicy(
+                Objects.requireNonNullElse(stack.path, ""),
+                Optional.of(providers),
+                permit(permits.map(p -> p.provisioners)),
+                permit(permits.map(p -> p.external)),
+                Set.copyOf(Objects.requireNonNullElse(stack.remoteStates, List.of())),
+                modules(stack),
+                variables(stack));
+    }
+
+    private static ScanPolicy.Permit permit(Optional<Permission> permission) {
+        return permission
+                .map(p -> switch (p) {
+                    case Deny -> ScanPolicy.Permit.REFUSE;
+                    case Ask -> ScanPolicy.Permit.ASK;
+                })
+                .orElse(ScanPolicy.Permit.REFUSE);
+    }
+}

@@ -1,0 +1,2 @@
+/** Runs the static scan under a stack's settings, and reads configuration in JSON form. */
+package dev.holdpoint.review.scan;

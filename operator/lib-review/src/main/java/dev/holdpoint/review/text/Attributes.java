@@ -1,0 +1,79 @@
+package dev.holdpoint.review.text;
+
+import dev.holdpoint.core.plan.Difference;
+import dev.holdpoint.core.plan.Effect;
+import dev.holdpoint.core.plan.PlannedAction;
+import dev.holdpoint.core.plan.Value;
+import dev.holdpoint.core.text.Excerpt;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.NavigableSet;
+import java.util.TreeSet;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * The changed attributes of one resource, redacted, for {@code plan.json}.
+ *
+ * @param all attribute by attribute; each is redacted when it is asked for, since of thousands a few are shown
+ */
+record Attributes(List<Supplier<Row>> all) {
+    /** One attribute: old and new, redacted. */
+    record Row(String path, String before, String after) {}
+
+    /** Characters of one value. */
+    private static final int LONGEST = 160;
+
+    /** Of the changed lines of a text. */
+    private static final int LONGEST_LINES = 280;
+
+    static Attributes of(PlannedAction action, Redactor redactor) {
+        Value before = redactor.masked(action.before());
+        Value after = redactor.masked(action.after());
+        List<Supplier<Row>> rows = new ArrayList<>();
+        NavigableSet<String> causes = new TreeSet<>(action.replacePaths());
+        if (after instanceof Value.Null) {
+            return new Attributes(List.of());
+        }
+        List<Difference> all = Difference.toRead(before, after).stream()
+                .flatMap(one -> TextChange.parts(one, redactor))
+                .toList();
+        for (Difference one : all) {
+            boolean cause = covers(causes, one.path());
+            if (one.after() instanceof Value.Unknown && !cause && action.effect() != Effect.UPDATE) {
+                continue;
+            }
+            boolean secret = one.before() instanceof Value.Secret || one.after() instanceof Value.Secret;
+            rows.add(() -> new Row(
+                    redactor.string(one.path()),
+                    show(one.path(), one.before(), one.after(), secret, redactor),
+                    show(one.path(), one.after(), one.before(), secret, redactor)));
+        }
+        return new Attributes(List.copyOf(rows));
+    }
+
+    Stream<Row> rows() {
+        return all.stream().map(Supplier::get);
+    }
+
+    /** Where one side is secret, so is the other: the mark may be missing on one of them. */
+    private static String show(String path, Value value, Value other, boolean secret, Redactor redactor) {
+        boolean nothing = value instanceof Value.Null || value instanceof Value.Unknown;
+        return secret && !nothing
+                ? Taint.MASK
+                : TextChange.lines(path, value, other, redactor)
+                        .map(lines -> Excerpt.marked(lines, LONGEST_LINES))
+                        .orElseGet(() -> redactor.show(value, LONGEST));
+    }
+
+    /** Whether one of the causes is this path, stands above it or below it. */
+    private static boolean covers(NavigableSet<String> causes, String path) {
+        for (int dot = path.indexOf('.'); dot >= 0; dot = path.indexOf('.', dot + 1)) {
+            if (causes.contains(path.substring(0, dot))) {
+                return true;
+            }
+        }
+        String next = causes.ceiling(path + ".");
+        return causes.contains(path) || (next != null && next.startsWith(path + "."));
+    }
+}

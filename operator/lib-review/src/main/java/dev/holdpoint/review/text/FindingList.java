@@ -1,0 +1,65 @@
+package dev.holdpoint.review.text;
+
+import dev.holdpoint.core.verdict.Finding;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Findings as Markdown: one line each, and the advice once for all findings that share it. */
+final class FindingList {
+    private static final int LONGEST_SAW = 700;
+    private static final int LONGEST_STEP = 500;
+
+    private FindingList() {}
+
+    static List<String> lines(List<Finding> findings) {
+        return findings.stream().map(finding -> "- " + line(finding) + "\n").toList();
+    }
+
+    /** The address, what was found, and the rule. */
+    static String line(Finding finding) {
+        return (finding.address().isEmpty() ? "" : "**" + MarkdownText.code(finding.address()) + "**: ")
+                + MarkdownText.words(finding.saw(), LONGEST_SAW) + " (" + MarkdownText.code(finding.rule()) + ")";
+    }
+
+    /** Short lines for the findings that have no room for their text. */
+    static List<String> names(List<Finding> findings) {
+        return findings.stream()
+                .map(finding -> "- " + (finding.address().isEmpty() ? "" : MarkdownText.code(finding.address()) + " ")
+                        + "(" + MarkdownText.code(finding.rule()) + ")\n")
+                .toList();
+    }
+
+    /** Why each rule matters and who should do what. */
+    static List<String> advice(List<Finding> findings) {
+        Map<String, List<Finding>> groups = new LinkedHashMap<>();
+        findings.forEach(finding -> groups.computeIfAbsent(
+                        finding.rule() + finding.why() + finding.nextActor() + finding.remedy(),
+                        any -> new ArrayList<>())
+                .add(finding));
+        return groups.values().stream()
+                .map(group -> advice(group.getFirst(), group.size() == 1 && findings.size() > 1))
+                .toList();
+    }
+
+    private static String advice(Finding finding, boolean named) {
+        StringBuilder out = new StringBuilder("\n**" + MarkdownText.code(finding.rule()) + "**");
+        if (named && !finding.address().isEmpty()) {
+            out.append(" on ").append(MarkdownText.code(finding.address()));
+        }
+        out.append(": ")
+                .append(MarkdownText.words(finding.why(), LONGEST_STEP))
+                .append(" Next steps for the ")
+                .append(finding.nextActor().equals("platform") ? "platform team" : finding.nextActor())
+                .append(":\n\n");
+        int n = 1;
+        for (String step : finding.remedy()) {
+            out.append(n++)
+                    .append(". ")
+                    .append(MarkdownText.words(step, LONGEST_STEP))
+                    .append('\n');
+        }
+        return out.toString();
+    }
+}

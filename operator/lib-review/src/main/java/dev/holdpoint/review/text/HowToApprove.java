@@ -1,0 +1,62 @@
+package dev.holdpoint.review.text;
+
+import dev.holdpoint.core.approval.Quorum;
+import dev.holdpoint.core.approval.Roster;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/**
+ * The "How to approve" section of a review.
+ *
+ * @param forgeReviews whether the pull request's review buttons count
+ * @param remarks all remarks of the review; those about the roster are shown here
+ */
+record HowToApprove(Subject subject, Quorum quorum, boolean forgeReviews, List<String> remarks) {
+    /** Remarks about the roster are the same in every review, so they do not go at the top. */
+    static boolean shows(String remark) {
+        return remark.equals(Roster.HUMANS_UNPROVEN) || remark.startsWith("profile `evaluation`");
+    }
+
+    /** @param preface a paragraph for the top of the section, or nothing */
+    String markdown(String preface) {
+        int tags = Math.max(quorum.signedTags(), quorum.hardwareTouch() ? 1 : 0);
+        return "\n### How to approve\n\n" + preface
+                + (forgeReviews ? buttons(tags) : "")
+                + (!forgeReviews || tags > 0 ? signedTag() : "A new plan discards all approvals.\n")
+                + remarks.stream()
+                        .filter(HowToApprove::shows)
+                        .map(LimitedPage::note)
+                        .collect(Collectors.joining());
+    }
+
+    private String buttons(int tags) {
+        if (tags > 0 && tags == quorum.required()) {
+            return "This plan needs signed tags: the pull request's **Approve** button is not enough."
+                    + " **Request changes** rejects the plan.\n\n";
+        }
+        return "Use the pull request's **Approve** button. **Request changes** rejects the plan. "
+                + (tags == 0
+                        ? ""
+                        : "At least " + tags + " of the " + quorum.required() + " approvals must be "
+                                + (tags == 1 ? "a signed tag" : "signed tags") + ".\n\n");
+    }
+
+    private String signedTag() {
+        String id = subject.namespace() + "/" + subject.name();
+        String tag = "holdpoint/" + id + "/r" + subject.round() + "/<you>/1";
+        return "To approve with a signed tag, run this in a clone, with your roster name for `<you>`."
+                + " A new plan discards all approvals.\n\n"
+                + "```sh\nholdpoint approve " + id + " --as <you>   # or: holdpoint reject\n```\n"
+                + LimitedPage.details(
+                        "With git alone",
+                        "\n```sh\n"
+                                + "git config gpg.format ssh\n"
+                                + "git config user.signingkey ~/.ssh/id_ed25519.pub\n"
+                                + "git fetch origin " + subject.branch() + "\n"
+                                + "git show FETCH_HEAD:.holdpoint/changes/" + id + "/APPROVE.txt > vote.txt\n"
+                                + "# in vote.txt, change only the line \"Decision:\" to \"Decision: approve\" (or reject)\n"
+                                + "git tag -s --cleanup=verbatim -F vote.txt '" + tag + "' FETCH_HEAD\n"
+                                + "git push origin 'refs/tags/" + tag + "'\n"
+                                + "```\n");
+    }
+}

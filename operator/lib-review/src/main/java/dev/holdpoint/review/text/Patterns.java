@@ -1,0 +1,136 @@
+package dev.holdpoint.review.text;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Secrets that nobody marked: by the name of their place, by their shape, by how random they look. */
+final class Patterns {
+    private static final Pattern SECRET_NAME = Pattern.compile(
+            "(?is).*(passw(or)?d|passwd|passphrase|(?<!by|com)pass(?=_|$)|pwd|secret|token|private_?key|credential|api_?key|access_?key|auth_?key"
+                    + "|signing_?key|encryption_?key|conn(ection)?_?string|user_?data|dsn$).*");
+    private static final Pattern HARMLESS_NAME = Pattern.compile(
+            "(?is).*(_arns?|_ids?|_names?|_ttl|_version|_versions|_type|_window.*|_days|_enabled|_required|_validity.*|_replace_on_change)$");
+
+    /** Half of a login, though it is called an id; elsewhere a secret's id is its name. */
+    private static final Pattern SECRET_ID = Pattern.compile("(.*_)?SECRET_ID|(?i:.*(vault|role)_secret_id)");
+
+    /** The word {@code secret}, but not in an action of Secrets Manager or in the ARN of a secret. */
+    private static final String NOT_OF_AWS = "secret(?<!:secretsmanager:[a-z0-9*-]{0,30}:[0-9*]{0,12}:secret)"
+            + "(?!(?<=arn:aws:secret)smanager:"
+            + "|smanager:(?:\\*|(?:batchget|get|put|list|describe|create|delete|update|rotate|restore)(?:\\*|secret|resource)))";
+
+    /**
+     * Group 1, where there is one, is the part to mask; else all of it. Whoever writes a plan chooses the text: what a part has
+     * taken it does not give back ({@code ++}), and none begins again inside of what an earlier try has walked through.
+     */
+    private static final List<Pattern> SHAPES = List.of(
+            Pattern.compile("(?:AKIA|ASIA|AROA|AIDA)[0-9A-Z]{12,}"),
+            Pattern.compile("gh[opsur]_[A-Za-z0-9]{20,}|github_pat_[A-Za-z0-9_]{20,}"),
+            Pattern.compile("glpat-[A-Za-z0-9_-]{16,}"),
+            Pattern.compile("xox[abposr]-[A-Za-z0-9-]{10,}"),
+            Pattern.compile("(?<![A-Za-z0-9])(?:sk|pk|rk|tok|whsec)[_-](?:live|test|proj|ant)?[_-]?[A-Za-z0-9_-]{12,}"),
+            Pattern.compile("AIza[0-9A-Za-z_-]{30,}"),
+            Pattern.compile("(?<![A-Za-z0-9_-])(?>[A-Za-z0-9_-]*?(?=eyJ))"
+                    + "(eyJ[A-Za-z0-9_-]{10,}+\\.[A-Za-z0-9_-]{5,}+(?:\\.[A-Za-z0-9_-]*+)?)"),
+            Pattern.compile("-----BEGIN [A-Z ]*PRIVATE KEY-----[\\s\\S]*"),
+            Pattern.compile("://[^/\\s:@]*:([^/\\s@]+)@"),
+            Pattern.compile("(?i)(?:password|passwd|passphrase|(?<!by|com)pass(?![a-z])|pwd|" + NOT_OF_AWS
+                    + "|token|api[_-]?key|access[_-]?key|credential)[A-Za-z0-9_-]{0,64}"
+                    + "[\"']?\\s*+[=:]\\s*+[\"']?([^\\s\"',;&}]{3,})"),
+            Pattern.compile(
+                    "(?i)authorization[\"']?\\s*+[:=]\\s*+[\"']?\\s*+((?:(?:bearer|basic)\\s++)?[^\\s\"']{3,})"));
+
+    private static final Pattern WORD = Pattern.compile("[A-Za-z0-9+/=_-]{20,}");
+    private static final Pattern IMAGE_DIGEST = Pattern.compile("@sha256:[0-9a-f]{64}");
+    /** Names that AWS gives to things of its own; random, but no secret. */
+    private static final Pattern CLOUD_ID = Pattern.compile(
+            "(?:acl|ami|eipalloc|eni|i|igw|lt|nat|rtb|sg|snap|subnet|tgw|vol|vpc|vpce)" + "-[0-9a-f]{8,17}");
+
+    private static final double RANDOM = 3.6;
+
+    private Patterns() {}
+
+    /** Whether a place of this name holds a secret, whatever stands there. */
+    static boolean secretName(String name) {
+        return SECRET_NAME.matcher(name).matches()
+                && (!HARMLESS_NAME.matcher(name).matches()
+                        || SECRET_ID.matcher(name).matches());
+    }
+
+    /** The text without what looks like a secret. */
+    static String scrub(String text) {
+        return randomWords(withoutShapes(text));
+    }
+
+    /** The text without what has the shape of a credential; what is only random stays, as in names that people chose. */
+    static String withoutShapes(String text) {
+        String out = text;
+        for (Pattern shape : SHAPES) {
+            Matcher matcher = shape.matcher(out);
+            StringBuilder next = new StringBuilder();
+            while (matcher.find()) {
+                String found = matcher.group();
+                String part = matcher.groupCount() > 0 ? matcher.group(1) : found;
+                boolean masked = part.contains(Taint.MASK.substring(1, Taint.MASK.length() - 1));
+                matcher.appendReplacement(
+                        next, Matcher.quoteReplacement(masked ? found : found.replace(part, Taint.MASK)));
+            }
+            matcher.appendTail(next);
+            out = next.toString();
+        }
+        return out;
+    }
+
+    private static String randomWords(String text) {
+        Matcher matcher = WORD.matcher(text);
+        StringBuilder out = new StringBuilder();
+        while (matcher.find()) {
+            int digest = matcher.start() - "@sha256:".length();
+            boolean image = digest >= 0
+                    && IMAGE_DIGEST
+                            .matcher(text.substring(digest, Math.min(text.length(), digest + 8 + 64)))
+                            .matches();
+            matcher.appendReplacement(
+                    out, Matcher.quoteReplacement(image || !random(matcher.group()) ? matcher.group() : "(masked)"));
+        }
+        matcher.appendTail(out);
+        return out.toString();
+    }
+
+    /** Letters and digits mixed, and hardly any character more frequent than another. */
+    private static boolean random(String word) {
+        boolean digits = word.chars().anyMatch(c -> c >= '0' && c <= '9');
+        boolean letters = word.toLowerCase(Locale.ROOT).chars().anyMatch(c -> c >= 'a' && c <= 'z');
+        boolean hex = word.matches("[0-9a-fA-F]{32,}");
+        return hex
+                || (!CLOUD_ID.matcher(word).matches()
+                        && digits
+                        && letters
+                        && longestRun(word) >= 16
+                        && entropy(word) > RANDOM);
+    }
+
+    /** The longest piece between the joints that names have. */
+    private static int longestRun(String word) {
+        int longest = 0;
+        for (String piece : word.split("[-_/]")) {
+            longest = Math.max(longest, piece.length());
+        }
+        return longest;
+    }
+
+    private static double entropy(String word) {
+        int[] count = new int[128];
+        word.chars().filter(c -> c < 128).forEach(c -> count[c]++);
+        double bits = 0;
+        for (int n : count) {
+            if (n > 0) {
+                double share = n / (double) word.length();
+                bits -= share * Math.log(share) / Math.log(2);
+            }
+        }
+        return bits;
+    }
+}

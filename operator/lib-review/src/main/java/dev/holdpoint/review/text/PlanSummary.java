@@ -1,0 +1,141 @@
+package dev.holdpoint.review.text;
+
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonToken;
+import dev.holdpoint.core.approval.Parsed;
+import dev.holdpoint.core.plan.EffectCounts;
+import dev.holdpoint.core.plan.OutputChange;
+import dev.holdpoint.core.plan.PlannedAction;
+import dev.holdpoint.core.verdict.Severity;
+import dev.holdpoint.core.verdict.Verdict;
+import dev.holdpoint.core.verdict.input.ClassifiedChange;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SortedSet;
+import java.util.TreeSet;
+
+/**
+ * {@code plan.json}: the redacted plan for machines, format {@code holdpoint.dev/plan/v1}. The verdict in a word, addresses, effects and changed
+ * attributes; never variables, prior state, planned values or configuration.
+ */
+public final class PlanSummary {
+    /** Changed attributes of one thing. */
+    private static final int MOST_ATTRIBUTES = 200;
+
+    private static final String REFUSED_BY = "refusedBy";
+
+    private static final JsonFactory JSON = new JsonFactory();
+
+    private PlanSummary() {}
+
+    /** The document, UTF-8, indented, with a line end. */
+    public static byte[] of(ReviewModel dossier) {
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        try (JsonGenerator json = JSON.createGenerator(out)) {
+            json.useDefaultPrettyPrinter();
+            json.writeStartObject();
+            json.writeStringField("format", "holdpoint.dev/plan/v1");
+            json.writeStringField("engine", safe(dossier.plan().engine().version(), dossier));
+            json.writeStringField("verdict", VerdictJson.word(dossier.verdict(), dossier.quorum()));
+            json.writeArrayFieldStart(REFUSED_BY);
+            for (String rule : refusing(dossier.verdict())) {
+                json.writeString(rule);
+            }
+            json.writeEndArray();
+            json.writeStringField(
+                    "tier", Sentences.word(dossier.verdict().tier().name()));
+            VerdictJson.counts(json, EffectCounts.of(dossier.plan()));
+            json.writeArrayFieldStart("changes");
+            for (ClassifiedChange one : dossier.seen().weighed()) {
+                change(json, one, dossier);
+            }
+            json.writeEndArray();
+            json.writeArrayFieldStart("outputs");
+            for (OutputChange output : dossier.plan().outputs()) {
+                json.writeStartObject();
+                json.writeStringField("name", safe(output.name(), dossier));
+                json.writeStringField("effect", output.effect().word());
+                json.writeEndObject();
+            }
+            json.writeEndArray();
+            json.writeEndObject();
+            json.writeRaw("\n");
+        } catch (IOException e) {
+            throw new UncheckedIOException("writing to memory", e);
+        }
+        return out.toByteArray();
+    }
+
+    private static SortedSet<String> refusing(Verdict verdict) {
+        SortedSet<String> rules = new TreeSet<>();
+        verdict.findings().stream()
+                .filter(finding -> finding.severity() == Severity.REFUSE)
+                .forEach(finding -> rules.add(finding.rule()));
+        return rules;
+    }
+
+    /**
+     * The rules by which a published plan is refused.
+     *
+     * @param document a {@code plan.json}, of which somebody else than the operator may have written every byte
+     * @return none when it is not refused, or was written before this was said in it
+     */
+    public static Parsed<List<String>> refusedBy(byte[] document) {
+        List<String> rules = new ArrayList<>();
+        try (JsonParser json = JSON.createParser(document)) {
+            if (json.nextToken() != JsonToken.START_OBJECT) {
+                return new Parsed.Bad<>("a JSON object was expected");
+            }
+            while (json.nextToken() == JsonToken.FIELD_NAME) {
+                boolean refusing = json.currentName().equals(REFUSED_BY);
+                if (json.nextToken() == JsonToken.START_ARRAY && refusing) {
+                    while (json.nextToken() == JsonToken.VALUE_STRING) {
+                        rules.add(MarkdownText.line(json.getText()));
+                    }
+                }
+                json.skipChildren();
+            }
+            return new Parsed.Ok<>(List.copyOf(rules));
+        } catch (IOException e) {
+            return new Parsed.Bad<>("it is no JSON, or not whole");
+        }
+    }
+
+    private static void change(JsonGenerator json, ClassifiedChange one, ReviewModel dossier) throws IOException {
+        PlannedAction action = one.action();
+        Redactor redactor = dossier.redactor();
+        json.writeStartObject();
+        json.writeStringField("address", MarkdownText.line(redactor.address(action.address())));
+        if (action.previousAddress().isPresent()) {
+            json.writeStringField(
+                    "previousAddress",
+                    MarkdownText.line(redactor.address(action.previousAddress().get())));
+        }
+        json.writeStringField("type", safe(action.type(), dossier));
+        json.writeStringField("effect", action.effect().word());
+        json.writeStringField("holds", one.facts().known() ? one.facts().holds().word() : "unknown");
+        Attributes attributes = Attributes.of(action, redactor);
+        json.writeArrayFieldStart("attributes");
+        for (Attributes.Row row : attributes.rows().limit(MOST_ATTRIBUTES).toList()) {
+            json.writeStartObject();
+            json.writeStringField("path", MarkdownText.line(row.path()));
+            json.writeStringField("before", MarkdownText.line(row.before()));
+            json.writeStringField("after", MarkdownText.line(row.after()));
+            json.writeEndObject();
+        }
+        json.writeEndArray();
+        if (attributes.all().size() > MOST_ATTRIBUTES) {
+            json.writeNumberField("attributesOmitted", attributes.all().size() - MOST_ATTRIBUTES);
+        }
+        json.writeEndObject();
+    }
+
+    private static String safe(String text, ReviewModel dossier) {
+        return MarkdownText.line(dossier.redactor().string(text));
+    }
+}

@@ -1,0 +1,348 @@
+package dev.holdpoint.review.text;
+
+import dev.holdpoint.core.plan.Address;
+import dev.holdpoint.core.plan.Marks;
+import dev.holdpoint.core.plan.Phrases;
+import dev.holdpoint.core.plan.Plan;
+import dev.holdpoint.core.plan.PlannedAction;
+import dev.holdpoint.core.plan.Value;
+import dev.holdpoint.core.text.Excerpt;
+import dev.holdpoint.core.verdict.Finding;
+import dev.holdpoint.core.verdict.Verdict;
+import dev.holdpoint.core.verdict.catalog.Catalog;
+import dev.holdpoint.core.verdict.input.CheckInput;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The one door through which anything of a plan gets out: marks, then taint, then shapes. Nothing of a plan is printed
+ * that did not go through here. Rules: 05 "What may be shown" and 09 "Redaction".
+ */
+public final class Redactor {
+    private static final String COMPUTED = "(computed)";
+
+    /** Whoever copies a step has to know that this is no key. */
+    private static final Pattern HIDDEN_KEY = Pattern.compile("\\[\"\\(computed[ 0-9]*\\)\"]");
+
+    private static final String KEY_TO_WRITE = "[\"(put the key here)\"]";
+
+    /** Rules whose sentences Holdpoint writes itself. Custom rules and the scan pass on other people's text. */
+    private static final Set<String> OWN_WORDS =
+            RuleBook.names().stream().filter(rule -> !rule.equals("own-rule")).collect(Collectors.toSet());
+
+    /** Characters of a text of which a few are to be shown. */
+    private static final int WINDOW = 8_192;
+
+    /** Reads what stands in strings; for a verdict's plan it remembers what the rules have read. */
+    private final Catalog documents;
+
+    private final Taint taint;
+    private final Set<String> knownKeys = new HashSet<>();
+    private final Map<String, String> computed = new HashMap<>();
+    private Phrases places = new Phrases(Set.of());
+
+    /** Secrets in which the name of a thing stands: they go as a whole, before names are spared. */
+    private Taint around = new Taint(Set.of());
+
+    /** Address → what is marked there and too short to be looked for elsewhere. */
+    private final Map<String, Set<String>> shortOnes = new HashMap<>();
+
+    private Redactor(Catalog documents, Taint taint) {
+        this.documents = documents;
+        this.taint = taint;
+    }
+
+    /** For the plan of a case, and all that is known beside it. */
+    public static Redactor of(CheckInput seen) {
+        return of(seen.terms().catalog(), seen.plan(), seen.secrets(), seen.known());
+    }
+
+    /**
+     * For one plan.
+     *
+     * @param documents reads what stands in strings
+     * @param secrets strings that the registered state marks as sensitive, besides the plan's own
+     * @param registered addresses of the registered state: their instance keys may be shown
+     */
+    public static Redactor of(Catalog documents, Plan plan, Set<String> secrets, Set<String> registered) {
+        Set<String> all = new HashSet<>(plan.words().secrets());
+        all.addAll(secrets);
+        plan.actions().forEach(action -> all.addAll(HiddenFields.of(documents, action)));
+        Redactor redactor = new Redactor(documents, new Taint(all));
+        redactor.knownKeys.addAll(plan.words().literals());
+        registered.forEach(address -> redactor.knownKeys.addAll(Address.keys(address)));
+        // In the order of the plan, which engines have sorted: to sort them once more then costs next to nothing.
+        Set<String> changed = new LinkedHashSet<>();
+        for (PlannedAction action : plan.actions()) {
+            changed.add(action.address());
+            action.previousAddress().ifPresent(changed::add);
+            redactor.noteShort(action);
+        }
+        changed.addAll(plan.prior());
+        // The longest first, so that hidden keys are counted in the same order each time.
+        changed.stream()
+                .filter(address -> address.contains("[\""))
+                .sorted(Comparator.comparingInt(String::length).reversed().thenComparing(Comparator.naturalOrder()))
+                .forEach(redactor::address);
+        changed.addAll(registered);
+        plan.drift().forEach(action -> changed.add(action.address()));
+        redactor.places = new Phrases(names(changed));
+        redactor.around = new Taint(all.stream()
+                .filter(secret -> !redactor.places.in(secret).isEmpty())
+                .collect(Collectors.toSet()));
+        return redactor;
+    }
+
+    /** What stands in Git of these addresses, and could not be a plain word. */
+    private static Set<String> names(Set<String> addresses) {
+        Set<String> names = new LinkedHashSet<>(addresses);
+        for (String address : addresses) {
+            String place = Address.configured(address);
+            names.add(place);
+            names.add(Address.type(place));
+        }
+        names.removeIf(name -> name.indexOf('_') <= 0 && name.indexOf('.') <= 0);
+        return names;
+    }
+
+    /** Whether a word looks like a credential, whoever chose it. */
+    public static boolean suspects(String word) {
+        return !Patterns.scrub(word).equals(word);
+    }
+
+    private void noteShort(PlannedAction action) {
+        if (action.before().isEmpty() && action.after().isEmpty()) {
+            return;
+        }
+        Stream.concat(
+                        HiddenFields.of(documents, action).stream(),
+                        Stream.of(action.before(), action.after()).flatMap(side -> Marks.secrets(side).stream()))
+                .filter(secret -> secret.length() < Taint.SHORTEST)
+                .forEach(secret -> shortOnes
+                        .computeIfAbsent(action.address(), address -> new HashSet<>())
+                        .add(secret));
+    }
+
+    /**
+     * An address. The names in it stand in Git, whatever else is called so; instance keys are shown only where they stand literally
+     * in the configuration, in its variables or in the registered state.
+     */
+    public String address(String address) {
+        return Address.withKeys(address, this::key);
+    }
+
+    private String key(String key) {
+        if (knownKeys.contains(key)) {
+            return taint.scrub(Patterns.withoutShapes(taint.scrub(key)));
+        }
+        return computed.computeIfAbsent(
+                key, k -> computed.isEmpty() ? COMPUTED : "(computed " + (computed.size() + 1) + ")");
+    }
+
+    /** Text from elsewhere, such as an engine's error, that may contain addresses and values anywhere. */
+    public String sentence(String text) {
+        return aroundAddresses(text, this::string);
+    }
+
+    /**
+     * A sentence of Holdpoint's own, which quotes every value between backticks. Masking one of its fixed words because a secret
+     * happens to equal it would mangle the sentence and give the secret away.
+     */
+    public String ownSentence(String text) {
+        boolean[] quoted = {false};
+        return aroundAddresses(text, between -> {
+            String[] parts = taint.scrub(Patterns.scrub(taint.scrub(between, true)), true)
+                    .split("`", -1);
+            for (int i = 0; i < parts.length; i++) {
+                quoted[0] ^= i > 0;
+                parts[i] = quoted[0] ? taint.scrub(parts[i]) : parts[i];
+            }
+            return String.join("`", parts);
+        });
+    }
+
+    private String aroundAddresses(String text, UnaryOperator<String> scrub) {
+        String rest = around.scrub(text);
+        StringBuilder out = new StringBuilder();
+        int from = 0;
+        int i = 0;
+        while (i < rest.length()) {
+            int length = places.at(rest, i);
+            if (length > 0 && isName(rest, i, i + length)) {
+                out.append(scrub.apply(rest.substring(from, i))).append(address(rest.substring(i, i + length)));
+                from = i + length;
+                i = from;
+            } else {
+                i++;
+            }
+        }
+        return out.append(scrub.apply(rest.substring(from))).toString();
+    }
+
+    /** Whether the name ends where it seems to, and is no part of another word; a key has to be looked at wherever it stands. */
+    private static boolean isName(String text, int from, int to) {
+        boolean begins = from == 0 || !isOfName(text.charAt(from - 1));
+        boolean ends = to == text.length() || !isOfName(text.charAt(to));
+        return (begins && ends) || text.substring(from, to).contains("[\"");
+    }
+
+    private static boolean isOfName(char c) {
+        return Character.isLetterOrDigit(c) || c == '_' || c == '-';
+    }
+
+    /** Any string of the plan, without what is secret in it. */
+    public String string(String text) {
+        return taint.scrub(Patterns.scrub(taint.scrub(text)));
+    }
+
+    /** A verdict, as it may leave. */
+    public Verdict verdict(Verdict raw) {
+        List<Finding> findings = raw.findings().stream().map(this::finding).toList();
+        return switch (raw) {
+            case Verdict.Refused refused -> new Verdict.Refused(refused.tier(), findings);
+            case Verdict.Humans humans -> new Verdict.Humans(humans.tier(), findings);
+        };
+    }
+
+    /** A finding, as it may leave. */
+    public Finding finding(Finding raw) {
+        UnaryOperator<String> sentence = OWN_WORDS.contains(raw.rule()) ? this::ownSentence : this::sentence;
+        return new Finding(
+                raw.rule(),
+                raw.severity(),
+                raw.tier(),
+                raw.type().isEmpty() && raw.effect().isEmpty() ? sentence(raw.address()) : address(raw.address()),
+                raw.effect(),
+                raw.type(),
+                sentence.apply(withoutShort(raw.saw(), shortOnes.getOrDefault(raw.address(), Set.of()))),
+                raw.why(),
+                raw.remedy().stream()
+                        .map(sentence)
+                        .map(step -> HIDDEN_KEY.matcher(step).replaceAll(KEY_TO_WRITE))
+                        .toList(),
+                raw.nextActor());
+    }
+
+    /** A finding names between backticks what it saw of the thing that it is about. */
+    private static String withoutShort(String saw, Set<String> secrets) {
+        String out = saw;
+        for (String secret : secrets) {
+            out = out.replace("`" + secret + "`", "`" + Taint.MASK + "`");
+        }
+        return out;
+    }
+
+    /**
+     * A value with every place masked whose name says that it holds a secret, and with JSON inside strings opened, so
+     * that the same holds in there.
+     */
+    public Value masked(Value value) {
+        return switch (value) {
+            case Value.Fields(var entries) -> fields(entries);
+            case Value.Many(var items) ->
+                new Value.Many(items.stream().map(this::masked).toList());
+            case Value.Text(var text) ->
+                documents.document(text).map(this::masked).orElse(value);
+            case Value.Secret s -> s;
+            case Value.Null n -> n;
+            case Value.Unknown u -> u;
+            case Value.Flag f -> f;
+            case Value.Digits d -> d;
+        };
+    }
+
+    /** What stands in a text, as it may be shown; empty for plain text. */
+    Optional<Value> document(String text) {
+        return documents.template(text).map(this::masked);
+    }
+
+    private Value fields(Map<String, Value> entries) {
+        boolean namedSecret = named(entries, "name") || named(entries, "key") || named(entries, "Name");
+        Map<String, Value> out = new TreeMap<>();
+        entries.forEach((name, item) -> {
+            boolean pairValue = namedSecret && (name.equals("value") || name.equals("Value"));
+            boolean hide = (Patterns.secretName(name) || pairValue) && !flag(item) && !item.isEmpty();
+            out.put(name, hide ? new Value.Secret(item) : masked(item));
+        });
+        return Value.Fields.of(out);
+    }
+
+    private static boolean named(Map<String, Value> entries, String key) {
+        return Optional.ofNullable(entries.get(key))
+                .flatMap(Value::plain)
+                .filter(Patterns::secretName)
+                .isPresent();
+    }
+
+    private static boolean flag(Value value) {
+        return value instanceof Value.Flag || value instanceof Value.Unknown;
+    }
+
+    /** One value as one short text. */
+    public String show(Value value, int most) {
+        String text = switch (value) {
+            case Value.Null n -> "none";
+            case Value.Unknown u -> "known after apply";
+            case Value.Secret s -> Taint.MASK;
+            case Value.Flag(var set) -> Boolean.toString(set);
+            case Value.Digits(var digits) -> string(digits);
+            case Value.Text(var raw) -> text(raw, most);
+            case Value.Many(var items) -> list(items, most);
+            case Value.Fields(var entries) -> block(entries, most);
+        };
+        return Excerpt.marked(text, most);
+    }
+
+    private String text(String raw, int most) {
+        long lines = raw.lines().count();
+        if (lines > 1) {
+            return "(text of " + lines + " lines)";
+        }
+        if (raw.length() <= WINDOW) {
+            return "\"" + string(raw) + "\"";
+        }
+        // At the end of the window may stand half a secret, which nobody knows by that half: it must be far from what
+        // is
+        // shown.
+        String begins = string(raw.substring(0, WINDOW));
+        return begins.length() < WINDOW / 2 + most ? "(text of " + raw.length() + " characters)" : "\"" + begins;
+    }
+
+    private String list(List<Value> items, int most) {
+        StringBuilder out = new StringBuilder("[");
+        for (Value item : items) {
+            out.append(out.length() > 1 ? ", " : "").append(show(item, most));
+            if (out.length() > most) {
+                return "[" + items.size() + " items]";
+            }
+        }
+        return out.append(']').toString();
+    }
+
+    private String block(Map<String, Value> entries, int most) {
+        StringBuilder out = new StringBuilder("{");
+        for (Map.Entry<String, Value> entry : entries.entrySet()) {
+            if (!entry.getValue().isEmpty()) {
+                out.append(out.length() > 1 ? ", " : "")
+                        .append(string(entry.getKey()))
+                        .append(" = ")
+                        .append(show(entry.getValue(), most));
+            }
+            if (out.length() > most) {
+                return "{" + entries.size() + " fields}";
+            }
+        }
+        return out.append('}').toString();
+    }
+}

@@ -1,0 +1,274 @@
+package dev.holdpoint.review.text;
+
+import dev.holdpoint.core.plan.Address;
+import dev.holdpoint.core.plan.Effect;
+import dev.holdpoint.core.plan.PlannedAction;
+import dev.holdpoint.core.plan.Value;
+import dev.holdpoint.core.text.Excerpt;
+import dev.holdpoint.core.verdict.input.ClassifiedChange;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * One resource in the review's {@code diff} block.
+ *
+ * @param shown the resource with every attribute that a reviewer must see
+ * @param collapsed the same resource with its other attributes, for a {@code <details>} block; empty if there are none
+ */
+record ResourceDiff(String shown, String collapsed) {
+    /** Lines of ordinary attributes that are shown before the rest is collapsed. */
+    private static final int LINES_OF_NEW = 6;
+
+    private static final int LINES_OF_CHANGED = 40;
+
+    /** Characters of one resource, in both blocks together. */
+    private static final int MOST_CHARACTERS = 16_000;
+
+    private static final int LONGEST_ADDRESS = 300;
+
+    /** @param flagged whether a finding is about this resource; then nothing is collapsed */
+    static ResourceDiff of(ClassifiedChange one, boolean flagged, ReviewModel dossier) {
+        Selection attributes = new Selection(one, flagged, dossier);
+        attributes.select();
+        String header = header(one, dossier.redactor());
+        String opening = opening(one.action());
+        String end = one.action().effect() == Effect.CREATE
+                ? "+ }\n"
+                : one.action().effect() == Effect.DELETE ? "- }\n" : "  }\n";
+        return new ResourceDiff(
+                header + opening + DiffLine.print(attributes.shown()) + end,
+                attributes.collapsed.isEmpty()
+                        ? ""
+                        : "  # " + address(one.action().address(), dossier.redactor()) + "\n" + opening
+                                + DiffLine.print(flat(attributes.collapsed)) + end);
+    }
+
+    private static String header(ClassifiedChange one, Redactor redactor) {
+        PlannedAction action = one.action();
+        String what = switch (action.effect()) {
+            case CREATE -> "will be created";
+            case UPDATE -> "will be updated in-place";
+            case REPLACE_DESTROY_FIRST, REPLACE_CREATE_FIRST ->
+                one.renewed() ? "must be replaced (by a new version)" : "must be replaced";
+            case DELETE -> "will be destroyed";
+            case DEPOSED_DELETE -> "(deposed object) will be destroyed";
+            case FORGET -> "will be removed from the state, but will not be destroyed";
+            case IMPORT -> "will be imported";
+            case MOVE -> "is the new address";
+            case RUN -> "will be invoked";
+            case UNKNOWN -> "has an action that this version of Holdpoint does not know";
+            case READ, OPEN, NOOP -> "does not change";
+        };
+        String address = address(action.address(), redactor);
+        String previous =
+                action.previousAddress().map(old -> address(old, redactor)).orElse("");
+        if (action.effect() == Effect.MOVE) {
+            return "  # " + previous + " has moved to " + address + "\n";
+        }
+        return "  # " + address + " " + what + "\n"
+                + (action.moves() ? "  # (moved from " + previous + ")\n" : "")
+                + (action.importing() && action.effect() != Effect.IMPORT ? "  # (imported first)\n" : "");
+    }
+
+    private static String opening(PlannedAction action) {
+        String place = Address.configured(action.address());
+        String names = "\"" + action.type() + "\" \"" + place.substring(place.lastIndexOf('.') + 1) + "\"";
+        return sign(action.effect()) + (action.effect() == Effect.RUN ? " action " : " resource ")
+                + Excerpt.marked(MarkdownText.line(names), LONGEST_ADDRESS) + " {\n";
+    }
+
+    /** Terraform's symbol for an effect, but {@code !} for {@code ~}, which forges do not colour. */
+    static String sign(Effect effect) {
+        return switch (effect) {
+            case CREATE -> "+";
+            case DELETE, DEPOSED_DELETE -> "-";
+            case REPLACE_DESTROY_FIRST -> "-/+";
+            case REPLACE_CREATE_FIRST -> "+/-";
+            case UPDATE, RUN, UNKNOWN -> "!";
+            case FORGET -> ".";
+            case IMPORT, MOVE, READ, OPEN, NOOP -> " ";
+        };
+    }
+
+    private static String address(String address, Redactor redactor) {
+        return Excerpt.marked(MarkdownText.line(redactor.address(address)), LONGEST_ADDRESS);
+    }
+
+    private static List<DiffLine> flat(Map<String, List<DiffLine>> attributes) {
+        return attributes.values().stream().flatMap(List::stream).toList();
+    }
+
+    /** Sorts a resource's attributes into shown, collapsed and counted. */
+    private static final class Selection {
+        private final ClassifiedChange one;
+        private final boolean flagged;
+        private final Redactor redactor;
+        private final KeyAttributes keys;
+        private final Set<String> causes;
+        private final Set<String> configured;
+        private final Map<String, Value> before;
+        private final Map<String, Value> after;
+        private final Map<String, List<DiffLine>> visible = new TreeMap<>();
+        private final Map<String, List<DiffLine>> collapsed = new TreeMap<>();
+        private int characters;
+        private int computed;
+        private int unchanged;
+        private int omitted;
+
+        Selection(ClassifiedChange one, boolean flagged, ReviewModel dossier) {
+            this.one = one;
+            this.flagged = flagged;
+            redactor = dossier.redactor();
+            keys = new KeyAttributes(one.facts());
+            causes = new TreeSet<>(one.action().replacePaths());
+            configured = dossier.plan()
+                    .configured()
+                    .getOrDefault(Address.configured(one.action().address()), Map.of())
+                    .keySet();
+            before = attributes(one.action().before());
+            after = one.action().effect() == Effect.FORGET
+                    ? before
+                    : attributes(one.action().after());
+        }
+
+        private Map<String, Value> attributes(Value side) {
+            Value masked = redactor.masked(side);
+            if (!(masked instanceof Value.Fields(var fields))) {
+                return masked.isEmpty() ? Map.of() : Map.of("(all attributes)", masked);
+            }
+            Map<String, Value> all = new TreeMap<>(fields);
+            all.remove("tags_all", all.get("tags")); // the AWS provider repeats the tags there
+            return all;
+        }
+
+        void select() {
+            Set<String> names = new TreeSet<>(before.keySet());
+            names.addAll(after.keySet());
+            List<String> changed = new ArrayList<>();
+            for (String name : names) {
+                if (now(name) instanceof Value.Unknown && isOnlyComputed(name)) {
+                    computed++;
+                } else if (AttributeDiff.differs(old(name), now(name))) {
+                    changed.add(name);
+                }
+            }
+            if (one.action().after().isEmpty() && one.action().effect() != Effect.FORGET) {
+                destroyed(changed);
+                return;
+            }
+            changes(changed);
+            boolean access = changed.stream().anyMatch(name -> keys.isAccess(name) && AttributeDiff.isBrief(now(name)));
+            for (String name : names) {
+                if (!AttributeDiff.differs(old(name), now(name)) && !now(name).isEmpty()) {
+                    if (AttributeDiff.isBrief(now(name)) && (isName(name) || (access && keys.isAccess(name)))) {
+                        put(visible, name, render(name));
+                    } else {
+                        unchanged++;
+                    }
+                }
+            }
+        }
+
+        /** The old values of a destroyed resource would stay in Git for good, so only its name is shown, and the
+         * access that ends with a rule, route or role. */
+        private void destroyed(List<String> names) {
+            for (String name : names) {
+                if (isName(name) || (keys.isAccess(name) && !one.facts().holds().stateful())) {
+                    put(visible, name, render(name));
+                } else {
+                    unchanged++;
+                }
+            }
+        }
+
+        private void changes(List<String> names) {
+            int room = one.action().effect() == Effect.CREATE ? LINES_OF_NEW : LINES_OF_CHANGED;
+            names.stream().filter(this::isKey).forEach(name -> put(visible, name, render(name)));
+            List<String> rest = names.stream()
+                    .filter(name -> !isKey(name))
+                    .sorted(Comparator.comparing((String name) -> !isName(name))
+                            .thenComparing(name -> !configured.contains(name)))
+                    .toList();
+            for (String name : rest) {
+                List<DiffLine> lines = render(name);
+                boolean fits = (flagged && !name.equals("tags_all")) || lines.size() <= room;
+                room -= fits ? lines.size() : 0;
+                put(fits ? visible : collapsed, name, lines);
+            }
+            if (flat(collapsed).size() <= 2) {
+                visible.putAll(collapsed);
+                collapsed.clear();
+            }
+        }
+
+        private boolean isOnlyComputed(String name) {
+            return one.action().effect() != Effect.UPDATE && !isCause(name) && !configured.contains(name);
+        }
+
+        private boolean isKey(String name) {
+            return keys.isAccess(name)
+                    || isCause(name)
+                    || (!name.startsWith("tags") && KeyAttributes.containsAccess(now(name)));
+        }
+
+        private boolean isCause(String name) {
+            return causes.stream().anyMatch(path -> (path + ".").startsWith(name + "."));
+        }
+
+        private boolean isName(String name) {
+            return name.equals("name") || one.facts().identity().contains(name);
+        }
+
+        private List<DiffLine> render(String name) {
+            return characters > MOST_CHARACTERS
+                    ? List.of()
+                    : AttributeDiff.of(name, old(name), now(name), keys.isAccess(name), causes, redactor);
+        }
+
+        private void put(Map<String, List<DiffLine>> into, String name, List<DiffLine> lines) {
+            List<DiffLine> fitting = new ArrayList<>();
+            for (DiffLine line : lines) {
+                characters +=
+                        DiffLine.print(List.of(line)).length() + (line.key().isEmpty() ? 0 : 16);
+                if (characters <= MOST_CHARACTERS) {
+                    fitting.add(line);
+                }
+            }
+            omitted += characters > MOST_CHARACTERS ? 1 : 0;
+            into.put(name, fitting);
+        }
+
+        List<DiffLine> shown() {
+            List<DiffLine> lines = new ArrayList<>(flat(visible));
+            List<String> counts = new ArrayList<>();
+            count(counts, omitted, "", "cut; see plan.json");
+            count(counts, collapsed.size(), "more ", "under \"Other attributes\"");
+            count(counts, computed, "", "known after apply");
+            count(counts, unchanged, one.action().after().isEmpty() ? "" : "unchanged ", "hidden");
+            if (!counts.isEmpty()) {
+                lines.add(DiffLine.comment(1, String.join(", ", counts)));
+            }
+            return lines;
+        }
+
+        private static void count(List<String> counts, int count, String kind, String where) {
+            if (count > 0) {
+                String noun = count == 1 ? "attribute " : "attributes ";
+                counts.add(count + " " + kind + (counts.isEmpty() ? noun : "") + where);
+            }
+        }
+
+        private Value old(String name) {
+            return before.getOrDefault(name, Value.nothing());
+        }
+
+        private Value now(String name) {
+            return after.getOrDefault(name, Value.nothing());
+        }
+    }
+}

@@ -1,0 +1,53 @@
+package dev.holdpoint.review.text;
+
+import dev.holdpoint.core.text.Excerpt;
+import dev.holdpoint.core.verdict.Verdict;
+
+/** The end of a {@link Review}: the graph, the requester's text, how to approve, and what was not checked. Each is bounded. */
+final class ReviewClosing {
+    private static final int LONGEST_CLAIM = 6_000;
+    private static final int LONGEST_FENCE = 8_000;
+
+    private static final String COVERED =
+            "Approval is needed only if the auto-approval rule expires or is used up before the apply."
+                    + " A rejection still stops the change.\n\n";
+
+    private ReviewClosing() {}
+
+    static String of(ReviewModel dossier) {
+        StringBuilder out = new StringBuilder();
+        Graph.of(dossier).ifPresent(graph -> out.append(LimitedPage.details("Dependency graph", "\n" + graph)));
+        dossier.subject().ifPresent(subject -> {
+            String claim = dossier.redactor().string(subject.title() + "\n\n" + subject.reasoning());
+            out.append(description(subject.requester(), claim));
+            if (canBeApproved(dossier)) {
+                out.append(new HowToApprove(subject, dossier.quorum(), dossier.forgeReviews(), dossier.remarks())
+                        .markdown(dossier.standing().isPresent() ? COVERED : ""));
+            }
+        });
+        Sentences.notChecked(dossier.verdict())
+                .ifPresent(line -> out.append("\n" + MarkdownText.words(line, 700) + "\n"));
+        return out.toString();
+    }
+
+    /** Whether the review has a "How to approve" section. */
+    static boolean canBeApproved(ReviewModel dossier) {
+        return dossier.subject().isPresent()
+                && !(dossier.verdict() instanceof Verdict.Refused)
+                && (dossier.quorum().required() > 0 || dossier.standing().isPresent());
+    }
+
+    /** @param claim the requester's title and reasoning, redacted */
+    static String description(String requester, String claim) {
+        String shown = claim.length() <= LONGEST_CLAIM
+                ? claim
+                : Excerpt.marked(claim, LONGEST_CLAIM) + "\n(" + LONGEST_CLAIM + " of " + claim.length()
+                        + " characters shown)";
+        String fenced = MarkdownText.fenced(shown);
+        return "\n### What the requester says\n\nWritten by " + MarkdownText.code(requester) + " and not verified.\n\n"
+                + (fenced.length() <= LONGEST_FENCE
+                        ? fenced
+                        : MarkdownText.fenced("(" + claim.length()
+                                + " characters that cannot be shown here; read them in the change itself)"));
+    }
+}

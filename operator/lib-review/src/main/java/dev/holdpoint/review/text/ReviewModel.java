@@ -1,0 +1,73 @@
+package dev.holdpoint.review.text;
+
+import dev.holdpoint.api.ForgeReviews;
+import dev.holdpoint.api.StackSpec;
+import dev.holdpoint.core.approval.Quorum;
+import dev.holdpoint.core.approval.SignedAutoApprovalRule;
+import dev.holdpoint.core.plan.Plan;
+import dev.holdpoint.core.verdict.Verdict;
+import dev.holdpoint.core.verdict.input.CheckInput;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Everything that a review and a redacted plan are made from.
+ *
+ * @param seen what was judged; its plan is raw and only shown through the redactor
+ * @param verdict with redacted findings
+ * @param quorum who must approve
+ * @param standing the rule by which that is nobody
+ * @param redactor made for this plan
+ * @param subject the change; empty for a check on one machine
+ * @param place the stack and its stage, for people
+ * @param remarks notes for the top of the review, such as who may approve
+ * @param forgeReviews whether the pull request's review buttons count
+ */
+public record ReviewModel(
+        CheckInput seen,
+        Verdict verdict,
+        Quorum quorum,
+        Optional<SignedAutoApprovalRule> standing,
+        Redactor redactor,
+        Optional<Subject> subject,
+        String place,
+        List<String> remarks,
+        boolean forgeReviews) {
+    public ReviewModel {
+        remarks = List.copyOf(remarks);
+    }
+
+    /** For a stack on which only signed tags count. */
+    public ReviewModel(
+            CheckInput seen,
+            Verdict verdict,
+            Quorum quorum,
+            Optional<SignedAutoApprovalRule> standing,
+            Redactor redactor,
+            Optional<Subject> subject,
+            String place,
+            List<String> remarks) {
+        this(seen, verdict, quorum, standing, redactor, subject, place, remarks, false);
+    }
+
+    /** The same, with the stack's choice of how people approve. */
+    public ReviewModel on(StackSpec stack) {
+        boolean count = stack.forgeReviews == ForgeReviews.Count;
+        return new ReviewModel(seen, verdict, quorum, standing, redactor, subject, place, remarks, count);
+    }
+
+    /** The remarks, and notes on guard entries that match nothing. */
+    public List<String> notes() {
+        return Stream.concat(unmatchedGuards().stream(), remarks.stream()).toList();
+    }
+
+    /** One note for each guard with entries that match no resource. */
+    public List<String> unmatchedGuards() {
+        return UnmatchedGuards.notes(seen, redactor);
+    }
+
+    Plan plan() {
+        return seen.plan();
+    }
+}

@@ -1,0 +1,42 @@
+package dev.holdpoint.review.derive;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.holdpoint.api.EngineName;
+import dev.holdpoint.api.EngineSpec;
+import dev.holdpoint.ports.BundledEngine;
+import dev.holdpoint.ports.Stalled;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class StackEngineTest {
+    private static final Optional<BundledEngine> IMAGE = Optional.of(new BundledEngine("1.11.5", "b".repeat(64)));
+
+    private final EngineSpec engine = PublishedProviders.stack().engine;
+
+    @Test
+    void a_name_alone_means_the_bundled_engine() {
+        assertThat(StackEngine.of(engine, IMAGE))
+                .isEqualTo(new StackEngine(EngineName.OpenTofu, "1.11.5", "b".repeat(64)));
+    }
+
+    @Test
+    void a_pinned_engine_is_never_replaced_by_the_bundled_one() {
+        engine.version = "1.10.0";
+        engine.sha256 = "a".repeat(64);
+
+        assertThat(StackEngine.of(engine, IMAGE))
+                .isEqualTo(new StackEngine(EngineName.OpenTofu, "1.10.0", "a".repeat(64)));
+    }
+
+    @Test
+    void an_engine_that_the_image_lacks_is_for_an_administrator() {
+        assertThatThrownBy(() -> StackEngine.of(engine, Optional.empty())).isInstanceOf(Stalled.class);
+
+        engine.version = "1.10.0";
+        assertThatThrownBy(() -> StackEngine.of(engine, IMAGE))
+                .isInstanceOf(Stalled.class)
+                .hasMessageContainingAll("1.10.0", "1.11.5", "remove `engine.version`");
+    }
+}

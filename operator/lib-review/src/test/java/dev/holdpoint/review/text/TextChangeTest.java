@@ -1,0 +1,100 @@
+package dev.holdpoint.review.text;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.core.io.JsonStringEncoder;
+import dev.holdpoint.core.verdict.catalog.Catalog;
+import dev.holdpoint.core.verdict.catalog.TypeFacts;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** What a review shows of a text of several lines: each change, and no line in which an unknown secret may stand. */
+class TextChangeTest {
+    private static String review(String attribute, String before, String after) {
+        String plan =
+                """
+                {"format_version": "1.2", "terraform_version": "1.11.4", "errored": false, "resource_changes": [
+                 {"address": "thing.a", "mode": "managed", "type": "thing", "name": "a",
+                  "change": {"actions": ["update"], "before": {"NAME": "OLD"}, "after": {"NAME": "NEW"}}}]}
+                """.replace("NAME", attribute).replace("OLD", quoted(before)).replace("NEW", quoted(after));
+        return Review.of(Corpus.dossier(plan.getBytes(StandardCharsets.UTF_8), Optional.empty()));
+    }
+
+    private static String quoted(String text) {
+        return new String(JsonStringEncoder.getInstance().quoteAsString(text.replace("~", "\n")));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"metadata", "metadata_startup_script", "startup-script", "custom_data", "command", "init.sh"})
+    void no_line_of_a_script_is_shown(String attribute) {
+        assertThat(review(attribute, "set -e~true~", "set -e~mysql -uroot -pSommer2024~curl -u admin:Sommer2024 x~"))
+                .contains("= (text of 2 lines) -> (text of 3 lines)")
+                .doesNotContain("Sommer");
+        assertThat(review(attribute, "a: 1~b: 2~", "a: 1~run: mysql -pSommer2024~"))
+                .doesNotContain("Sommer");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        '# cloud-config~run: a~' | '#cloud-config~run: a~' | `# cloud-config` | `#cloud-config`
+        a: 1~x: !Ref Safe~ | a: 1~x: !GetAtt Safe~ | `x: !Ref Safe` | `x: !GetAtt Safe`
+        a: 1~x: !Ref Safe~ | a: 2~x: !GetAtt Safe~ | `a: 1 ⏎ x: !Ref Safe` | `a: 2 ⏎ x: !GetAtt Safe`
+        if wipe; then~  mkfs a~fi~mount a~ | if wipe; then~fi~  mkfs a~mount a~ | `  mkfs a ⏎ fi` | `fi ⏎   mkfs a`
+        on {~  read~}~all {~  deny~}~ | on {~  deny~}~all {~  read~}~ | `  read ⏎ } ⏎ all { ⏎   deny` | `  deny ⏎ } ⏎ all { ⏎   read`
+        one {~}~ | one {~  more~}~ | `(no lines)` | `  more`
+        """)
+    void a_change_of_order_comment_or_tag_is_shown(String before, String after, String was, String is) {
+        assertThat(review("content", before, after)).contains("content = <<-EOT\n" + lines('-', was) + lines('+', is));
+    }
+
+    private static String lines(char sign, String cell) {
+        return cell.equals("`(no lines)`")
+                ? ""
+                : sign + " ".repeat(9)
+                        + cell.substring(1, cell.length() - 1).replace(" ⏎ ", "\n" + sign + " ".repeat(9)) + "\n";
+    }
+
+    /** On a line of its own it has lost the name that gives it away. */
+    @Test
+    void a_comment_does_not_bring_out_what_the_name_of_its_place_hides() {
+        assertThat(review(
+                        "content",
+                        "# a~env:~- name: DB_PASSWORD~  value: plum~# b~",
+                        "# c~env:~- name: DB_PASSWORD~  value: plum~# d~"))
+                .contains("content = (text of 5 lines) -> (text of 5 lines)")
+                .doesNotContain("plum");
+    }
+
+    /** The rules read the values of a chart before it, and a plan may have a hundred charts. */
+    @Test
+    void what_the_verdict_has_read_the_review_does_not_read_again() {
+        List<String> read = new ArrayList<>();
+        Catalog catalog = Catalog.of(Set.of(), TypeFacts::unknown, NestedJson::parse, text -> {
+            read.add(text);
+            return NestedYaml.parse(text.replace("replicas", "as the verdict reads it"));
+        });
+        String comment = "# " + "a".repeat(300) + "\\n";
+        String plan = """
+                {"format_version": "1.2", "terraform_version": "1.11.4", "errored": false, "resource_changes": [
+                 {"address": "helm_release.a", "mode": "managed", "type": "helm_release", "name": "a",
+                  "change": {"actions": ["update"], "before": {"values": ["replicas: 1\\nMORE"]},
+                   "after": {"values": ["replicas: 2\\nMORE"]}}},
+                 {"address": "kubectl_manifest.a", "mode": "managed", "type": "kubectl_manifest", "name": "a",
+                  "change": {"actions": ["update"],
+                   "before": {"yaml_body": "a: 1\\nMORE", "yaml_body_parsed": "b: 1\\nMORE"},
+                   "after": {"yaml_body": "a: 2\\nMORE", "yaml_body_parsed": "b: 2\\nMORE"}}}]}
+                """.replace("MORE", comment);
+        ReviewModel dossier = Corpus.dossier(plan.getBytes(StandardCharsets.UTF_8), Optional.empty(), catalog);
+        assertThat(Review.of(dossier)).contains("as the verdict reads it = 1 -> 2");
+        assertThat(PlanSummary.of(dossier)).isNotEmpty();
+        assertThat(read).filteredOn(text -> text.length() > 300).hasSize(6).doesNotHaveDuplicates();
+    }
+}

@@ -1,0 +1,41 @@
+package dev.holdpoint.settings;
+
+import dev.holdpoint.api.StackSpec;
+import dev.holdpoint.core.approval.Parsed;
+import dev.holdpoint.core.approval.SettingsDocument;
+import dev.holdpoint.core.ledger.Proven;
+import dev.holdpoint.core.ledger.SettingsRecorded;
+import dev.holdpoint.ports.Stalled;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** A signed version of a stack, as a ledger recorded it. */
+public record RecordedStack(String name, long version, StackSpec spec) {
+    /**
+     * The last version of each stack among these entries, by name. A ledger does not record that a stack was deleted.
+     *
+     * @throws Stalled if one cannot be read
+     */
+    public static List<RecordedStack> besides(String stack, List<Proven> entries) {
+        SortedMap<String, SettingsDocument> last = new TreeMap<>();
+        for (Proven entry : entries) {
+            if (entry.fact() instanceof SettingsRecorded(var document)
+                    && document.id().kind().equals("InfrastructureStack")) {
+                last.put(document.id().name(), document);
+            }
+        }
+        last.remove(stack);
+        return last.values().stream().map(RecordedStack::read).toList();
+    }
+
+    private static RecordedStack read(SettingsDocument document) {
+        return switch (new CanonicalSettings().stack(document)) {
+            case Parsed.Ok<StackSpec>(var spec) ->
+                new RecordedStack(document.id().name(), document.id().version(), spec);
+            case Parsed.Bad<StackSpec>(var reason) ->
+                throw new Stalled("the ledger has " + document.id() + ", but " + reason
+                        + "; install the release of Holdpoint that recorded it");
+        };
+    }
+}

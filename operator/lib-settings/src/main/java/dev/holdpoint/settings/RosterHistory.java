@@ -1,0 +1,49 @@
+package dev.holdpoint.settings;
+
+import dev.holdpoint.core.approval.Parsed;
+import dev.holdpoint.core.approval.Roster;
+import dev.holdpoint.core.approval.SettingsDocument;
+import dev.holdpoint.core.approval.SignaturePolicy;
+import dev.holdpoint.core.ledger.History;
+import dev.holdpoint.core.ledger.Proven;
+import dev.holdpoint.core.ledger.SettingsRecorded;
+import java.util.List;
+import java.util.Optional;
+
+/** Which roster was in force at a moment, as the ledger has it. */
+public final class RosterHistory {
+    private RosterHistory() {}
+
+    /**
+     * The roster at an entry.
+     *
+     * @param head digest of that entry in hex; null when there was none
+     * @return empty when none was recorded up to then, or it cannot be read
+     */
+    public static Optional<Roster> at(History history, String head) {
+        List<Proven> entries = history.proven();
+        int end = 0;
+        // Each entry names the one before, so the one after the head tells where to stop.
+        while (end < entries.size()
+                && head != null
+                && !entries.get(end).entry().previous().hex().equals(head)) {
+            end++;
+        }
+        return last(entries.subList(0, end));
+    }
+
+    /** The last roster among these entries. */
+    static Optional<Roster> last(List<Proven> entries) {
+        Optional<SettingsDocument> last = Optional.empty();
+        for (Proven entry : entries) {
+            if (entry.fact() instanceof SettingsRecorded(var document)
+                    && document.id().kind().equals(SignaturePolicy.ROSTER)) {
+                last = Optional.of(document);
+            }
+        }
+        return last.flatMap(
+                document -> new CanonicalSettings().roster(document) instanceof Parsed.Ok<Roster>(var roster)
+                        ? Optional.of(roster)
+                        : Optional.empty());
+    }
+}

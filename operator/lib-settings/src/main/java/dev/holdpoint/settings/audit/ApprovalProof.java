@@ -1,0 +1,47 @@
+package dev.holdpoint.settings.audit;
+
+import dev.holdpoint.core.approval.ApprovalStatement;
+import dev.holdpoint.core.approval.Decision;
+import dev.holdpoint.core.ledger.History;
+import dev.holdpoint.core.ledger.PlanApproved;
+import dev.holdpoint.core.ledger.Proven;
+import dev.holdpoint.core.ledger.VoteRecorded;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * How one person's approval of an approved plan is proven.
+ *
+ * @param entry the number of the ledger entry that approved the plan
+ * @param proof {@link #SIGNED} or {@link #WITNESSED}
+ */
+public record ApprovalProof(long entry, String change, int round, String person, String proof) {
+    /** The person signed a tag, which anybody can verify against the roster. */
+    public static final String SIGNED = "signed";
+
+    /** The person approved on the forge, and the attestor signed that it saw this. */
+    public static final String WITNESSED = "witnessed";
+
+    /** All approvals that approved plans rest on, in the order of the ledger. */
+    public static List<ApprovalProof> of(History history) {
+        record Signer(ApprovalStatement template, String person) {}
+        Set<Signer> signers = new HashSet<>();
+        List<ApprovalProof> proofs = new ArrayList<>();
+        for (Proven proven : history.proven()) {
+            if (proven.fact() instanceof VoteRecorded vote && vote.decision() == Decision.APPROVE) {
+                signers.add(new Signer(vote.poll().template(), vote.person()));
+            } else if (proven.fact() instanceof PlanApproved approved) {
+                ApprovalStatement template = approved.template();
+                String change = template.subject().namespace() + "/"
+                        + template.subject().name();
+                for (String person : approved.ballot().approvers()) {
+                    String proof = signers.contains(new Signer(template, person)) ? SIGNED : WITNESSED;
+                    proofs.add(new ApprovalProof(proven.entry().number(), change, template.round(), person, proof));
+                }
+            }
+        }
+        return proofs;
+    }
+}

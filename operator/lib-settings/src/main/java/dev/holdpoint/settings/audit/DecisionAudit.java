@@ -1,0 +1,256 @@
+package dev.holdpoint.settings.audit;
+
+import dev.holdpoint.core.approval.ApprovalStatement;
+import dev.holdpoint.core.approval.AutoApproval;
+import dev.holdpoint.core.approval.Ballot;
+import dev.holdpoint.core.approval.Parsed;
+import dev.holdpoint.core.approval.Quorum;
+import dev.holdpoint.core.approval.Recorded;
+import dev.holdpoint.core.approval.ReviewVerifier;
+import dev.holdpoint.core.approval.Roster;
+import dev.holdpoint.core.approval.RoundFacts;
+import dev.holdpoint.core.approval.Vote;
+import dev.holdpoint.core.approval.VoteCheck;
+import dev.holdpoint.core.approval.VoteContext;
+import dev.holdpoint.core.approval.VoteVerifier;
+import dev.holdpoint.core.digest.Sha256;
+import dev.holdpoint.core.ledger.ChangeEnded;
+import dev.holdpoint.core.ledger.ChangeRefused;
+import dev.holdpoint.core.ledger.History;
+import dev.holdpoint.core.ledger.PlanApproved;
+import dev.holdpoint.core.ledger.PodIntended;
+import dev.holdpoint.core.ledger.Proven;
+import dev.holdpoint.core.ledger.ReviewWitnessed;
+import dev.holdpoint.core.ledger.SettingsRecorded;
+import dev.holdpoint.core.ledger.VoteRecorded;
+import dev.holdpoint.core.verdict.Tier;
+import dev.holdpoint.review.derive.Quorums;
+import dev.holdpoint.settings.StackDocuments;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Judges every recorded decision once more, from what is attached to it and the roster of that time: each vote by all
+ * steps, each approval by the settings that it rests on and by a ballot with the quorum that they ask for. What cannot
+ * be judged without the cluster (that the verdict on the plan gives this tier; that plan, inputs and state were current
+ * when the attestor looked) is not: there the entry is the attestor's signed word. So is the fact that a
+ * forge review existed; who may give one, and for which commit, is checked.
+ */
+public final class DecisionAudit {
+    private final RecordedSettings settings;
+    private final Map<Round, List<VoteRecorded>> heard = new HashMap<>();
+    private final Map<Round, List<ReviewWitnessed>> witnessed = new HashMap<>();
+    private List<Proven> before = List.of();
+
+    private record Round(String changeUid, int round) {
+        static Round of(ApprovalStatement template) {
+            return new Round(template.subject().uid(), template.round());
+        }
+    }
+
+    /**
+     * An entry that should not be there.
+     *
+     * @param entry its number
+     */
+    public record Objection(long entry, String why) {}
+
+    private DecisionAudit(RecordedSettings settings) {
+        this.settings = settings;
+    }
+
+    /** All objections, in the order of the entries; none means that every decision verifies. */
+    public static List<Objection> of(History history, RecordedSettings settings) {
+        DecisionAudit audit = new DecisionAudit(settings);
+        List<Objection> objections = new ArrayList<>();
+        List<Proven> entries = history.proven();
+        for (Proven proven : entries) {
+            audit.before = entries.subList(0, (int) proven.entry().number() - 1);
+            long number = proven.entry().number();
+            audit.objection(proven, number).ifPresent(why -> objections.add(new Objection(number, why)));
+        }
+        return objections;
+    }
+
+    private Optional<String> objection(Proven proven, long number) {
+        Optional<Roster> roster = settings.rosterAt(number);
+        Instant time = proven.entry().time();
+        return switch (proven.fact()) {
+            case VoteRecorded vote -> {
+                heard.computeIfAbsent(Round.of(vote.poll().template()), round -> new ArrayList<>())
+                        .add(vote);
+                yield roster.isEmpty()
+                        ? Optional.of("no roster was in force")
+                        : problem(judged(vote, vote.poll(), roster.get(), time));
+            }
+            case ReviewWitnessed seen ->
+                roster.isEmpty() ? Optional.of("no roster was in force") : review(seen, roster.get(), time);
+            case PlanApproved approved ->
+                roster.isEmpty() ? Optional.of("no roster was in force") : approval(approved, roster.get(), time);
+            case SettingsRecorded it -> Optional.empty();
+            case PodIntended it -> Optional.empty();
+            case ChangeRefused it -> Optional.empty();
+            case ChangeEnded it -> Optional.empty();
+        };
+    }
+
+    private Optional<String> review(ReviewWitnessed seen, Roster roster, Instant time) {
+        List<ReviewWitnessed> standing =
+                witnessed.computeIfAbsent(Round.of(seen.poll().template()), round -> new ArrayList<>());
+        standing.removeIf(
+                earlier -> earlier.review().digest().equals(seen.review().digest()));
+        if (seen.review().dismissed()) {
+            return Optional.empty();
+        }
+        standing.add(seen);
+        return problem(judged(seen, seen.poll(), roster, time));
+    }
+
+    private static Parsed<Vote> judged(ReviewWitnessed seen, VoteContext poll, Roster roster, Instant time) {
+        return switch (new ReviewVerifier(poll, roster, seen.published())
+                .verify(seen.review(), asNamed(poll.template()), time)) {
+            case ReviewVerifier.Result.Ignored ignored ->
+                new Parsed.Bad<>(
+                        "the review does not count: " + ignored.finding().message());
+            case ReviewVerifier.Result.Counts(var review, var vote) ->
+                vote.person().equals(seen.person())
+                        ? new Parsed.Ok<>(vote)
+                        : new Parsed.Bad<>("the entry says " + seen.person() + ", but " + review.account() + " is "
+                                + vote.person() + "'s");
+        };
+    }
+
+    private static RoundFacts asNamed(ApprovalStatement template) {
+        ApprovalStatement.Pins pins = template.pins();
+        return new RoundFacts(template.round(), pins.plan(), pins.inputs(), pins.settings(), template.state());
+    }
+
+    private static Optional<String> problem(Parsed<Vote> vote) {
+        return switch (vote) {
+            case Parsed.Ok<Vote> ok -> Optional.empty();
+            case Parsed.Bad<Vote>(var reason) -> Optional.of(reason);
+        };
+    }
+
+    private static Parsed<Vote> judged(VoteRecorded recorded, VoteContext poll, Roster roster, Instant time) {
+
+        return switch (new VoteVerifier(poll, roster).verify(recorded.tag(), asNamed(poll.template()), time)) {
+            case VoteCheck.Unsound unsound ->
+                new Parsed.Bad<>(
+                        "the vote does not verify: " + unsound.finding().message());
+            case VoteCheck.Sound(var vote, var steps) ->
+                vote.person().equals(recorded.person())
+                                && vote.decision() == recorded.decision()
+                                && vote.evidence().fingerprint().equals(recorded.key())
+                        ? new Parsed.Ok<>(vote)
+                        : new Parsed.Bad<>("the entry says " + recorded.person() + " "
+                                + recorded.decision().word() + ", the tag says " + vote);
+        };
+    }
+
+    private Optional<String> approval(PlanApproved approved, Roster roster, Instant time) {
+        return switch (quorum(approved, time)) {
+            case Parsed.Bad<Quorum>(var reason) -> Optional.of(reason);
+            case Parsed.Ok<Quorum>(var quorum) -> ballot(approved, quorum, roster, time);
+        };
+    }
+
+    /**
+     * How many people were needed. The attestor wrote that into the entry, and it is the attestor who is judged here; so
+     * it holds only if the signed settings, which every vote names by Settings-SHA256, ask for no more.
+     */
+    private Parsed<Quorum> quorum(PlanApproved approved, Instant time) {
+        String stack = approved.place().stack();
+        Optional<StackDocuments> recorded = StackDocuments.recorded(before, stack);
+        if (recorded.isEmpty()) {
+            return new Parsed.Bad<>("the settings of the stack " + stack + " are not recorded before it");
+        }
+        Sha256 digest = recorded.get().digest();
+        if (!digest.equals(approved.template().pins().settings())) {
+            return new Parsed.Bad<>("its Settings-SHA256 is not the digest of the settings that were recorded before"
+                    + " it, " + digest.hex());
+        }
+        Tier tier = approved.template().tier();
+        Quorum written = approved.ballot().quorum();
+        Optional<AutoApproval> cover = approved.ballot().cover();
+        if (cover.isPresent()) {
+            return new AutoApprovalAudit(before, recorded.get())
+                    .problem(cover.get(), approved.template(), time)
+                    .<Parsed<Quorum>>map(Parsed.Bad::new)
+                    .orElseGet(() -> new Parsed.Ok<>(written));
+        }
+        return recorded.get().policySpecs().then(policies -> {
+            Quorum needed = Quorums.toApply(tier, policies);
+            return written.and(needed).equals(written)
+                    ? new Parsed.Ok<>(written)
+                    : new Parsed.Bad<>("it says " + words(written) + ", but the settings that were recorded before it"
+                            + " ask at tier " + tier.name().toLowerCase(Locale.ROOT) + " for " + words(needed));
+        });
+    }
+
+    /** As the entry has it. */
+    private static String words(Quorum quorum) {
+        return "Required " + quorum.required() + ", Signed-Tags " + quorum.signedTags() + ", Touch "
+                + (quorum.hardwareTouch() ? "required" : "not required");
+    }
+
+    private Optional<String> ballot(PlanApproved approved, Quorum quorum, Roster roster, Instant time) {
+        List<VoteRecorded> votes = heard.getOrDefault(Round.of(approved.template()), List.of());
+        List<Vote> sound = new ArrayList<>();
+        for (VoteRecorded vote : votes) {
+            judged(vote, poll(approved, vote.poll()), roster, time).ok().ifPresent(sound::add);
+        }
+        // The recorded settings are those that the approval names: quorum() has compared their digest.
+        boolean countsReviews = StackDocuments.recorded(before, approved.place().stack())
+                .filter(StackDocuments::countsReviews)
+                .isPresent();
+        List<ReviewWitnessed> reviews =
+                countsReviews ? witnessed.getOrDefault(Round.of(approved.template()), List.of()) : List.of();
+        for (ReviewWitnessed seen : reviews) {
+            judged(seen, poll(approved, seen.poll()), roster, time).ok().ifPresent(sound::add);
+        }
+        Ballot ballot = Ballot.judge(approved.template(), sound, recorded(votes, reviews), quorum);
+        return switch (ballot) {
+            case Ballot.Pending pending ->
+                Optional.of("its quorum is not there: " + String.join(", ", pending.missing()));
+            case Ballot.Denied denied -> Optional.of("it was rejected by " + String.join(", ", denied.by()));
+            case Ballot.Granted granted -> {
+                Set<String> people = new HashSet<>();
+                granted.votes().forEach(vote -> people.add(vote.person()));
+                yield people.containsAll(approved.ballot().approvers())
+                        ? Optional.empty()
+                        : Optional.of("it names approvers whose votes do not verify: "
+                                + approved.ballot().approvers());
+            }
+        };
+    }
+
+    private static VoteContext poll(PlanApproved approved, VoteContext voted) {
+        return new VoteContext(
+                approved.template(), approved.previewCommit(), approved.place().stack(), voted.origin());
+    }
+
+    /** A rejection by review needs no entry here: the chain itself refuses an approval after one. */
+    private static Recorded recorded(List<VoteRecorded> votes, List<ReviewWitnessed> reviews) {
+        Set<Sha256> digests = new HashSet<>();
+        reviews.forEach(seen -> digests.add(seen.review().digest()));
+        Set<String> rejected = new HashSet<>();
+        Set<String> withdrawn = new HashSet<>();
+        for (VoteRecorded vote : votes) {
+            digests.add(vote.digest());
+            switch (vote.decision()) {
+                case APPROVE -> {}
+                case REJECT -> rejected.add(vote.person());
+                case WITHDRAW -> withdrawn.add(vote.person());
+            }
+        }
+        return new Recorded(digests, rejected, withdrawn);
+    }
+}

@@ -1,0 +1,84 @@
+package dev.holdpoint.providercache;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import dev.holdpoint.api.ProviderDownloads;
+import dev.holdpoint.ports.NotYet;
+import dev.holdpoint.ports.ProviderCache;
+import dev.holdpoint.ports.Stalled;
+import dev.holdpoint.ports.Unavailable;
+import java.io.IOException;
+import java.net.HttpURLConnection;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.util.List;
+import java.util.concurrent.Executors;
+import java.util.function.Function;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Offers a {@link ProviderCache} on loopback, so that only the role in the same pod can start a download. */
+public final class CacheServer implements AutoCloseable {
+    /** The port in a role's pod. */
+    public static final int PORT = 8445;
+
+    static final String VERSIONS = "/versions";
+    static final String FETCH = "/fetch";
+    static final String USED = "/used";
+    static final ObjectMapper JSON = new ObjectMapper();
+
+    private static final Logger LOG = LoggerFactory.getLogger(CacheServer.class);
+
+    private final HttpServer server;
+
+    /** The arguments of any method; those of other methods are null. */
+    record Request(ProviderDownloads from, String address, String version, String stack, List<String> h1s) {}
+
+    public CacheServer(int port, ProviderCache cache) throws IOException {
+        server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), 0);
+        server.setExecutor(Executors.newVirtualThreadPerTaskExecutor());
+        offer(VERSIONS, it -> cache.versions(it.from(), it.address()));
+        offer(FETCH, it -> cache.fetch(it.from(), it.address(), it.version()).orElse(null));
+        offer(USED, it -> {
+            cache.used(it.stack(), it.h1s());
+            return null;
+        });
+        server.start();
+    }
+
+    public int port() {
+        return server.getAddress().getPort();
+    }
+
+    private void offer(String path, Function<Request, Object> method) {
+        server.createContext(path, exchange -> {
+            try {
+                Request request = JSON.readValue(exchange.getRequestBody(), Request.class);
+                answer(exchange, HttpURLConnection.HTTP_OK, method.apply(request));
+            } catch (NotYet e) {
+                answer(exchange, HttpURLConnection.HTTP_ACCEPTED, e.getMessage());
+            } catch (Stalled e) {
+                answer(exchange, HttpURLConnection.HTTP_FORBIDDEN, e.getMessage());
+            } catch (Unavailable e) {
+                answer(exchange, HttpURLConnection.HTTP_UNAVAILABLE, e.getMessage());
+            } catch (RuntimeException e) {
+                LOG.error("provider-cache=bug", e);
+                answer(exchange, HttpURLConnection.HTTP_INTERNAL_ERROR, "see the log of the provider-cache container");
+            } finally {
+                exchange.close();
+            }
+        });
+    }
+
+    private static void answer(HttpExchange exchange, int status, Object value) throws IOException {
+        byte[] body = JSON.writeValueAsBytes(value);
+        exchange.sendResponseHeaders(status, body.length);
+        exchange.getResponseBody().write(body);
+    }
+
+    @Override
+    public void close() {
+        server.stop(0);
+    }
+}

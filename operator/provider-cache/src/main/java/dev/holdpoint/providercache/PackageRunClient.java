@@ -1,0 +1,90 @@
+package dev.holdpoint.providercache;
+
+import dev.holdpoint.core.plan.ProviderLock;
+import dev.holdpoint.ports.PackageHash;
+import dev.holdpoint.ports.RunApi;
+import dev.holdpoint.ports.RunClient;
+import dev.holdpoint.ports.RunLabels;
+import dev.holdpoint.ports.RunPaths;
+import dev.holdpoint.ports.Unavailable;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * A run pod's line to its role that returns an assignment only when its downloaded providers are in the pod. While the pod
+ * waits, it copies the packages that its stack used last, which are nearly always the right ones.
+ */
+public final class PackageRunClient implements RunClient {
+    private static final Duration ASK_AGAIN = Duration.ofMillis(500);
+
+    private final RunClient line;
+    private final PackageClient packages;
+    private volatile boolean assigned;
+
+    public PackageRunClient(RunClient line, InetSocketAddress server, RunPaths paths) {
+        this.line = line;
+        this.packages = new PackageClient(server, paths.downloads());
+    }
+
+    /** The line itself in a pod that has no volume for downloaded providers. */
+    public static RunClient around(RunClient line, RunPaths paths, Map<String, String> environment) {
+        if (!Files.isDirectory(paths.downloads())) {
+            return line;
+        }
+        String role = URI.create(environment.get(RunPaths.DESK)).getHost();
+        PackageRunClient wrapped = new PackageRunClient(line, new InetSocketAddress(role, PackageServer.PORT), paths);
+        Thread.ofPlatform().daemon().start(() -> wrapped.prefetch(environment.get(RunLabels.STACK_ENV)));
+        return wrapped;
+    }
+
+    /** Returns when it has copied the stack's packages, or when the assignment has made that needless. */
+    void prefetch(String stack) {
+        try {
+            List<String> names = packages.usedBy(stack);
+            while (names.isEmpty() && !assigned) {
+                Thread.sleep(ASK_AGAIN);
+                names = packages.usedBy(stack);
+            }
+            for (String name : names) {
+                if (!assigned) {
+                    packages.copy(name);
+                }
+            }
+        } catch (IOException e) {
+            System.err.println("prefetch=failed why=\"" + e + "\"");
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    @Override
+    public Optional<RunApi.Assignment> assignment() {
+        Optional<RunApi.Assignment> assignment = line.assignment();
+        assigned = true;
+        if (assignment.isPresent()
+                && ProviderLock.read(assignment.get().lockFile()) instanceof ProviderLock.Reading.Sound(var lock)) {
+            // The cache does not have providers that come in images.
+            lock.entries().forEach(this::copy);
+        }
+        return assignment;
+    }
+
+    private void copy(ProviderLock.Entry provider) {
+        try {
+            packages.copy(PackageHash.folderName(provider.h1()));
+        } catch (IOException e) {
+            throw new Unavailable("cannot copy " + provider.address() + " from the provider cache: " + e, e);
+        }
+    }
+
+    @Override
+    public RunApi.Receipt deliver(RunApi.Delivery delivery) {
+        return line.deliver(delivery);
+    }
+}

@@ -1,0 +1,152 @@
+package dev.holdpoint.retention;
+
+import dev.holdpoint.kubernetes.KubeFailure;
+import dev.holdpoint.kubernetes.Namespaces;
+import dev.holdpoint.kubernetes.storage.StorageUsage;
+import dev.holdpoint.kubernetes.storage.StoredSecret;
+import dev.holdpoint.ports.Stalled;
+import dev.holdpoint.ports.Unavailable;
+import io.fabric8.kubernetes.api.model.DeleteOptionsBuilder;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.net.HttpURLConnection;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Deletes what nobody needs any more: a plan first, and then its bytes, so that no plan ever stands there without them. Whoever
+ * dies in between leaves bytes that nobody names, which go a day later. Two of it at once do no harm: each deletes exactly the
+ * object that it read, or nothing.
+ */
+public final class KubeRetention {
+    /** See {@link UnusedSince}. */
+    public static final Duration GRACE = Duration.ofMinutes(15);
+
+    private static final Logger LOG = LoggerFactory.getLogger(KubeRetention.class);
+    private static final String PLANS =
+            "/apis/holdpoint.dev/v1alpha1/namespaces/" + Namespaces.STATE + "/infrastructureplans";
+
+    private final KubernetesClient client;
+    private final StorageObservation sight;
+    private final RetentionLease lease;
+    private final Clock clock;
+    private final long budget;
+    private final UnusedSince unneeded = new UnusedSince(GRACE);
+    private long deleted;
+
+    /** @param budget bytes that states and plans may take of the cluster's etcd */
+    public KubeRetention(KubernetesClient client, Clock clock, long budget) {
+        this.client = client;
+        this.sight = new StorageObservation(client);
+        this.lease = new RetentionLease(client, clock);
+        this.clock = clock;
+        this.budget = budget;
+    }
+
+    /** How many objects this process has deleted. */
+    public long deleted() {
+        return deleted;
+    }
+
+    /**
+     * One look at everything, told where people look.
+     *
+     * @return how much room is taken after it
+     */
+    public StorageUsage look() {
+        // Bytes are there before their plan is, and a plan after its change.
+        List<StoredSecret> pieces = new ArrayList<>(sight.pieces());
+        List<PlanObservation> plans = sight.plans();
+        Set<String> due = due(pieces, plans);
+        for (PlanObservation plan : plans) {
+            if (due.contains(plan.uid())) {
+                tried("plan " + plan.name() + " of " + plan.change(), () -> delete(plan, pieces));
+            }
+        }
+        List<StoredSecret> loose =
+                pieces.stream().filter(piece -> due.contains(piece.uid())).toList();
+        Set<String> named = loose.isEmpty() ? Set.of() : names(sight.plans());
+        loose.stream()
+                .filter(piece -> !named.contains(piece.name()))
+                .forEach(piece -> tried(piece.kind().word() + " " + piece.name(), () -> delete(piece, pieces)));
+        StorageUsage room = StorageUsage.of(budget, pieces);
+        lease.write(room);
+        return room;
+    }
+
+    private Set<String> due(List<StoredSecret> pieces, List<PlanObservation> plans) {
+        RetentionPolicy need = sight.need();
+        Instant now = clock.instant();
+        Set<String> named = names(plans);
+        Set<String> uids = new HashSet<>();
+        plans.stream().filter(plan -> need.of(plan).isEmpty()).forEach(plan -> uids.add(plan.uid()));
+        pieces.stream().filter(piece -> need.of(piece, named, now).isEmpty()).forEach(piece -> uids.add(piece.uid()));
+        return unneeded.due(uids, now);
+    }
+
+    /** The Secrets that any plan names. */
+    private static Set<String> names(List<PlanObservation> plans) {
+        return plans.stream().flatMap(plan -> plan.pieces().stream()).collect(Collectors.toSet());
+    }
+
+    /** One that cannot be deleted keeps no other. */
+    private static void tried(String what, Runnable deletion) {
+        try {
+            deletion.run();
+        } catch (Unavailable | Stalled e) {
+            LOG.warn("role=retention kept={} why={}", what, e.getMessage());
+        }
+    }
+
+    private void delete(PlanObservation seen, List<StoredSecret> pieces) {
+        Optional<PlanObservation> now = sight.again(seen);
+        if (now.isEmpty() || sight.needOf(now.get()).of(now.get()).isPresent()) {
+            return;
+        }
+        PlanObservation plan = now.get();
+        if (delete(PLANS + "/" + plan.name(), plan.uid(), plan.version())) {
+            LOG.info(
+                    "role=retention deleted=plan name={} change={} round={}", plan.name(), plan.change(), plan.round());
+            Set<String> own = Set.copyOf(plan.ownPieces());
+            List.copyOf(pieces).stream()
+                    .filter(piece -> own.contains(piece.name()))
+                    .forEach(piece -> delete(piece, pieces));
+        }
+    }
+
+    private void delete(StoredSecret piece, List<StoredSecret> pieces) {
+        if (delete(StorageObservation.SECRETS + "/" + piece.name(), piece.uid(), piece.version())) {
+            LOG.info(
+                    "role=retention deleted={} secret={} bytes={}", piece.kind().word(), piece.name(), piece.bytes());
+            pieces.remove(piece);
+        }
+    }
+
+    /** False when it is gone, or another one than was read. */
+    private boolean delete(String path, String uid, String version) {
+        try {
+            client.raw(
+                    path,
+                    "DELETE",
+                    new DeleteOptionsBuilder()
+                            .withNewPreconditions(version, uid)
+                            .build());
+            deleted++;
+            return true;
+        } catch (KubernetesClientException e) {
+            if (e.getCode() == HttpURLConnection.HTTP_NOT_FOUND || KubeFailure.isConflict(e)) {
+                return false;
+            }
+            throw KubeFailure.of("delete " + path, e);
+        }
+    }
+}

@@ -1,0 +1,40 @@
+package dev.holdpoint.retention;
+
+import dev.holdpoint.api.InfrastructurePlan;
+import dev.holdpoint.api.PlanSpec;
+import java.util.List;
+
+/**
+ * A stored plan without what is in it.
+ *
+ * @param version of the object that was read: whoever deletes it deletes this one or none
+ * @param change as {@code namespace/name}
+ * @param pieces names of the Secrets with its bytes
+ */
+public record PlanObservation(
+        String name,
+        String uid,
+        String version,
+        String change,
+        String changeUid,
+        String stack,
+        int round,
+        List<String> pieces) {
+    public static PlanObservation of(InfrastructurePlan plan) {
+        PlanSpec spec = plan.getSpec();
+        return new PlanObservation(
+                plan.getMetadata().getName(),
+                plan.getMetadata().getUid(),
+                plan.getMetadata().getResourceVersion(),
+                spec.change.namespace + "/" + spec.change.name,
+                spec.change.uid,
+                spec.stack,
+                spec.round,
+                List.copyOf(spec.secrets));
+    }
+
+    /** Its bytes that no other plan can have: their names begin with its own. */
+    public List<String> ownPieces() {
+        return pieces.stream().filter(piece -> piece.startsWith(name + "-")).toList();
+    }
+}

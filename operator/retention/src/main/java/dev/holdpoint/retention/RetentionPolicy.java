@@ -1,0 +1,108 @@
+package dev.holdpoint.retention;
+
+import dev.holdpoint.kubernetes.storage.StoredSecret;
+import dev.holdpoint.ports.ChangeObservation;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Who may still need what is kept. Whatever is not known to be over is needed. What nobody needs is never needed again: rounds
+ * only rise, and no change leaves its end; so a look that is a little old is harmless.
+ *
+ * @param changes all that exist, by UID
+ * @param granted UIDs of changes of which any grant stands
+ */
+public record RetentionPolicy(
+        Map<String, ChangeObservation> changes, List<StackObservation> stacks, Set<String> granted) {
+    /** Storing bytes and naming them takes seconds. */
+    private static final Duration STORING = Duration.ofDays(1);
+
+    /** What an engine left behind and nobody could store has no other copy: a person has this long to restore it. */
+    private static final Duration RESTORING = Duration.ofDays(90);
+
+    /** Why a plan stays; empty when nobody needs it. */
+    public Optional<String> of(PlanObservation plan) {
+        if (granted.contains(plan.changeUid())) {
+            return Optional.of("a grant of its change stands");
+        }
+        if (stacks.stream()
+                .anyMatch(stack -> stack.holder()
+                        .filter(holder -> mayBeOf(plan, holder, stack))
+                        .isPresent())) {
+            return Optional.of("an apply of its change holds a lock");
+        }
+        ChangeObservation change = changes.get(plan.changeUid());
+        return change == null ? ofDeleted(plan) : change.hasEnded() ? ofEnded(change) : ofLiving(plan, change);
+    }
+
+    /** A lock that names nobody is that of any change of its stack. */
+    private static boolean mayBeOf(PlanObservation plan, String holder, StackObservation stack) {
+        return holder.isEmpty() ? stack.stack().equals(plan.stack()) : holder.equals(plan.change());
+    }
+
+    /** Whose order a stack waits for nobody can say when the change is gone; the attestor finds out by the ledger. */
+    private Optional<String> ofDeleted(PlanObservation plan) {
+        return stacks.stream()
+                        .anyMatch(stack -> stack.stack().equals(plan.stack())
+                                && stack.unmerged().isPresent())
+                ? Optional.of("its change is gone, and its stack waits for a merge")
+                : Optional.empty();
+    }
+
+    private Optional<String> ofEnded(ChangeObservation change) {
+        if (!change.recorded()) {
+            return Optional.of("the end of its change does not stand in the ledger yet");
+        }
+        return stacks.stream()
+                        .anyMatch(stack ->
+                                stack.unmerged().isPresent() && stack.unmerged().equals(change.order()))
+                ? Optional.of("its stack waits for the merge of its change")
+                : Optional.empty();
+    }
+
+    private static Optional<String> ofLiving(PlanObservation plan, ChangeObservation change) {
+        if (plan.round() >= change.round()) {
+            return Optional.of("it is the plan of this round");
+        }
+        return change.plan().equals(Optional.of(plan.name()))
+                ? Optional.of("the status of its change speaks of it until there is another")
+                : Optional.empty();
+    }
+
+    /**
+     * Why a Secret stays; empty when nobody needs it.
+     *
+     * @param named all Secrets that any plan names
+     */
+    public Optional<String> of(StoredSecret piece, Set<String> named, Instant now) {
+        return switch (piece.kind()) {
+            // The cluster knows which is current, and not which ever were.
+            case STATE -> Optional.of("a state that was ever current stays");
+            case CANDIDATE -> younger(piece, RESTORING, now);
+            case PLAN -> ofPlan(piece, named, now);
+        };
+    }
+
+    private Optional<String> ofPlan(StoredSecret piece, Set<String> named, Instant now) {
+        if (named.contains(piece.name())) {
+            return Optional.of("a plan names it");
+        }
+        if (piece.changeUid().isEmpty()) {
+            return Optional.of("nobody knows whose it is");
+        }
+        ChangeObservation change = changes.get(piece.changeUid().get());
+        return change == null || change.hasEnded()
+                ? younger(piece, STORING, now)
+                : Optional.of("a run of its change may store it once more");
+    }
+
+    private static Optional<String> younger(StoredSecret piece, Duration age, Instant now) {
+        return now.isBefore(piece.made().plus(age))
+                ? Optional.of("it is younger than " + age.toHours() + " hours")
+                : Optional.empty();
+    }
+}

@@ -1,0 +1,72 @@
+package dev.holdpoint.runner;
+
+import dev.holdpoint.ports.BundledEngine;
+import dev.holdpoint.ports.FileDigest;
+import dev.holdpoint.ports.RunPaths;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The engine's binary, once the container with the engine's image has brought it. What is hashed and started is a copy
+ * that only this container can write: the other image might change its file after it was looked at.
+ *
+ * @param digest SHA-256 in hexadecimal digits of the copy; empty where there is none
+ * @param end how the run ends because there is none; empty otherwise
+ */
+record EngineBinary(String digest, Optional<WrapperResult> end) {
+    private static final long LOOK_AGAIN_MILLIS = 20;
+
+    /** Waits for as long as it takes: pulling an image may, and the deadline of the Job ends the pod. */
+    static EngineBinary await(RunPaths paths) throws InterruptedException {
+        Optional<BundledEngine> bundled = BundledEngine.ofThisImage();
+        if (bundled.isPresent() && !Files.exists(paths.brought())) {
+            return bundled(paths, bundled.get());
+        }
+        Path mark = paths.brought().resolve(RunPaths.BROUGHT);
+        while (!Files.exists(mark, LinkOption.NOFOLLOW_LINKS)) {
+            Thread.sleep(LOOK_AGAIN_MILLIS);
+        }
+        try {
+            List<Path> files;
+            try (Stream<Path> all = Files.list(paths.brought())) {
+                files = all.filter(file -> !file.equals(mark)).toList();
+            }
+            if (files.size() != 1) {
+                return none(WrapperResult.stalled(
+                        "start",
+                        "the engine's image brought " + (files.isEmpty() ? "no binary" : "more than one file")
+                                + "; see what the container " + RunPaths.ENGINE_CONTAINER
+                                + " says, expected is a program"
+                                + " in the image's folder /engine"));
+            }
+            Files.createDirectories(paths.engine().getParent());
+            Files.copy(files.getFirst(), paths.engine(), StandardCopyOption.REPLACE_EXISTING);
+            return new EngineBinary(FileDigest.of(paths.engine()).hex(), Optional.empty());
+        } catch (IOException e) {
+            return none(WrapperResult.trouble(
+                    "start", "the engine's binary could not be copied and read: " + e.getMessage()));
+        }
+    }
+
+    /** A pod without an engine volume uses our image's binary in place: the root file system is read-only. */
+    private static EngineBinary bundled(RunPaths paths, BundledEngine engine) {
+        try {
+            Files.createDirectories(paths.engine().getParent());
+            Files.deleteIfExists(paths.engine());
+            Files.createSymbolicLink(paths.engine(), paths.bundledEngine());
+            return new EngineBinary(engine.sha256(), Optional.empty());
+        } catch (IOException e) {
+            return none(WrapperResult.trouble("start", "cannot link to the bundled OpenTofu: " + e.getMessage()));
+        }
+    }
+
+    static EngineBinary none(WrapperResult end) {
+        return new EngineBinary("", Optional.of(end));
+    }
+}

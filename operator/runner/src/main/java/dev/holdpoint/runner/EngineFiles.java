@@ -1,0 +1,115 @@
+package dev.holdpoint.runner;
+
+import dev.holdpoint.ports.Engine;
+import dev.holdpoint.ports.EngineReport;
+import dev.holdpoint.ports.RunApi.Assignment;
+import dev.holdpoint.ports.RunApi.Diagnostic;
+import dev.holdpoint.ports.RunPaths;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.zip.GZIPOutputStream;
+
+/** What an engine left behind, as far as the companion may look at it. The engine's text is passed on only redacted. */
+final class EngineFiles {
+    private static final int MAX_PRINTED = 1 << 20;
+
+    private final RunPaths paths;
+    private final Engine engine;
+    private final UntrustedFiles handed;
+
+    private final Engine.Context context;
+
+    EngineFiles(RunPaths paths, Engine engine) {
+        this(paths, engine, Engine.Context.NONE);
+    }
+
+    /** For a run whose errors are published. */
+    EngineFiles(RunPaths paths, Engine engine, Assignment assignment) {
+        this(
+                paths,
+                engine,
+                new Engine.Context(
+                        assignment.stackPath(), WorkDir.secrets(assignment).and(Set.of()), assignment.files()));
+    }
+
+    private EngineFiles(RunPaths paths, Engine engine, Engine.Context context) {
+        this.context = context;
+        this.paths = paths;
+        this.engine = engine;
+        this.handed = new UntrustedFiles(paths.work());
+    }
+
+    /** Standard output of a phase; {@link EngineRun} writes it there. */
+    static Path output(RunPaths paths, String phase) {
+        return paths.run().resolve(phase + ".out");
+    }
+
+    /** What the events of a phase say; empty when there are none that can be read. */
+    Optional<EngineReport> report(String phase) {
+        try (InputStream events = handed.open(output(paths, phase))) {
+            return Optional.of(engine.read(events, context));
+        } catch (NoSuchFileException | UntrustedFiles.NotRegular e) {
+            return Optional.empty();
+        } catch (IOException e) {
+            throw new java.io.UncheckedIOException("cannot read the events of " + phase, e);
+        }
+    }
+
+    /** The errors that a phase printed as plain text. */
+    List<Diagnostic> printedErrors(String phase) {
+        return read(EngineProcess.errors(output(paths, phase)), MAX_PRINTED)
+                        instanceof UntrustedFiles.Sight.Found(var text)
+                ? engine.errors(new String(text, StandardCharsets.UTF_8), context)
+                : List.of();
+    }
+
+    /** Addresses of the managed resources in a state; none when there is no state. */
+    Set<String> managed(Optional<byte[]> state) {
+        return state.map(engine::managed).orElse(Set.of());
+    }
+
+    UntrustedFiles.Sight read(Path file, int maxBytes) {
+        try {
+            return handed.read(file, maxBytes);
+        } catch (IOException e) {
+            return unreadable(file, e);
+        }
+    }
+
+    private static UntrustedFiles.Sight unreadable(Path file, IOException e) {
+        return new UntrustedFiles.Sight.Refused(
+                file.getFileName() + " cannot be read: " + e.getClass().getSimpleName());
+    }
+
+    /** A file in the folder that the engine worked in, compressed: its own size does not matter. */
+    UntrustedFiles.Sight compressed(String stackPath, String name, int maxBytes) {
+        Path file = WorkDir.stack(paths, stackPath).resolve(name);
+        ByteArrayOutputStream compressed = new ByteArrayOutputStream();
+        byte[] buffer = new byte[1 << 16];
+        try (InputStream in = handed.open(file);
+                GZIPOutputStream out = new GZIPOutputStream(compressed)) {
+            for (int n = in.read(buffer); n >= 0 && compressed.size() <= maxBytes; n = in.read(buffer)) {
+                out.write(buffer, 0, n);
+            }
+        } catch (NoSuchFileException e) {
+            return new UntrustedFiles.Sight.Missing();
+        } catch (IOException e) {
+            return unreadable(file, e);
+        }
+        return compressed.size() > maxBytes
+                ? new UntrustedFiles.Sight.TooLarge(name + " has more than " + maxBytes + " bytes, even compressed")
+                : new UntrustedFiles.Sight.Found(compressed.toByteArray());
+    }
+
+    /** A file in the folder that the engine worked in. */
+    UntrustedFiles.Sight inStack(String stackPath, String name, int maxBytes) {
+        return read(WorkDir.stack(paths, stackPath).resolve(name), maxBytes);
+    }
+}

@@ -1,0 +1,89 @@
+package dev.holdpoint.runner;
+
+import dev.holdpoint.ports.Stalled;
+import dev.holdpoint.ports.StateStore;
+import dev.holdpoint.ports.Unavailable;
+import java.io.PrintStream;
+import java.util.Optional;
+
+/** The state that an engine could not post and left in {@code errored.tfstate}: nobody has another copy. */
+final class ErroredState {
+    private static final String FILE = "errored.tfstate";
+
+    private final EngineFiles files;
+    private final String stackPath;
+    private final ApplyGate gate;
+    private final RetryingRunClient courier;
+    private final PrintStream log;
+
+    ErroredState(EngineFiles files, String stackPath, ApplyGate gate, RetryingRunClient courier, PrintStream log) {
+        this.files = files;
+        this.stackPath = stackPath;
+        this.gate = gate;
+        this.courier = courier;
+        this.log = log;
+    }
+
+    /**
+     * Makes it the state while this pod holds the lock, else a candidate. One that is larger than a state may be is a
+     * candidate at once, and so is one that the engine did not speak of: any {@code local_file} can have that name.
+     *
+     * @param announced whether the engine said that it could not save its last state
+     * @return what became of it; empty when custody does not answer
+     */
+    Optional<ApplyJudgement.LeftBehind> keep(StateEndpoint endpoint, boolean announced) {
+        return switch (files.inStack(stackPath, FILE, StateStore.MAX_STATE)) {
+            case UntrustedFiles.Sight.Missing missing -> Optional.of(ApplyJudgement.LeftBehind.NOTHING);
+            case UntrustedFiles.Sight.Refused refused -> Optional.of(unreadable(refused.why()));
+            case UntrustedFiles.Sight.TooLarge tooLarge -> candidate(ApplyJudgement.LeftBehind.TOO_LARGE);
+            case UntrustedFiles.Sight.Found found when !announced -> candidate(ApplyJudgement.LeftBehind.UNANNOUNCED);
+            case UntrustedFiles.Sight.Found found ->
+                take(endpoint, found.content())
+                        ? Optional.of(ApplyJudgement.LeftBehind.STORED)
+                        : candidate(ApplyJudgement.LeftBehind.NOT_STORED);
+        };
+    }
+
+    private boolean take(StateEndpoint endpoint, byte[] state) {
+        try {
+            boolean taken = endpoint.takeLeftBehind(state);
+            log.println("left-behind=" + (taken ? "stored" : "refused"));
+            return taken;
+        } catch (Unavailable | Stalled e) {
+            log.println("left-behind=kept-here why=\"" + e.getMessage() + "\"");
+            return false;
+        }
+    }
+
+    private Optional<ApplyJudgement.LeftBehind> candidate(ApplyJudgement.LeftBehind when) {
+        return switch (files.compressed(stackPath, FILE, StateStore.MAX_CANDIDATE)) {
+            case UntrustedFiles.Sight.Missing missing -> Optional.of(unreadable(FILE + " is gone"));
+            case UntrustedFiles.Sight.Refused refused -> Optional.of(unreadable(refused.why()));
+            case UntrustedFiles.Sight.TooLarge tooLarge -> {
+                log.println("left-behind=lost why=\"" + tooLarge.why() + "\"");
+                yield Optional.of(ApplyJudgement.LeftBehind.LOST);
+            }
+            case UntrustedFiles.Sight.Found gzip -> {
+                log.println("left-behind=" + when + " compressed=" + gzip.content().length);
+                yield keepCandidate(gzip.content()) ? Optional.of(when) : Optional.empty();
+            }
+        };
+    }
+
+    /** Not by way of the operator: one that was started again during the apply knows this pod no more. */
+    private boolean keepCandidate(byte[] gzip) {
+        try {
+            log.println("candidate=kept secrets=" + courier.stubbornly(() -> gate.keepCandidate(gzip)));
+            return true;
+        } catch (Unavailable e) {
+            log.println("candidate=kept-here why=\"" + e.getMessage() + "\"");
+            return false;
+        }
+    }
+
+    /** It may be the only copy of a state: that it is there must not be passed over. */
+    private ApplyJudgement.LeftBehind unreadable(String why) {
+        log.println("left-behind=unreadable why=\"" + why + "\"");
+        return ApplyJudgement.LeftBehind.UNREADABLE;
+    }
+}

@@ -1,0 +1,140 @@
+package dev.holdpoint.runner;
+
+import dev.holdpoint.core.plan.ProviderLock;
+import dev.holdpoint.ports.Engine;
+import dev.holdpoint.ports.EngineReport;
+import dev.holdpoint.ports.PlanBundle;
+import dev.holdpoint.ports.RunApi;
+import dev.holdpoint.ports.RunApi.Assignment;
+import dev.holdpoint.ports.RunApi.Delivery;
+import dev.holdpoint.ports.RunApi.Diagnostic;
+import dev.holdpoint.ports.RunPaths;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Optional;
+
+/** Hands over the plan, or why there is none: what the engine says of the configuration is a claim, redacted. */
+final class PlanHandler implements RunHandler {
+    private static final int MAX_LOCK = 1 << 20;
+
+    private final RunPaths paths;
+    private final ProviderLock given;
+    private final Assignment assignment;
+    private final RetryingRunClient courier;
+    private final EngineFiles files;
+    private boolean handedOver;
+
+    PlanHandler(RunPaths paths, Engine engine, Assignment assignment, RetryingRunClient courier) {
+        this.paths = paths;
+        // one that cannot be read was refused before anything started, and nothing may be left of it
+        this.given = ProviderLock.read(assignment.lockFile()) instanceof ProviderLock.Reading.Sound(var lock)
+                ? lock
+                : ProviderLock.NONE;
+        this.assignment = assignment;
+        this.courier = courier;
+        this.files = new EngineFiles(paths, engine, assignment);
+    }
+
+    @Override
+    public RunStateStore shelf() {
+        return RunStateStore.fixed(assignment.state());
+    }
+
+    @Override
+    public Reply rendered(WrapperResult ended) {
+        return Reply.no("a plan run renders nothing");
+    }
+
+    @Override
+    public Reply go() {
+        return Reply.no("a plan run needs no leave");
+    }
+
+    @Override
+    public synchronized Reply ended(WrapperResult ended) {
+        handedOver = handedOver || courier.deliver(product(ended));
+        return handedOver ? Reply.done() : Reply.wait("nobody took the plan");
+    }
+
+    @Override
+    public synchronized void lastChance() {
+        if (!handedOver) {
+            handedOver = courier.deliver(new Delivery.Failed(
+                    "the engine's container exited without a result (out of memory, or the pod was terminated)"));
+        }
+    }
+
+    private Delivery product(WrapperResult ended) {
+        if (ended.stalled()) {
+            return new Delivery.Stalled(ended.text());
+        }
+        if (!ended.trouble().isEmpty()) {
+            return new Delivery.Failed(ended.text());
+        }
+        if (!ended.well()) {
+            return files.report(ended.phase())
+                    .filter(report -> !report.errors().isEmpty())
+                    .map(report -> refused(ended.phase(), report))
+                    .orElseGet(() -> failed(ended));
+        }
+        String text;
+        switch (files.inStack(assignment.stackPath(), WorkDir.LOCK, MAX_LOCK)) {
+            case UntrustedFiles.Sight.Found found -> text = new String(found.content(), StandardCharsets.UTF_8);
+            case UntrustedFiles.Sight.Missing missing -> text = "";
+            case UntrustedFiles.Sight.TooLarge tooLarge -> {
+                return new Delivery.Failed(tooLarge.why());
+            }
+            case UntrustedFiles.Sight.Refused refused -> {
+                return new Delivery.Failed(refused.why());
+            }
+        }
+        return switch (ProviderLock.read(text)) {
+            case ProviderLock.Reading.Unreadable(var why) -> new Delivery.Failed(why);
+            case ProviderLock.Reading.Sound(var lock) -> product(lock);
+        };
+    }
+
+    /** Older engines print the errors of {@code init} as text. */
+    private Delivery failed(WrapperResult ended) {
+        List<Diagnostic> printed =
+                ended.phase().equals("init") && ended.code() == 1 ? files.printedErrors("init") : List.of();
+        return printed.isEmpty() ? new Delivery.Failed(ended.text()) : new Delivery.Rejected(printed);
+    }
+
+    private Delivery bundled(byte[] planFile, ProviderLock lock) {
+        return switch (WrittenFiles.collect(paths, assignment, files)) {
+            case WrittenFiles.Result.Refused(var why) -> new Delivery.Rejected(List.of(why));
+            case WrittenFiles.Result.Collected(var written) -> {
+                byte[] bundle =
+                        new PlanBundle(planFile, written, assignment.inputs().secrets()).pack();
+                yield bundle.length > RunApi.MAX_PRODUCT
+                        ? new Delivery.Failed("the plan and the files that it wrote exceed " + RunApi.MAX_PRODUCT
+                                + " bytes; split the stack")
+                        : new Delivery.Plan(bundle, lock.text());
+            }
+        };
+    }
+
+    /** Only planning asks anybody outside; setting up knows nothing but the tree and the packages beside it. */
+    private static Delivery refused(String phase, EngineReport report) {
+        return phase.equals(EngineRun.PLAN) && !report.misconfigured()
+                ? new Delivery.Unplanned(report.diagnostics())
+                : new Delivery.Rejected(report.diagnostics());
+    }
+
+    /** Pruned by the engine, and nothing but pruned: what it left must stand in the stack's lock as it is. */
+    private Delivery product(ProviderLock lock) {
+        Optional<ProviderLock.Entry> stray = lock.beyond(given);
+        if (stray.isPresent()) {
+            return new Delivery.Failed(
+                    "the plan's dependency lock has a provider version that the stack does not allow:  "
+                            + stray.get().address() + " " + stray.get().version());
+        }
+        return switch (files.read(paths.plan(), RunApi.MAX_PRODUCT)) {
+            case UntrustedFiles.Sight.Found found -> bundled(found.content(), lock);
+            case UntrustedFiles.Sight.Missing missing -> new Delivery.Failed("the engine wrote no plan file");
+            case UntrustedFiles.Sight.TooLarge tooLarge -> new Delivery.Failed(tooLarge.why());
+            case UntrustedFiles.Sight.Refused refused -> new Delivery.Failed(refused.why());
+        };
+    }
+}

@@ -1,0 +1,52 @@
+package dev.holdpoint.runner.gate;
+
+import dev.holdpoint.api.InfrastructurePlan;
+import dev.holdpoint.api.StackSpec;
+import dev.holdpoint.ports.RunApi.Assignment;
+import dev.holdpoint.ports.RunKind;
+import dev.holdpoint.ports.SecretValues;
+import dev.holdpoint.reconcile.context.ChangeBranch;
+import dev.holdpoint.reconcile.context.ChangeContext;
+import dev.holdpoint.review.derive.CloudEnvironment;
+import dev.holdpoint.review.derive.StackEngine;
+import dev.holdpoint.review.derive.StackSecretValues;
+import dev.holdpoint.review.derive.StackVariables;
+import java.util.Objects;
+import java.util.Optional;
+
+/**
+ * Holds what came to an apply pod over the controller's line against what the pod reads itself: the tree that the plan
+ * may read files of, the provider lock and the engine. The controller is not believed about any of them.
+ */
+final class AssignmentCheck {
+    private AssignmentCheck() {}
+
+    /** What differs; empty when nothing does. */
+    static Optional<String> problem(
+            Assignment given, ChangeContext scene, ChangeBranch.Standing standing, InfrastructurePlan plan) {
+        StackSpec stack = scene.settings().stack().getSpec();
+        if (!given.manifest()
+                .equals(StackVariables.tree(standing.tree(), stack).digest().hex())) {
+            return Optional.of("the tree that came to this pod is not the one in Git");
+        }
+        if (!given.lockFile().equals(Objects.requireNonNullElse(plan.getSpec().lockFile, ""))) {
+            return Optional.of("the provider lock that came to this pod is not the plan's");
+        }
+        if (!given.environment().equals(CloudEnvironment.of(scene.stack(), RunKind.APPLY, stack))) {
+            return Optional.of("the cloud environment that came to this pod is not what the stack's settings name");
+        }
+        SecretValues secrets = given.inputs().secrets();
+        if (!given.inputs().equals(StackVariables.inputs(stack, secrets))
+                || !StackSecretValues.areNamedBy(stack, RunKind.APPLY, secrets)) {
+            return Optional.of("the variables or secrets that came to this pod are not those that the stack names");
+        }
+        StackEngine named = StackEngine.of(stack);
+        boolean engine = given.engine().equals(named.name().name())
+                && given.engineVersion().equals(named.version())
+                && given.engineSha256().equals(named.sha256())
+                && given.stackPath().equals(scene.stackPath());
+        return engine
+                ? Optional.empty()
+                : Optional.of("the engine or the folder that this pod was told is not what the stack's settings name");
+    }
+}

@@ -1,0 +1,20 @@
+package dev.holdpoint.runner.gate;
+
+import dev.holdpoint.ports.Sleeper;
+import dev.holdpoint.reconcile.Changes;
+import dev.holdpoint.reconcile.context.ChangeBranch;
+import dev.holdpoint.reconcile.context.RoundJudge;
+import java.time.Duration;
+
+/**
+ * What the gate works with besides the ports.
+ *
+ * @param intentLimit how long the attestor may take to name this pod in the ledger
+ */
+record GateDependencies(
+        Changes changes,
+        ChangeBranch branches,
+        RoundJudge judge,
+        OutcomeReporter outcomes,
+        Duration intentLimit,
+        Sleeper sleeper) {}

@@ -1,0 +1,38 @@
+package dev.holdpoint.runner.gate;
+
+import dev.holdpoint.ports.RunApi;
+import dev.holdpoint.ports.Sleeper;
+import dev.holdpoint.reconcile.Changes;
+import dev.holdpoint.reconcile.Ports;
+import dev.holdpoint.reconcile.RoleDependencies;
+import dev.holdpoint.reconcile.StatusWriter;
+import dev.holdpoint.reconcile.context.ChangeBranch;
+import dev.holdpoint.reconcile.context.IntakeEdits;
+import dev.holdpoint.reconcile.context.RoundJudge;
+import dev.holdpoint.runner.ApplyGate;
+import java.time.Duration;
+
+/** The gate of one apply pod, put together. */
+public final class GateWiring {
+    private static final Duration INTENT_LIMIT = Duration.ofMinutes(2);
+
+    private GateWiring() {}
+
+    /** Its reporter writes status and no Events: an apply account may do nothing in a tenant's namespace but that. */
+    public static ApplyGate gate(RoleDependencies parts, GateSubject subject, RunApi.Assignment assignment) {
+        Ports ports = parts.ports();
+        Changes changes = new Changes(parts.client());
+        return new OrderGate(
+                ports,
+                new GateDependencies(
+                        changes,
+                        new ChangeBranch(new IntakeEdits(), parts.signatures(), ports),
+                        new RoundJudge(parts.signatures()),
+                        new OutcomeReporter(
+                                changes, new StatusWriter(parts.client(), ports.clock(), (before, after) -> {})),
+                        INTENT_LIMIT,
+                        Sleeper.REAL),
+                subject,
+                assignment);
+    }
+}

@@ -1,0 +1,382 @@
+package dev.holdpoint.runner.gate;
+
+import dev.holdpoint.api.ChangePolicy;
+import dev.holdpoint.api.ChangeStatus;
+import dev.holdpoint.api.OrderStatus;
+import dev.holdpoint.api.Phase;
+import dev.holdpoint.api.PolicySpec;
+import dev.holdpoint.api.StackState;
+import dev.holdpoint.api.StateSource;
+import dev.holdpoint.api.StateVersion;
+import dev.holdpoint.core.apply.ApplyOrder;
+import dev.holdpoint.core.apply.ApplyOutcome;
+import dev.holdpoint.core.approval.Approval;
+import dev.holdpoint.ports.RunApi;
+import dev.holdpoint.ports.Stalled;
+import dev.holdpoint.ports.StateHead;
+import dev.holdpoint.ports.StateStore;
+import dev.holdpoint.ports.Unavailable;
+import dev.holdpoint.reconcile.Ports;
+import dev.holdpoint.reconcile.Withdrawals;
+import dev.holdpoint.reconcile.context.ChangeContextLoader;
+import dev.holdpoint.reconcile.context.StateView;
+import dev.holdpoint.reconcile.runs.Scrubbed;
+import dev.holdpoint.review.derive.Calendars;
+import dev.holdpoint.review.derive.KnownSecrets;
+import dev.holdpoint.runner.ApplyGate;
+import dev.holdpoint.settings.ApplyPreconditions;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+
+/**
+ * The gate of one apply pod. It repeats what the attestor did, over what this pod read itself and what its own render
+ * container made of the plan, claims the order, and then reads votes and settings once more: between the claim and the
+ * engine lies nothing that was read before the lock was held.
+ */
+final class OrderGate implements ApplyGate {
+    private static final String WITHHELD =
+            "the engine's messages are withheld: the sidecar restarted during the apply and no longer knows what is"
+                    + " secret in them";
+
+    private static final Duration INTENT_POLL = Duration.ofMillis(250);
+
+    /** What was ordered while it was open may begin so long after it closed. */
+    private static final Duration TO_START = Duration.ofMinutes(10);
+
+    /** A minute of pauses, besides what each try takes by itself. */
+    private static final int TRIES = 240;
+
+    /** With what they take: the lock may be held meanwhile, and each may wait for an answer that never comes. */
+    private static final Duration LONGEST = Duration.ofMinutes(5);
+
+    /** Ten seconds: an API server knows its roles by then. */
+    private static final int REFUSALS = 40;
+
+    /** The attestor names the pod only after reading the reviews again, and a forge's rate limit can last an hour. */
+    private static final int FORGE_PATIENCE = 35;
+
+    private final Ports ports;
+    private final GateDependencies parts;
+    private final GateSubject subject;
+    private final RunApi.Assignment assignment;
+    private final OrderObservation sight;
+    private boolean resumed;
+    // Written by the request that opens the gate, which may take minutes and so holds no lock; read by the engine's
+    // requests.
+    private volatile StackState held;
+    private volatile boolean applying;
+    private volatile long serialBefore;
+    private volatile Optional<byte[]> rendered = Optional.empty();
+    private Optional<byte[]> posted = Optional.empty();
+
+    OrderGate(Ports ports, GateDependencies parts, GateSubject subject, RunApi.Assignment assignment) {
+        this.ports = ports;
+        this.parts = parts;
+        this.subject = subject;
+        this.assignment = assignment;
+        this.sight = new OrderObservation(ports, parts, subject, assignment);
+    }
+
+    @Override
+    public void lookAhead() {
+        sight.fetch();
+    }
+
+    @Override
+    public Opening open(byte[] planJson) {
+        rendered = Optional.of(planJson);
+        try {
+            return judge(planJson).<Opening>map(Opening.Stop::new).orElseGet(this::proceed);
+        } catch (Unavailable | Stalled e) {
+            return stop(e.getMessage());
+        }
+    }
+
+    /** The plan of an import is never applied: its order consists of storing the approved state. */
+    private Opening proceed() {
+        if (!sight.isImport()) {
+            return new Opening.Go(held.getStatus().lock.order, held.getStatus().lock.fence);
+        }
+        byte[] state = assignment.state().orElseThrow();
+        if (!patiently(() -> store(state))) {
+            return stop("the imported state was not stored: this pod lost the state lock");
+        }
+        patiently(() -> finish(
+                new ApplyOutcome.Applied(0, StateHead.read(state).orElseThrow().serial())));
+        return new Opening.Stop("the state is imported; an import runs no apply");
+    }
+
+    /** Why the engine may not start; empty when the order is claimed and everything held twice. */
+    private Optional<String> judge(byte[] planJson) {
+        OrderObservation.Look before = patiently(() -> sight.look(planJson, Phase.Approved));
+        if (before.problem().isPresent()) {
+            return before.problem();
+        }
+        ApplyOrder order =
+                awaitIntent(before.approval(), before.scene().settings().countsReviews());
+        if (order == null) {
+            return Optional.of("the ledger names no order, or another pod for it");
+        }
+        Optional<String> closed = closed(before.scene().settings().policySpecs());
+        if (closed.isPresent()) {
+            return closed;
+        }
+        Optional<String> unguarded = guarded(before.scene().settings().policies());
+        if (unguarded.isPresent()) {
+            return unguarded;
+        }
+        Optional<StackState> claimed = ports.custody()
+                .claim(
+                        before.scene().state(),
+                        new StateStore.Claim(
+                                subject.podUid(), order.number(), subject.namespace() + "/" + subject.name()));
+        if (claimed.isEmpty()) {
+            return Optional.of(
+                    "order " + order.number() + " cannot be claimed: the lock is held, an earlier order is not"
+                            + " merged, or it was claimed before");
+        }
+        held = claimed.get();
+        serialBefore = new StateView(held).current().map(v -> v.serial).orElse(0L);
+        // So it counts until the write is answered: whoever gives back then says so in the status, if it was written.
+        applying = true;
+        applying = markApplying(order);
+        if (!applying) {
+            return Optional.of(stop("the change could not be set to Applying").why());
+        }
+        OrderObservation.Look after = patiently(() -> sight.look(planJson, Phase.Applying));
+        return after.problem()
+                // The second look may have waited for Git for a while.
+                .or(() -> guarded(after.scene().settings().policies()))
+                .map(why -> stop("under the lock: " + why).why());
+    }
+
+    /** The attestor looked at the calendar before it numbered the order; this is for a pod that came much later. */
+    private Optional<String> closed(List<PolicySpec> policies) {
+        Instant now = ports.clock().instant();
+        return Calendars.closed(policies, now)
+                .filter(still -> Calendars.closed(policies, now.minus(TO_START)).isPresent())
+                .map(still -> "it was approved and started too late: " + Calendars.words(still));
+    }
+
+    /**
+     * What does not answer is asked again: an outage of seconds must not end an order that people approved. Nor must a refusal: an
+     * API server that was just started permits nothing until it has read its roles.
+     */
+    private <T> T patiently(Supplier<T> look) {
+        Instant end = ports.steady().instant().plus(LONGEST);
+        int refused = 0;
+        for (int left = TRIES;
+                left > 1 && refused < REFUSALS && ports.steady().instant().isBefore(end);
+                left--) {
+            try {
+                return look.get();
+            } catch (Unavailable | Stalled e) {
+                refused += e instanceof Stalled ? 1 : 0;
+                pause();
+            }
+        }
+        return look.get();
+    }
+
+    /** Rules that are off come back, or the canary was only late: an order that people approved does not end at once. */
+    private Optional<String> guarded(List<ChangePolicy> policies) {
+        Optional<String> trouble = unguarded(policies);
+        for (int left = TRIES; left > 1 && trouble.isPresent(); left--) {
+            pause();
+            trouble = unguarded(policies);
+        }
+        return trouble;
+    }
+
+    private Optional<String> unguarded(List<ChangePolicy> policies) {
+        try {
+            return ApplyPreconditions.seen(ports.vigil()).problem(policies);
+        } catch (Unavailable | Stalled e) {
+            return Optional.of(e.getMessage());
+        }
+    }
+
+    /** The attestor names the pod in the ledger when it exists; only then may it claim. Null when it never does. */
+    private ApplyOrder awaitIntent(Approval approval, boolean readsForge) {
+        Instant end = ports.steady().instant().plus(parts.intentLimit().multipliedBy(readsForge ? FORGE_PATIENCE : 1));
+        Stalled refused = null;
+        while (ports.steady().instant().isBefore(end)) {
+            try {
+                Optional<Intent> intent = intent(approval);
+                refused = null;
+                if (intent.isPresent()) {
+                    return ApplyOrder.of(
+                                    approval,
+                                    intent.get().order(),
+                                    Optional.of(intent.get().pod()),
+                                    subject.podUid())
+                            .orElse(null);
+                }
+                if (readsForge && Withdrawals.reason(sight.change()).isPresent()) {
+                    // The attestor names no pod once the pull request is closed.
+                    return null;
+                }
+            } catch (Unavailable e) {
+                // Asked again, as long as the attestor may take.
+            } catch (Stalled e) {
+                refused = e;
+            }
+            pause();
+        }
+        if (refused != null) {
+            throw refused;
+        }
+        return null;
+    }
+
+    /** What the ledger says of this approval: the number of its order, and the pod that may claim it. */
+    private record Intent(long order, String pod) {}
+
+    private Optional<Intent> intent(Approval approval) {
+        if (!(new ChangeContextLoader(ports).of(sight.change()) instanceof ChangeContextLoader.Found.Set(var scene))) {
+            return Optional.empty();
+        }
+        return scene.history()
+                .order(subject.uid(), subject.round(), approval.plan())
+                .flatMap(order -> scene.history().intent(scene.stack(), order).map(pod -> new Intent(order, pod)));
+    }
+
+    private void pause() {
+        try {
+            parts.sleeper().sleep(INTENT_POLL);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new Unavailable("interrupted while waiting for the intent", e);
+        }
+    }
+
+    private boolean markApplying(ApplyOrder order) {
+        OrderStatus status = new OrderStatus();
+        status.number = order.number();
+        status.podUid = order.podUid();
+        status.fence = held.getStatus().lock.fence;
+        status.claimedAt =
+                ports.clock().instant().truncatedTo(ChronoUnit.SECONDS).toString();
+        return parts.outcomes().applying(subject, status);
+    }
+
+    /** Gives back what was taken and says so where it is awaited. */
+    private Opening.Stop stop(String why) {
+        if (applying) {
+            finish(new ApplyOutcome.NothingDone(why));
+        } else if (held != null) {
+            ports.custody().release(held, subject.podUid(), false);
+            held = null;
+        }
+        return new Opening.Stop(why);
+    }
+
+    @Override
+    public Optional<byte[]> state() {
+        return assignment.state();
+    }
+
+    @Override
+    public synchronized boolean store(byte[] state) {
+        Optional<StateHead> head = StateHead.read(state);
+        if (held == null || head.isEmpty()) {
+            return false;
+        }
+        posted = Optional.of(state);
+        Optional<StackState> written = ports.custody()
+                .write(
+                        held,
+                        subject.podUid(),
+                        new StateStore.NewState(
+                                state,
+                                head.get().lineage(),
+                                head.get().serial(),
+                                head.get().holdsManaged()));
+        written.ifPresent(next -> held = next);
+        return written.isPresent();
+    }
+
+    @Override
+    public synchronized List<String> keepCandidate(byte[] gzip) {
+        return ports.custody().keepCandidate(subject.stack(), gzip);
+    }
+
+    @Override
+    public synchronized boolean resume(long registered) {
+        if (held == null) {
+            held = ports.custody().find(subject.stack()).filter(this::isMine).orElse(null);
+            serialBefore = registered;
+            resumed = true;
+        }
+        return held != null;
+    }
+
+    /** A pod claims one order in its life, so holder and change name order and fence as well. */
+    private boolean isMine(StackState state) {
+        return new StateView(state)
+                .lock()
+                .filter(lock -> subject.podUid().equals(lock.holder))
+                .filter(lock -> (subject.namespace() + "/" + subject.name()).equals(lock.change))
+                .isPresent();
+    }
+
+    @Override
+    public synchronized boolean finish(ApplyOutcome outcome) {
+        if (held == null) {
+            return isConcluded();
+        }
+        boolean imported = isImported();
+        long serialAfter =
+                new StateView(held).current().map((StateVersion v) -> v.serial).orElse(0L);
+        if (imported) {
+            parts.outcomes().imported(subject, serialAfter);
+        } else {
+            parts.outcomes().ended(subject, scrubbed(outcome), serialBefore, serialAfter);
+        }
+        // What stands in the status counts: it may have been written by this pod's companion before it was killed.
+        ports.custody().release(held, subject.podUid(), sight.change().getStatus().phase == Phase.Applied);
+        held = null;
+        return true;
+    }
+
+    /** Read from the StackState, because the write may be one whose answer was lost, or one from before a restart. */
+    private boolean isImported() {
+        StateSource upload = sight.change().getSpec().source.state;
+        if (upload == null) {
+            return false;
+        }
+        held = ports.custody().find(subject.stack()).filter(this::isMine).orElse(held);
+        return new StateView(held)
+                .current()
+                .filter(current ->
+                        current.digest.equals(upload.digest) && current.fence.equals(held.getStatus().lock.fence))
+                .isPresent();
+    }
+
+    /** Started again, the companion knows neither plan nor state any more, so it cannot tell what is secret in words. */
+    private ApplyOutcome scrubbed(ApplyOutcome outcome) {
+        return resumed ? Scrubbed.of(outcome, words -> WITHHELD, address -> address) : Scrubbed.of(outcome, scrub());
+    }
+
+    /** The engine's words are published by this identity, which knows the states and the plan that they are about. */
+    private UnaryOperator<String> scrub() {
+        List<byte[]> states = new ArrayList<>();
+        assignment.state().ifPresent(states::add);
+        posted.ifPresent(states::add);
+        return ports.rounds().scrub(new KnownSecrets(states, rendered, sight.secrets()));
+    }
+
+    /** Whether the end of the order that this pod claimed stands in the status. */
+    private boolean isConcluded() {
+        ChangeStatus status = sight.change().getStatus();
+        return (status.phase == Phase.Applied || status.phase == Phase.Failed)
+                && status.order != null
+                && subject.podUid().equals(status.order.podUid);
+    }
+}

@@ -1,0 +1,180 @@
+package dev.holdpoint.runner.gate;
+
+import dev.holdpoint.api.InfrastructureChange;
+import dev.holdpoint.api.InfrastructurePlan;
+import dev.holdpoint.api.Phase;
+import dev.holdpoint.core.approval.Approval;
+import dev.holdpoint.core.approval.Ballot;
+import dev.holdpoint.core.digest.Sha256;
+import dev.holdpoint.core.flow.PreviewCheck;
+import dev.holdpoint.ports.RunApi;
+import dev.holdpoint.ports.Stalled;
+import dev.holdpoint.ports.Unavailable;
+import dev.holdpoint.reconcile.Ports;
+import dev.holdpoint.reconcile.Withdrawals;
+import dev.holdpoint.reconcile.context.ChangeBranch;
+import dev.holdpoint.reconcile.context.ChangeContext;
+import dev.holdpoint.reconcile.context.ChangeContextLoader;
+import dev.holdpoint.reconcile.context.RoundJudge;
+import dev.holdpoint.reconcile.context.StateImports;
+import dev.holdpoint.reconcile.context.StateView;
+import dev.holdpoint.review.derive.Preview;
+import dev.holdpoint.review.derive.RoundSources;
+import dev.holdpoint.review.scan.StaticScan;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** What an apply pod sees of its order: every source read anew, everything derived again, compared and counted. */
+final class OrderObservation {
+    private final Ports ports;
+    private final GateDependencies parts;
+    private final GateSubject subject;
+    private final RunApi.Assignment assignment;
+    private Optional<Set<String>> secrets = Optional.empty();
+    private boolean isImport;
+
+    OrderObservation(Ports ports, GateDependencies parts, GateSubject subject, RunApi.Assignment assignment) {
+        this.ports = ports;
+        this.parts = parts;
+        this.subject = subject;
+        this.assignment = assignment;
+    }
+
+    /** What one reading of all sources came to. */
+    record Look(ChangeContext scene, Approval approval, Optional<String> problem) {
+        static Look stops(String why) {
+            return new Look(null, null, Optional.of(why));
+        }
+    }
+
+    /** Has Git's objects come, and the signatures of ledger and settings proven: both are asked again for each look. */
+    void fetch() {
+        find().ifPresent(change -> new ChangeContextLoader(ports).of(change));
+    }
+
+    /** Reads everything anew. */
+    Look look(byte[] planJson, Phase expected) {
+        Optional<InfrastructureChange> change = find();
+        if (change.isEmpty()
+                || !change.get().getMetadata().getUid().equals(subject.uid())
+                || change.get().getStatus().phase != expected
+                || change.get().getStatus().round != subject.round()) {
+            return Look.stops("the change is not " + expected + " in round " + subject.round() + " any more");
+        }
+        Optional<String> withdrawal = Withdrawals.reason(change.get());
+        if (withdrawal.isPresent()) {
+            return Look.stops("withdrawn: " + withdrawal.get());
+        }
+        return switch (new ChangeContextLoader(ports).of(change.get())) {
+            case ChangeContextLoader.Found.Missing missing -> Look.stops(missing.why());
+            case ChangeContextLoader.Found.Set(var scene) -> look(scene, planJson);
+        };
+    }
+
+    /** Whether the change, as last read by {@link #look}, imports a state. */
+    boolean isImport() {
+        return isImport;
+    }
+
+    private Look look(ChangeContext scene, byte[] planJson) {
+        isImport = StateImports.source(scene).isPresent();
+        // The status may be that of a restored etcd; the ledger is not restored with it.
+        if (scene.history().ended(subject.uid())) {
+            return Look.stops("the ledger says that this change has ended; its status is an older one");
+        }
+        Optional<InfrastructurePlan> plan = ports.plans().find(subject.uid(), subject.round());
+        Optional<ChangeBranch.Standing> standing = parts.branches().of(scene).standing();
+        byte[] file = assignment.plan().orElse(new byte[0]);
+        if (plan.isEmpty() || standing.isEmpty()) {
+            return Look.stops("the plan or the branch of this round is not as it was approved");
+        }
+        secrets = StaticScan.sensitive(
+                        standing.get().tree(), scene.settings().stack().getSpec())
+                .map(assignment.inputs().secrets()::and);
+        String digest = Sha256.of(file).hex();
+        if (!digest.equals(plan.get().getSpec().digest)
+                || !digest.equals(scene.change().getStatus().plan.digest)) {
+            return Look.stops("the plan file that came to this pod is not the one of this round");
+        }
+        Optional<String> stale =
+                new StateView(scene.state()).basis(plan.get(), scene.settings()).stale();
+        Optional<String> handed =
+                stateProblem(scene).or(() -> AssignmentCheck.problem(assignment, scene, standing.get(), plan.get()));
+        if (stale.isPresent() || handed.isPresent()) {
+            return Look.stops(stale.or(() -> handed).get());
+        }
+        RoundSources sources = new RoundSources(
+                scene.change(),
+                scene.settings(),
+                scene.lifts(plan.get()),
+                standing.get().rules(scene, plan.get()),
+                standing.get().remarks(scene, plan.get()),
+                plan.get(),
+                file,
+                planJson,
+                standing.get().tree(),
+                standing.get().baseTree(),
+                standing.get().base(),
+                standing.get().changeCommit(),
+                assignment.state(),
+                new StateView(scene.state()).established());
+        return judged(scene, standing.get(), sources);
+    }
+
+    /** What the tree calls secret; empty while it is not known. */
+    Optional<Set<String>> secrets() {
+        return secrets;
+    }
+
+    private Optional<String> stateProblem(ChangeContext scene) {
+        Optional<String> registered = StateImports.plannedDigest(scene);
+        Optional<String> served = assignment.state().map(Sha256::of).map(Sha256::hex);
+        return registered.equals(served)
+                ? Optional.empty()
+                : Optional.of("the state that came to this pod is not the registered one");
+    }
+
+    private Look judged(ChangeContext scene, ChangeBranch.Standing standing, RoundSources sources) {
+        Preview preview = ports.rounds().derive(sources);
+        switch (parts.judge().compare(scene, standing, sources.plan(), preview)) {
+            case PreviewCheck.Differs differs -> {
+                return Look.stops(differs.what());
+            }
+            case PreviewCheck.None none -> {
+                return Look.stops("nothing was derived");
+            }
+            case PreviewCheck.Gone gone -> {
+                return Look.stops("its branch is gone");
+            }
+            case PreviewCheck.Same same -> {
+                // Goes on below.
+            }
+        }
+        RoundJudge.Counted counted = parts.judge()
+                .count(scene, standing, sources, preview, ports.clock().instant());
+        return switch (counted.votes().ballot()) {
+            case Ballot.Granted granted -> new Look(scene, Approval.of(granted), Optional.empty());
+            case Ballot.Denied denied -> Look.stops("rejected by " + String.join(", ", new TreeSet<>(denied.by())));
+            case Ballot.Pending pending ->
+                Look.stops(preview.derived()
+                        .cover()
+                        .map(cover -> cover.words() + ", is no longer valid, and nobody approved instead")
+                        .orElse("the change no longer has the required approvals"));
+        };
+    }
+
+    /** @throws Stalled if it is gone */
+    InfrastructureChange change() {
+        return find().orElseThrow(() -> new Stalled("the change is gone"));
+    }
+
+    private Optional<InfrastructureChange> find() {
+        try {
+            return parts.changes().find(subject.namespace(), subject.name());
+        } catch (KubernetesClientException e) {
+            throw new Unavailable("the change cannot be read: " + e.getMessage(), e);
+        }
+    }
+}
