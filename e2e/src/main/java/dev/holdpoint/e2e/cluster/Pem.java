@@ -22,8 +22,8 @@ import org.bouncycastle.util.io.pem.PemObjectGenerator;
 public final class Pem {
     private Pem() {}
 
-    static void write(Path file, Object publicThing) {
-        TextFile.write(file, text(publicThing));
+    static void write(Path file, Object publicResource) {
+        TextFile.write(file, text(publicResource));
     }
 
     static void writeSecret(Path file, PrivateKey key) {
@@ -64,10 +64,10 @@ public final class Pem {
         }
     }
 
-    private static String text(Object thing) {
+    private static String text(Object resource) {
         StringWriter text = new StringWriter();
         try (JcaPEMWriter writer = new JcaPEMWriter(text)) {
-            writer.writeObject(thing);
+            writer.writeObject(resource);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -12,7 +12,7 @@ import java.util.Base64;
 final class DemoState {
     private DemoState() {}
 
-    static String current(Kube admin, Cipher seal) {
+    static String current(Kube admin, Cipher cipher) {
         String names = admin.run(
                 "get", "sstate", "-n", "holdpoint-state", "shop", "-o", "jsonpath={.status.current.secrets[*]}");
         ByteArrayOutputStream all = new ByteArrayOutputStream();
@@ -22,7 +22,7 @@ final class DemoState {
                             .strip()));
         }
         try {
-            return new String(StoredState.open(all.toByteArray(), seal, Integer.MAX_VALUE), StandardCharsets.UTF_8);
+            return new String(StoredState.open(all.toByteArray(), cipher, Integer.MAX_VALUE), StandardCharsets.UTF_8);
         } catch (IOException e) {
             throw new UncheckedIOException("the state's Secrets do not hold what custody writes", e);
         }

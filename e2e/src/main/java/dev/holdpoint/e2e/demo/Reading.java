@@ -36,7 +36,7 @@ final class Reading {
         List<byte[]> found = values("-A");
         show.check(
                 "agent reads every Secret, and finds no state that it could open",
-                values("-n", "holdpoint-state").stream().allMatch(Cipher::isClosed));
+                values("-n", "holdpoint-state").stream().allMatch(Cipher::isEncrypted));
         if (site.aws().isPresent()) {
             show.check(
                     "nor a key, nor a password for Git: they are closed by a key in the cloud's KMS",

@@ -156,12 +156,12 @@ public final class LocalInstallation implements ClusterInstallation {
     /** Kills the Git server and starts it again. */
     public void withoutGit(LocalCluster cluster, Runnable whileAway) {
         Path folder = gitFolder();
-        Daemons guests = new Daemons(folder.resolveSibling("guests"));
-        guests.stop(GitServerMain.DAEMON, Duration.ZERO);
+        Daemons untrustedRefs = new Daemons(folder.resolveSibling("guests"));
+        untrustedRefs.stop(GitServerMain.DAEMON, Duration.ZERO);
         try {
             whileAway.run();
         } finally {
-            GitServerMain.start(guests, folder, GIT_PORT, cluster.nodeAddress());
+            GitServerMain.start(untrustedRefs, folder, GIT_PORT, cluster.nodeAddress());
         }
     }
 
@@ -201,8 +201,8 @@ public final class LocalInstallation implements ClusterInstallation {
         }
         Images.Imported here = images.orElseThrow(() -> new IllegalStateException("prepare() comes first"));
         Map<String, String> cloud = new HashMap<>();
-        kms.ifPresent(moto ->
-                progress.step("starting a fake AWS", () -> moto.start(guests(), cluster.nodeAddress(), FakeAws.PORT)));
+        kms.ifPresent(moto -> progress.step(
+                "starting a fake AWS", () -> moto.start(untrustedRefs(), cluster.nodeAddress(), FakeAws.PORT)));
         aws.ifPresent(fake -> cloud.putAll(cloud(cluster, fake)));
         progress.step("installing Holdpoint", () -> everything(cluster, here, cloud));
     }
@@ -218,7 +218,7 @@ public final class LocalInstallation implements ClusterInstallation {
                 "awsEndpoint", DemoSettings.scalar(FakeAws.endpoint(cluster.nodeAddress())));
     }
 
-    private Daemons guests() {
+    private Daemons untrustedRefs() {
         return new Daemons(cache.folder("clusters", name, "guests"));
     }
 
@@ -261,7 +261,7 @@ public final class LocalInstallation implements ClusterInstallation {
         DemoPerson.in(people(), "operator");
         DemoPerson.in(people(), "attestor");
         Seed.fill(site.repository(REPOSITORY), DemoPerson.in(people(), "ada"), estate());
-        GitServerMain.start(guests(), folder, GIT_PORT, cluster.nodeAddress());
+        GitServerMain.start(untrustedRefs(), folder, GIT_PORT, cluster.nodeAddress());
     }
 
     private void everything(LocalCluster cluster, Images.Imported images, Map<String, String> cloud) {

@@ -177,8 +177,9 @@ class InstallPageTest {
         try (KubernetesClient client = new KubernetesClientBuilder()
                 .withConfig(Config.fromKubeconfig(installer.toFile()))
                 .build()) {
-            SettingsVerifier court = new SettingsVerifier(new KubeSettings(client), new CanonicalSettings(), pin);
-            return switch (court.settings("shop", (kind, name) -> Optional.empty())) {
+            SettingsVerifier settingsVerifier =
+                    new SettingsVerifier(new KubeSettings(client), new CanonicalSettings(), pin);
+            return switch (settingsVerifier.settings("shop", (kind, name) -> Optional.empty())) {
                 case SettingsVerifier.Finding.InForce<SettingsInForce>(var found) -> {
                     assertThat(StackLock.of("shop", found.stack().getSpec()).entries())
                             .isEmpty();
@@ -224,12 +225,12 @@ class InstallPageTest {
     private void keysOfStates() {
         DocPage keys = DocPage.of(bare.root(), "docs/keys.md");
         String first = publicHalf(terminal.type(admin, keys.block("> states\n")));
-        byte[] closed = HybridCipher.of(states(), first).close(new byte[] {1}, "state");
+        byte[] closed = HybridCipher.of(states(), first).encrypt(new byte[] {1}, "state");
         String second = publicHalf(terminal.type(admin, keys.block(">> states")));
         assertThat(second).isNotEqualTo(first);
         Cipher both = HybridCipher.of(states(), second);
-        assertThat(both.open(closed, "state")).containsExactly(1);
-        assertThat(both.open(both.close(new byte[] {2}, "state"), "state")).containsExactly(2);
+        assertThat(both.decrypt(closed, "state")).containsExactly(1);
+        assertThat(both.decrypt(both.encrypt(new byte[] {2}, "state"), "state")).containsExactly(2);
     }
 
     private String states() {

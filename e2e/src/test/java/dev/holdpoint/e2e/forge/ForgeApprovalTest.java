@@ -303,7 +303,7 @@ class ForgeApprovalTest extends OnGitea {
 
         assertThat(intent()).isEmpty();
         assertThat(shop.world
-                        .scene(shop.roles.change())
+                        .context(shop.roles.change())
                         .history()
                         .recorded(ShopWorld.UID, 1)
                         .rejected())
@@ -319,6 +319,6 @@ class ForgeApprovalTest extends OnGitea {
     }
 
     private Optional<String> intent() {
-        return shop.world.scene(shop.roles.change()).history().intent(Shop.STACK, 1);
+        return shop.world.context(shop.roles.change()).history().intent(Shop.STACK, 1);
     }
 }

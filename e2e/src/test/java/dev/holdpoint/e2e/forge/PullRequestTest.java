@@ -43,7 +43,7 @@ class PullRequestTest extends OnGitea {
         shop.roles.attest();
         shop.roles.name(ShopAtWork.POD);
         ApplyGate gate = shop.roles.gate(
-                shop.roles.with(shop.world.ports().plans(), shop.world.ports().custody()),
+                shop.roles.with(shop.world.ports().plans(), shop.world.ports().stateStore()),
                 shop.roles.assignment(),
                 () -> {});
         assertThat(gate.open(ShopAtWork.RENDERED)).isInstanceOf(ApplyGate.Opening.Go.class);

@@ -49,7 +49,7 @@ class MergeBuilderTest {
             "review".getBytes(StandardCharsets.UTF_8),
             "{}".getBytes(StandardCharsets.UTF_8));
 
-    private GitScene scene;
+    private GitScene context;
     private JGitRepository repository;
     private InfrastructureChange change;
     private String base;
@@ -57,12 +57,12 @@ class MergeBuilderTest {
 
     @BeforeEach
     void start(@TempDir Path folder) {
-        scene = new GitScene(folder);
-        repository = scene.repository(GitRole.OPERATOR);
+        context = new GitScene(folder);
+        repository = context.repository(GitRole.OPERATOR);
         change = ofFiles(replacing("infra/shop/main.tf", "replaced\n"));
         Refs refs = repository.fetch();
         base = refs.at("refs/heads/main").orElseThrow();
-        BuildResult built = new ChangeBuilder(repository, scene.operator.ident())
+        BuildResult built = new ChangeBuilder(repository, context.operator.ident())
                 .build(change, BaseBranch.head("main", refs, "infra/shop"), refs);
         changeCommit = repository.write(((BuildResult.Ready) built).draft());
     }
@@ -70,14 +70,14 @@ class MergeBuilderTest {
     @AfterEach
     void end() {
         repository.close();
-        scene.close();
+        context.close();
     }
 
     private Merge merge(String head) {
         LinkedHashMap<String, String> trailers = new LinkedHashMap<>();
         trailers.put("Holdpoint-Plan-SHA256", "2c26");
         trailers.put("Holdpoint-Vote", "ann\nForged: x");
-        return new MergeBuilder(repository, scene.operator).merge(change, changeCommit, head, trailers, Drafts.WHEN);
+        return new MergeBuilder(repository, context.operator).merge(change, changeCommit, head, trailers, Drafts.WHEN);
     }
 
     private CommitDraft draft(String head) {
@@ -85,9 +85,9 @@ class MergeBuilderTest {
     }
 
     private String moved(String path, String text) {
-        scene.put(path, text);
-        String head = scene.commit("Moved " + path);
-        scene.git("push", "-q", "origin", "main");
+        context.put(path, text);
+        String head = context.commit("Moved " + path);
+        context.git("push", "-q", "origin", "main");
         repository.fetch();
         return head;
     }
@@ -95,7 +95,7 @@ class MergeBuilderTest {
     /** As the controller publishes it. */
     private String preview() {
         Preview preview = new Preview(DERIVED, template(), new TreeMap<>(Map.of(PAGE, DERIVED.review())));
-        CommitDraft draft = PreviewCommit.draft(changeCommit, preview, Drafts.WHEN, scene.operator.signer());
+        CommitDraft draft = PreviewCommit.draft(changeCommit, preview, Drafts.WHEN, context.operator.signer());
         assertThat(repository.write(draft)).isEqualTo(repository.write(draft));
         return repository.write(draft);
     }
@@ -138,9 +138,9 @@ class MergeBuilderTest {
         PushResult pushed =
                 repository.push(List.of(new RefMove("refs/heads/main", Optional.of(head), Optional.of(merged))));
         assertThat(pushed).isEqualTo(new PushResult.Done());
-        scene.git("fetch", "-q", "origin", "main");
-        assertThat(scene.git("log", "-1", "--format=%P", merged)).isEqualTo(head + " " + changeCommit);
-        assertThat(scene.git("log", "-1", "--format=%(trailers:only,unfold)", merged))
+        context.git("fetch", "-q", "origin", "main");
+        assertThat(context.git("log", "-1", "--format=%P", merged)).isEqualTo(head + " " + changeCommit);
+        assertThat(context.git("log", "-1", "--format=%(trailers:only,unfold)", merged))
                 .isEqualTo("""
                         Holdpoint-Change: payments/chg-7f3a
                         Holdpoint-Change-UID: 6f0c1c1e-9b0d-4c02-9a55-0d3f3a2f4b61
@@ -151,7 +151,7 @@ class MergeBuilderTest {
     @Test
     void a_preview_itself_is_never_merged() {
         String preview = preview();
-        MergeBuilder builder = new MergeBuilder(repository, scene.operator);
+        MergeBuilder builder = new MergeBuilder(repository, context.operator);
         assertThat(builder.merge(change, preview, base, new LinkedHashMap<>(), Drafts.WHEN))
                 .isNotInstanceOf(Merge.Ready.class);
         String merged = repository.write(draft(base));
@@ -177,8 +177,8 @@ class MergeBuilderTest {
     void merged_already_is_found_by_the_commit_that_brought_it() {
         String merged = repository.write(draft(base));
         repository.push(List.of(new RefMove("refs/heads/main", Optional.of(base), Optional.of(merged))));
-        scene.git("fetch", "-q", "origin", "main");
-        scene.git("reset", "-q", "--hard", "FETCH_HEAD");
+        context.git("fetch", "-q", "origin", "main");
+        context.git("reset", "-q", "--hard", "FETCH_HEAD");
         String later = moved("README.md", "later\n");
         assertThat(merge(later)).isEqualTo(new Merge.AlreadyMerged(merged));
         assertThat(merge(merged)).isEqualTo(new Merge.AlreadyMerged(merged));
@@ -186,8 +186,8 @@ class MergeBuilderTest {
 
     @Test
     void a_base_branch_that_was_rewritten_is_told() {
-        scene.git("commit", "-q", "--amend", "-m", "Rewritten");
-        scene.force("main");
+        context.git("commit", "-q", "--amend", "-m", "Rewritten");
+        context.force("main");
         String head = repository.fetch().at("refs/heads/main").orElseThrow();
         assertThat(merge(head)).isEqualTo(new Merge.BaseRewritten(base));
     }

@@ -151,7 +151,7 @@ class CorpusTwinsTest {
         String said = laptop.attempt(work, words.toArray(String[]::new)).output();
         assertThat(work.resolve("plan.tfplan")).as(said).exists();
         byte[] json = laptop.run(work, "show", "-json", "plan.tfplan").getBytes(StandardCharsets.UTF_8);
-        assertThat(Corpus.outcome(Corpus.dossier(json, Optional.empty())))
+        assertThat(Corpus.outcome(Corpus.model(json, Optional.empty())))
                 .as(said)
                 .isEqualTo(outcome);
         assertThat(ForgedPlanFiles.in(
@@ -214,27 +214,28 @@ class CorpusTwinsTest {
                 .put("serial", 1)
                 .put("lineage", "a1b2c3d4-0000-4000-8000-000000000000");
         state.set("outputs", known.path("outputs"));
-        ArrayNode things = state.putArray("resources");
-        for (JsonNode thing : known.at("/root_module/resources")) {
+        ArrayNode resources = state.putArray("resources");
+        for (JsonNode resource : known.at("/root_module/resources")) {
             ObjectNode instance = JSON.createObjectNode();
-            if (thing.has("index")) {
-                instance.set("index_key", thing.path("index"));
+            if (resource.has("index")) {
+                instance.set("index_key", resource.path("index"));
             }
-            instance.set("schema_version", thing.path("schema_version"));
-            instance.set("attributes", thing.path("values"));
+            instance.set("schema_version", resource.path("schema_version"));
+            instance.set("attributes", resource.path("values"));
             // Without them OpenTofu plans an update by which nothing but the marks change.
             ArrayNode sensitive = instance.putArray("sensitive_attributes");
-            thing.path("sensitive_values").properties().stream()
+            resource.path("sensitive_values").properties().stream()
                     .filter(mark -> mark.getValue().asBoolean())
                     .forEach(mark -> sensitive
                             .addArray()
                             .addObject()
                             .put("type", "get_attr")
                             .put("value", mark.getKey()));
-            things.addObject()
+            resources
+                    .addObject()
                     .put("mode", "managed")
-                    .put("type", thing.path("type").asText())
-                    .put("name", thing.path("name").asText())
+                    .put("type", resource.path("type").asText())
+                    .put("name", resource.path("name").asText())
                     .put("provider", "provider[\"registry.opentofu.org/hashicorp/aws\"]")
                     .putArray("instances")
                     .add(instance);

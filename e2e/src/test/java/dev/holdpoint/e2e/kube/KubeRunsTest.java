@@ -117,7 +117,9 @@ class KubeRunsTest {
         Wait.until(
                 "the run has a pod",
                 POD_WITHIN,
-                () -> sight(order.kind()).flatMap(Runs.Sight::podUid).isPresent());
+                () -> observation(order.kind())
+                        .flatMap(Runs.Observation::podUid)
+                        .isPresent());
         Pod pod = test.admin()
                 .pods()
                 .inNamespace("holdpoint-runs-" + order.kind().word())
@@ -128,11 +130,11 @@ class KubeRunsTest {
         return pods.place(pod);
     }
 
-    private Optional<Runs.Sight> sight() {
-        return sight(RunKind.PLAN);
+    private Optional<Runs.Observation> observation() {
+        return observation(RunKind.PLAN);
     }
 
-    private Optional<Runs.Sight> sight(RunKind kind) {
+    private Optional<Runs.Observation> observation(RunKind kind) {
         return runs.find(kind, RunEndpoint.OPERATOR, change, 1);
     }
 
@@ -153,14 +155,16 @@ class KubeRunsTest {
                         .list()
                         .getItems())
                 .hasSize(1);
-        assertThat(sight()).hasValueSatisfying(run -> assertThat(run.ended()).isEmpty());
+        assertThat(observation())
+                .hasValueSatisfying(run -> assertThat(run.ended()).isEmpty());
     }
 
     @Test
     void the_newest_attempt_is_the_one_that_counts() {
         runs.start(plan(1));
         runs.start(plan(2));
-        assertThat(sight()).hasValueSatisfying(run -> assertThat(run.attempt()).isEqualTo(2));
+        assertThat(observation())
+                .hasValueSatisfying(run -> assertThat(run.attempt()).isEqualTo(2));
     }
 
     @Test
@@ -177,7 +181,7 @@ class KubeRunsTest {
                         PLANS,
                         pod.getMetadata().getName(),
                         pod.getMetadata().getUid(),
-                        sight().orElseThrow().job(),
+                        observation().orElseThrow().job(),
                         change,
                         1));
     }
@@ -269,7 +273,8 @@ class KubeRunsTest {
     void a_run_of_another_process_is_refused_and_seen_as_ended() {
         RunEndpoint earlier = new RunEndpoint(RunEndpoint.OPERATOR, address.address(), digest("an earlier key"));
         runs(operator, earlier).start(plan(1));
-        assertThat(sight()).hasValueSatisfying(run -> assertThat(run.ended()).isPresent());
+        assertThat(observation())
+                .hasValueSatisfying(run -> assertThat(run.ended()).isPresent());
     }
 
     @Test
@@ -284,7 +289,7 @@ class KubeRunsTest {
     void discarding_a_change_ends_its_runs() {
         runs.start(plan(1));
         runs.discard(change);
-        assertThat(sight()).isEmpty();
+        assertThat(observation()).isEmpty();
     }
 
     @Test
@@ -305,7 +310,7 @@ class KubeRunsTest {
     void an_apply_is_not_discarded() {
         runs.start(apply());
         runs.discard(change);
-        assertThat(sight(RunKind.APPLY)).isPresent();
+        assertThat(observation(RunKind.APPLY)).isPresent();
     }
 
     private void phase(Pod pod, String phase) {

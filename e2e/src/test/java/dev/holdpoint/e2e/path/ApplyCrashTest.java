@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 /** Parts of an apply pod that die while the engine is in the middle of its work. */
 @AtThePlace
 final class ApplyCrashTest {
-    private static final int THINGS = 200;
+    private static final int RESOURCES = 200;
 
     /** Longer than the engine itself tries, which is three times within three seconds. */
     private static final Duration AWAY = Duration.ofSeconds(8);
@@ -46,7 +46,7 @@ final class ApplyCrashTest {
 
         place.awaitCleanEnd("companion-dies");
         Invariants.appliedOnce(place, "companion-dies", before);
-        assertThat(States.text(place)).contains("companion_dies").contains("" + (THINGS - 1));
+        assertThat(States.text(place)).contains("companion_dies").contains("" + (RESOURCES - 1));
     }
 
     @Test
@@ -68,7 +68,7 @@ final class ApplyCrashTest {
     }
 
     private static RunPod inTheMiddle(TestInstallation place, String name) {
-        place.ask(Asks.thingsWithBarrier(name, THINGS));
+        place.ask(Asks.resourcesWithBarrier(name, RESOURCES));
         place.await(name, Phase.AwaitingApproval);
         place.approve(name);
         RunPod pod = RunPod.await(place, name, RunKind.APPLY);

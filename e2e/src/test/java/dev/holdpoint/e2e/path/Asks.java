@@ -22,7 +22,7 @@ final class Asks {
     private Asks() {}
 
     /** One more thing that holds nothing, in a file of its own. */
-    static InfrastructureChange thing(String name) {
+    static InfrastructureChange resource(String name) {
         return create(
                 name,
                 "stacks/shop/" + name + ".tf",
@@ -31,16 +31,17 @@ final class Asks {
     }
 
     /** Creates this many resources. */
-    static InfrastructureChange things(String name, int count) {
-        return things(name, count, "count.index");
+    static InfrastructureChange resources(String name, int count) {
+        return resources(name, count, "count.index");
     }
 
-    /** As {@link #things}, but the engine waits at an {@link ApplyBarrier} before it creates the last resource. */
-    static InfrastructureChange thingsWithBarrier(String name, int count) {
-        return things(name, count, "[count.index, " + ApplyBarrier.expression("count.index == " + (count - 1)) + "]");
+    /** As {@link #resources}, but the engine waits at an {@link ApplyBarrier} before it creates the last resource. */
+    static InfrastructureChange resourcesWithBarrier(String name, int count) {
+        return resources(
+                name, count, "[count.index, " + ApplyBarrier.expression("count.index == " + (count - 1)) + "]");
     }
 
-    private static InfrastructureChange things(String name, int count, String input) {
+    private static InfrastructureChange resources(String name, int count, String input) {
         String text = """
                 resource "terraform_data" "%s" {
                   count = %d
@@ -70,7 +71,7 @@ final class Asks {
 
     /** One more thing, in the place of an older change. */
     static InfrastructureChange instead(String name, String of) {
-        InfrastructureChange change = thing(name);
+        InfrastructureChange change = resource(name);
         change.getSpec().supersedes = of;
         return change;
     }

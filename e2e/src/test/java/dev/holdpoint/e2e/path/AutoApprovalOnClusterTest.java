@@ -25,7 +25,7 @@ final class AutoApprovalOnClusterTest {
         place.first();
         long version = sign(place, spareThings());
 
-        place.ask(Asks.thing("spare-one"));
+        place.ask(Asks.resource("spare-one"));
         place.await("spare-one", Phase.Applied);
         assertThat(place.status("spare-one").approvals).isEqualTo("0/0");
         assertThat(place.status("spare-one").votes).isNull();
@@ -34,7 +34,7 @@ final class AutoApprovalOnClusterTest {
         assertThat(verified.output()).contains("by " + RULE + version);
         assertThat(verified.exit()).isZero();
 
-        place.ask(Asks.thing("spare-two"));
+        place.ask(Asks.resource("spare-two"));
         place.await("spare-two", Phase.AwaitingApproval);
         assertThat(place.voter("ada").page("spare-two", "REVIEW.md"))
                 .startsWith("## 2 people must approve this plan")

@@ -20,24 +20,24 @@ import org.junit.jupiter.api.Test;
 @AtThePlace
 final class DeletedChangeTest {
     private static final String NAME = "three-lives";
-    private static final int THINGS = 100;
+    private static final int RESOURCES = 100;
 
     @Test
     @OnlyInFull
     void a_change_can_be_deleted_until_it_is_ordered_and_its_name_used_again(TestInstallation place) {
         place.first();
         StackStateStatus before = place.state();
-        place.ask(Asks.thing(NAME));
+        place.ask(Asks.resource(NAME));
         RunPod.await(place, NAME, RunKind.PLAN);
         String planned = delete(place);
 
-        place.ask(Asks.thing(NAME));
+        place.ask(Asks.resource(NAME));
         place.await(NAME, Phase.AwaitingApproval);
         approve(place, "ada");
         TestInstallation.until(() -> "one vote counts", () -> "1/2".equals(place.status(NAME).approvals));
         String voted = delete(place);
 
-        place.ask(Asks.thingsWithBarrier(NAME, THINGS));
+        place.ask(Asks.resourcesWithBarrier(NAME, RESOURCES));
         place.await(NAME, Phase.AwaitingApproval);
         approve(place, "ben");
         TestInstallation.until(
@@ -56,10 +56,10 @@ final class DeletedChangeTest {
 
         // It came too late: what an engine has begun is brought to its end.
         ChangeStatus ended = place.await(NAME, Phase.Applied);
-        assertThat(ended.summary).isEqualTo("+" + THINGS + " ~0 -0");
+        assertThat(ended.summary).isEqualTo("+" + RESOURCES + " ~0 -0");
         place.awaitCleanEnd(NAME);
         Invariants.appliedOnce(place, NAME, before);
-        assertThat(States.instances(place, NAME)).isEqualTo(THINGS);
+        assertThat(States.instances(place, NAME)).isEqualTo(RESOURCES);
         assertThat(place.voter("ada").refsOf(NAME)).as("refs of all three").isEmpty();
         TestInstallation.until(
                 () -> "nothing is left of those that were deleted, there is " + left(place, planned, voted),

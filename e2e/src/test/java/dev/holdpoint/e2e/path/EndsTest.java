@@ -16,7 +16,7 @@ final class EndsTest {
     @OnlyInFull
     void a_newer_change_of_the_same_agent_takes_the_place_of_an_older_one(TestInstallation place) {
         place.first();
-        place.ask(Asks.thing("older"));
+        place.ask(Asks.resource("older"));
         place.await("older", Phase.AwaitingApproval);
         place.voter("ada").vote("older", 1, "approve");
         place.ask(Asks.instead("newer", "older"));
@@ -37,15 +37,15 @@ final class EndsTest {
     void a_change_can_be_taken_back_at_once_in_planning_and_in_the_queue(TestInstallation place) {
         place.first();
         StackStateStatus before = place.state();
-        place.ask(Asks.thing("back-at-once"));
+        place.ask(Asks.resource("back-at-once"));
         place.withdraw("back-at-once");
-        place.ask(Asks.thing("back-in-planning"));
+        place.ask(Asks.resource("back-in-planning"));
         place.reaches("back-in-planning", Phase.Planning);
         place.withdraw("back-in-planning");
 
         // Approved and in the queue: the engine of the one in front stands still.
-        place.ask(Asks.thingsWithBarrier("in-front", 100));
-        place.ask(Asks.thing("back-in-queue"));
+        place.ask(Asks.resourcesWithBarrier("in-front", 100));
+        place.ask(Asks.resource("back-in-queue"));
         place.await("in-front", Phase.AwaitingApproval);
         place.await("back-in-queue", Phase.AwaitingApproval);
         place.approve("in-front");
@@ -62,7 +62,7 @@ final class EndsTest {
             assertThat(place.state().lock.change).endsWith("in-front");
 
             // What is being made is not in Git yet: a plan of now would destroy it.
-            place.ask(Asks.thing("meanwhile"));
+            place.ask(Asks.resource("meanwhile"));
             place.says("meanwhile", "planned as soon as the stack is free");
             assertThat(RunPod.all(place, "meanwhile", RunKind.PLAN)).isEmpty();
         } finally {
@@ -84,7 +84,7 @@ final class EndsTest {
     void a_change_taken_back_while_its_apply_pod_starts_is_withdrawn_when_the_pod_is_gone(TestInstallation place) {
         place.first();
         StackStateStatus before = place.state();
-        place.ask(Asks.thing("back-in-pod"));
+        place.ask(Asks.resource("back-in-pod"));
         place.await("back-in-pod", Phase.AwaitingApproval);
         place.voter("ada").vote("back-in-pod", 1, "approve");
         TestInstallation.until(() -> "one vote counts", () -> "1/2".equals(place.status("back-in-pod").approvals));
@@ -114,7 +114,7 @@ final class EndsTest {
     void an_apply_pod_that_fits_on_no_node_ends_its_order_after_the_time_of_its_stack(TestInstallation place) {
         place.first();
         StackStateStatus before = place.state();
-        place.ask(Asks.thing("no-room"));
+        place.ask(Asks.resource("no-room"));
         place.await("no-room", Phase.AwaitingApproval);
         place.voter("ada").vote("no-room", 1, "approve");
         TestInstallation.until(() -> "one vote counts", () -> "1/2".equals(place.status("no-room").approvals));
@@ -134,7 +134,7 @@ final class EndsTest {
         place.awaitCleanEnd("no-room");
         assertThat(place.state().fence).isEqualTo(before.fence);
         assertThat(place.state().current.serial).isEqualTo(before.current.serial);
-        place.ask(Asks.thing("room-again"));
+        place.ask(Asks.resource("room-again"));
         place.await("room-again", Phase.AwaitingApproval);
         place.approve("room-again");
         place.await("room-again", Phase.Applied);

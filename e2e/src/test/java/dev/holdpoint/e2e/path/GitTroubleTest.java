@@ -13,7 +13,7 @@ final class GitTroubleTest {
     @OnlyInFull
     void a_server_that_is_away_in_the_middle_of_a_round_is_waited_for(TestInstallation place) {
         place.first();
-        place.ask(Asks.thing("git-away"));
+        place.ask(Asks.resource("git-away"));
         place.reaches("git-away", Phase.Planning);
         Troubles.withoutGit(
                 place,
@@ -32,7 +32,7 @@ final class GitTroubleTest {
     void a_server_that_does_not_take_the_operators_password_is_for_an_administrator(TestInstallation place) {
         place.first();
         Troubles.withWrongPassword(place, "operator", () -> {
-            place.ask(Asks.thing("git-denied"));
+            place.ask(Asks.resource("git-denied"));
             TestInstallation.until(
                     () -> "status says so, it is " + place.told("git-denied"),
                     () -> String.valueOf(place.status("git-denied").message).contains("refuses our credentials"));

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
  */
 @AtThePlace
 final class GuardLiftTest {
-    private static final String THING = "terraform_data.retired";
+    private static final String RESOURCE = "terraform_data.retired";
 
     @Test
     @OnlyInFull
@@ -35,7 +35,7 @@ final class GuardLiftTest {
         place.first();
         DeviceKey device = DeviceKey.ed25519();
         Rosters.giveKey(place, "ben", device.line());
-        place.ask(Asks.thing("retired"));
+        place.ask(Asks.resource("retired"));
         place.await("retired", Phase.AwaitingApproval);
         place.approve("retired");
         place.await("retired", Phase.Applied);
@@ -44,7 +44,7 @@ final class GuardLiftTest {
         GuardSpec guard = new GuardSpec();
         guard.version = 1L;
         guard.stack = TestInstallation.STACK;
-        guard.addresses = List.of(THING);
+        guard.addresses = List.of(RESOURCE);
         put(place, guard);
         TestInstallation.until(
                 () -> "the guard covers one thing",
@@ -53,7 +53,7 @@ final class GuardLiftTest {
         assertThat(rules(place.await("too-early", Phase.Refused))).contains("guarded");
 
         GuardLift lift = new GuardLift();
-        lift.address = THING;
+        lift.address = RESOURCE;
         lift.until = Instant.now()
                 .plus(Duration.ofHours(1))
                 .truncatedTo(ChronoUnit.SECONDS)
@@ -63,7 +63,7 @@ final class GuardLiftTest {
         put(place, guard);
         TestInstallation.until(
                 () -> "the guard is lifted, it says " + status(place).message,
-                () -> List.of(THING).equals(status(place).lifted));
+                () -> List.of(RESOURCE).equals(status(place).lifted));
         // Its new round is made under the lifted guard, and is refused again: it was opened before.
         TestInstallation.until(
                 () -> "the early change has another round, it is " + place.told("too-early"),
@@ -75,7 +75,7 @@ final class GuardLiftTest {
         place.ask(removal("in-time"));
         place.await("in-time", Phase.AwaitingApproval);
         assertThat(place.voter("ben").page("in-time", "REVIEW.md"))
-                .contains("the guard 'retired' covers it. People lifted it for `" + THING + "`");
+                .contains("the guard 'retired' covers it. People lifted it for `" + RESOURCE + "`");
         place.approve("in-time");
         TestInstallation.until(
                 () -> "two votes are counted, it is " + place.told("in-time"),

@@ -62,7 +62,7 @@ final class KeysOutsideTest {
                         .list()
                         .getItems())
                 .isEmpty();
-        place.ask(Asks.thing("keys-outside"));
+        place.ask(Asks.resource("keys-outside"));
         place.await("keys-outside", Phase.AwaitingApproval);
         place.approve("keys-outside");
         place.await("keys-outside", Phase.Applied);

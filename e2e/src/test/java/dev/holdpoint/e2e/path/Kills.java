@@ -103,8 +103,8 @@ abstract class Kills {
         String at = "";
         String ended = "not at all";
         try {
-            int things = kill.moment() == Moment.ENGINE_AT_WORK ? MANY : 1;
-            place.ask(things == 1 ? Asks.thing(name) : Asks.thingsWithBarrier(name, things));
+            int resources = kill.moment() == Moment.ENGINE_AT_WORK ? MANY : 1;
+            place.ask(resources == 1 ? Asks.resource(name) : Asks.resourcesWithBarrier(name, resources));
             Optional<RunPod> pod = kill.moment().lead(place, name);
             at = String.valueOf(place.status(name).phase);
             hit = kill.victim().kill(place, pod);
@@ -114,7 +114,7 @@ abstract class Kills {
             ChangeStatus status = end(place, name);
             ended = status.phase + (status.outcome == null ? "" : ", " + status.outcome.result);
             place.awaitCleanEnd(name);
-            check(place, kill, before, things);
+            check(place, kill, before, resources);
             ended += ", all held";
         } catch (AssertionError | RuntimeException e) {
             ended += ", " + e;
@@ -164,7 +164,7 @@ abstract class Kills {
         throw new AssertionError(name + " does not end: " + place.told(name));
     }
 
-    private static void check(TestInstallation place, Kill kill, StackStateStatus before, int things) {
+    private static void check(TestInstallation place, Kill kill, StackStateStatus before, int resources) {
         String name = kill.change();
         ChangeStatus status = place.status(name);
         if (!kill.victim().mayEndTheOrder(kill.moment())) {
@@ -172,11 +172,11 @@ abstract class Kills {
         }
         if (status.phase == Phase.Applied) {
             Invariants.appliedOnce(place, name, before);
-            assertThat(States.instances(place, name)).isEqualTo(things);
+            assertThat(States.instances(place, name)).isEqualTo(resources);
             return;
         }
         Invariants.appliedAtMostOnce(place, before);
-        assertThat(States.instances(place, name)).isLessThanOrEqualTo(things);
+        assertThat(States.instances(place, name)).isLessThanOrEqualTo(resources);
         assertThat(status.outcome).isNotNull();
         assertThat(status.message).as("the last word, and what its run said").startsWith(status.outcome.message);
         assertThat(status.nextActor).isEqualTo("requester");
@@ -189,10 +189,10 @@ abstract class Kills {
     private static void goesOn(TestInstallation place, String name) {
         String next = name + "-again";
         StackStateStatus before = place.state();
-        InfrastructureChange again = Asks.thing(next);
+        InfrastructureChange again = Asks.resource(next);
         boolean many = name.endsWith(
                 new Kill(Moment.ENGINE_AT_WORK, Victim.POD).change().substring("pod".length()));
-        InfrastructureChange same = many ? Asks.things(name, MANY) : Asks.thing(name);
+        InfrastructureChange same = many ? Asks.resources(name, MANY) : Asks.resource(name);
         again.getSpec().source.files = List.of(
                 again.getSpec().source.files.getFirst(),
                 same.getSpec().source.files.getFirst());

@@ -79,7 +79,7 @@ final class MainJobTest {
 
         assertThat(place.admin().secrets().inNamespace("holdpoint-state").list().getItems())
                 .hasSizeGreaterThan(1)
-                .allSatisfy(secret -> assertThat(Cipher.isClosed(
+                .allSatisfy(secret -> assertThat(Cipher.isEncrypted(
                                 Base64.getDecoder().decode(secret.getData().get("bytes"))))
                         .as(secret.getMetadata().getName())
                         .isTrue());

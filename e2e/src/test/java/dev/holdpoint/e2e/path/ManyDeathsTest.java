@@ -45,7 +45,7 @@ class ManyDeathsTest {
         List<Row> deaths = new ArrayList<>();
         String ended = "not at all";
         try {
-            place.ask(Asks.thingsWithBarrier(name, Kills.MANY));
+            place.ask(Asks.resourcesWithBarrier(name, Kills.MANY));
             for (Moment moment : Moment.values()) {
                 moment.vote(place, name);
                 if (plays(new Kill(moment, victim))) {

@@ -19,11 +19,11 @@ final class PushedBranchTest {
         place.first();
         StackStateStatus before = place.state();
         Voter author = place.voter("cleo");
-        author.pushAsAgentBranch(place, "pushed", FILE, thing("pushed", "one"));
+        author.pushAsAgentBranch(place, "pushed", FILE, resource("pushed", "one"));
         place.ask(Asks.pushed("pushed", "pushed", 1));
         int round = firstVoteCounts(place);
 
-        author.pushAsAgentBranch(place, "pushed", FILE, thing("pushed", "two"));
+        author.pushAsAgentBranch(place, "pushed", FILE, resource("pushed", "two"));
         TestInstallation.until(
                 () -> "it waits in a later round than " + round + ", it is " + place.told("pushed"),
                 () -> place.status("pushed").round > round
@@ -58,7 +58,7 @@ final class PushedBranchTest {
     @OnlyInFull
     void who_wrote_the_commits_has_no_vote_on_them(TestInstallation place) {
         place.first();
-        place.voter("ben").pushAsAgentBranch(place, "bens", "stacks/shop/bens.tf", thing("bens", "x"));
+        place.voter("ben").pushAsAgentBranch(place, "bens", "stacks/shop/bens.tf", resource("bens", "x"));
         place.ask(Asks.pushed("bens", "bens", 1));
         place.await("bens", Phase.AwaitingApproval);
         String own = place.voter("ben").vote("bens", 1, "approve");
@@ -80,7 +80,7 @@ final class PushedBranchTest {
         place.awaitCleanEnd("bens");
     }
 
-    private static String thing(String name, String input) {
+    private static String resource(String name, String input) {
         return "resource \"terraform_data\" \"" + name + "\" {\n  input = \"" + input + "\"\n}\n";
     }
 }

@@ -18,8 +18,8 @@ final class QueueTest {
             TestInstallation place) {
         place.first();
         StackStateStatus before = place.state();
-        place.ask(Asks.thing("queue-one"));
-        place.ask(Asks.thing("queue-two"));
+        place.ask(Asks.resource("queue-one"));
+        place.ask(Asks.resource("queue-two"));
         place.await("queue-one", Phase.AwaitingApproval);
         place.await("queue-two", Phase.AwaitingApproval);
         String front = "queue-two";

@@ -60,7 +60,7 @@ final class RefusalsOnClusterTest {
     @OnlyInFull
     void a_waiting_change_that_its_agent_takes_back_ends_and_its_branch_goes(TestInstallation place) {
         place.first();
-        place.ask(Asks.thing("not-needed"));
+        place.ask(Asks.resource("not-needed"));
         place.await("not-needed", Phase.AwaitingApproval);
         place.withdraw("not-needed");
 

@@ -36,7 +36,7 @@ final class RuleOffTest {
     void nothing_is_applied_until_the_rule_is_back_and_two_people_have_seen_why(TestInstallation place) {
         place.first();
         StackStateStatus before = place.state();
-        place.ask(Asks.thing(NAME));
+        place.ask(Asks.resource(NAME));
         place.await(NAME, Phase.AwaitingApproval);
 
         actions(place, "\"Audit\"");

@@ -76,8 +76,8 @@ final class RunPod {
     }
 
     private boolean somethingExists() {
-        return companions().stream().anyMatch(companion -> {
-            Path events = Path.of("/proc", "" + companion.pid(), "root", RunPaths.WORK, "run/apply.out");
+        return companions().stream().anyMatch(sidecar -> {
+            Path events = Path.of("/proc", "" + sidecar.pid(), "root", RunPaths.WORK, "run/apply.out");
             try {
                 return Files.readString(events).contains("\"apply_complete\"");
             } catch (IOException e) {

@@ -21,7 +21,7 @@ final class StandbyTest {
         List<String> worked = new ArrayList<>();
         for (int i = 1; i <= 3; i++) {
             String name = "next-" + i;
-            place.ask(Asks.thing(name));
+            place.ask(Asks.resource(name));
             place.await(name, Phase.AwaitingApproval);
             worked.addAll(StoodBy.jobs(place.admin(), name, RunKind.PLAN));
             worked.addAll(StoodBy.jobs(place.admin(), name, RunKind.RENDER));

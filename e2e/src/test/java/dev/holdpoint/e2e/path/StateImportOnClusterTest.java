@@ -92,11 +92,11 @@ final class StateImportOnClusterTest {
                 .require()
                 .getData()
                 .get("bytes");
-        assertThat(Cipher.isClosed(Base64.getDecoder().decode(stored))).isTrue();
+        assertThat(Cipher.isEncrypted(Base64.getDecoder().decode(stored))).isTrue();
     }
 
     private static void assertAgentCannotImport(TestInstallation place) {
-        InfrastructureChange change = Asks.thing("import-by-agent");
+        InfrastructureChange change = Asks.resource("import-by-agent");
         change.getSpec().source = new ChangeSource();
         change.getSpec().source.state = place.change(CHANGE).getSpec().source.state;
         assertThatThrownBy(() -> place.ask(change)).hasMessageContaining("holdpoint/A1");

@@ -14,7 +14,7 @@ final class States {
     /** The current state as the engine wrote it. */
     static String text(TestInstallation place) {
         return new String(
-                new KubeStateStore(place.admin(), Clock.systemUTC(), place.seal()).bytes(place.state().current),
+                new KubeStateStore(place.admin(), Clock.systemUTC(), place.cipher()).bytes(place.state().current),
                 StandardCharsets.UTF_8);
     }
 

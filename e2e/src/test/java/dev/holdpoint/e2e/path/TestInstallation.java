@@ -93,7 +93,7 @@ final class TestInstallation implements AutoCloseable {
     }
 
     /** Opens what the roles of this installation closed. */
-    Cipher seal() {
+    Cipher cipher() {
         String key = TextFile.readIfThere(StatesKey.in(installed.installed().people()))
                 .orElseThrow();
         return HybridCipher.of(key, "");

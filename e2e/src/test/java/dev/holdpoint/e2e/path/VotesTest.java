@@ -19,7 +19,7 @@ final class VotesTest {
     @OnlyInFull
     void one_sound_vote_stays_one_whatever_else_is_signed_and_a_reject_is_sticky(TestInstallation place) {
         place.first();
-        place.ask(Asks.thing("contested"));
+        place.ask(Asks.resource("contested"));
         place.await("contested", Phase.AwaitingApproval);
         String sound = place.voter("ada").vote("contested", 1, "approve");
         String owner = place.voter("cleo").vote("contested", 1, "approve");
@@ -65,7 +65,7 @@ final class VotesTest {
     void a_reject_is_overruled_by_more_people_than_the_quorum_who_then_sign_the_new_round(TestInstallation place) {
         place.first();
         Rosters.welcome(place, "dana", "eve");
-        place.ask(Asks.thing("overruled"));
+        place.ask(Asks.resource("overruled"));
         place.await("overruled", Phase.AwaitingApproval);
         place.voter("ada").vote("overruled", 1, "reject");
         place.await("overruled", Phase.Rejected);

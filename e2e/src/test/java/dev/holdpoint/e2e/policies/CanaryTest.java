@@ -91,7 +91,7 @@ class CanaryTest {
         return canary.look().stream().map(RuleTrouble::what).toList();
     }
 
-    private KubeAdmissionHealth vigil() {
+    private KubeAdmissionHealth admissionHealth() {
         return new KubeAdmissionHealth(cast.attestor(), Clock.systemUTC());
     }
 
@@ -99,7 +99,7 @@ class CanaryTest {
     @Test
     void it_says_who_reads_secrets_of_ours_beside_us() {
         look();
-        assertThat(vigil().readers().orElseThrow().split("; "))
+        assertThat(admissionHealth().readers().orElseThrow().split("; "))
                 .hasSize(3)
                 .allSatisfy(place -> assertThat(place)
                         .matches("(states and plans|the keys of operator and attestor"
@@ -114,7 +114,7 @@ class CanaryTest {
     @Test
     void it_says_which_release_is_installed() {
         look();
-        AdmissionHealth.Installed installed = vigil().installed().orElseThrow();
+        AdmissionHealth.Installed installed = admissionHealth().installed().orElseThrow();
         assertThat(installed.image()).isEqualTo("image-" + release);
         assertThat(installed.rules())
                 .isEqualTo(RuleText.digest(RuleText.objects(TestCluster.VALUES, Profile.API))
@@ -154,13 +154,13 @@ class CanaryTest {
 
     @Test
     void while_a_rule_is_off_those_who_apply_know() {
-        assertThat(vigil().trouble()).isEmpty();
+        assertThat(admissionHealth().trouble()).isEmpty();
         rules.remove("holdpoint-s1");
         Wait.until(
                 "the canary sees that S1 denies nothing",
                 SOON,
                 () -> String.join("\n", look()).contains("rule S1 did not deny"));
-        assertThat(vigil().trouble())
+        assertThat(admissionHealth().trouble())
                 .hasValueSatisfying(why ->
                         assertThat(why).contains("the binding of holdpoint-s1 is missing", "rule S1 did not deny"));
         assertThat(events()).anyMatch(event -> event.getReason().equals("RulesOff"));
@@ -347,7 +347,7 @@ class CanaryTest {
 
         confirm(made);
         assertThat(look()).isEmpty();
-        assertThat(vigil().trouble()).isEmpty();
+        assertThat(admissionHealth().trouble()).isEmpty();
         assertThat(events())
                 .anyMatch(event -> event.getReason().equals("ExceptionUsed")
                         && event.getMessage().contains(made.getMetadata().getName() + " of ada and ben"));
@@ -443,7 +443,7 @@ class CanaryTest {
                     "the canary sees that somebody rewrites its words",
                     SOON,
                     () -> String.join("\n", look()).contains("somebody rewrites"));
-            assertThat(vigil().trouble())
+            assertThat(admissionHealth().trouble())
                     .hasValueSatisfying(why -> assertThat(why).contains("somebody rewrites"));
         } finally {
             for (GenericKubernetesResource one : muffler) {

@@ -235,7 +235,7 @@ class ApplyRunTest {
         pod.render();
         awaitAsked();
         pod.close();
-        pod.companion();
+        pod.sidecar();
 
         assertThat(pod.wrapper()).isEqualTo(EngineRun.NOTHING);
 
@@ -265,7 +265,7 @@ class ApplyRunTest {
         });
         await(begun);
         pod.close();
-        pod.companion();
+        pod.sidecar();
         Files.createFile(resumed);
         wrapper.join();
 
@@ -274,7 +274,7 @@ class ApplyRunTest {
     }
 
     private void awaitAsked() throws InterruptedException {
-        await(pod.paths.companion().resolve("asked"));
+        await(pod.paths.sidecar().resolve("asked"));
     }
 
     private static void await(Path file) throws InterruptedException {
@@ -316,14 +316,14 @@ class ApplyRunTest {
     private byte[] planned(String text, Optional<byte[]> state) throws Exception {
         place(RunKind.PLAN, PlayedPod.assignment(PlayedPod.stack(text), state, Optional.empty()));
         try (PlayedPod planning = pod) {
-            assertThat(planning.companion().wrapper()).as(planning::log).isEqualTo(EngineRun.DONE);
+            assertThat(planning.sidecar().wrapper()).as(planning::log).isEqualTo(EngineRun.DONE);
             return planning.plan();
         }
     }
 
     private void pod(String text, Optional<byte[]> state, Optional<byte[]> plan) throws IOException {
         place(RunKind.APPLY, PlayedPod.assignment(PlayedPod.stack(text), state, plan));
-        pod.companion();
+        pod.sidecar();
     }
 
     private void place(RunKind kind, Assignment assignment) throws IOException {

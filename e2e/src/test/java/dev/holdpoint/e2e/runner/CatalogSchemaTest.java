@@ -154,19 +154,19 @@ class CatalogSchemaTest {
                         facts.traits().holders().stream(),
                         facts.traits().serves().stream(),
                         facts.traits().filled().stream(),
-                        facts.traits().doors().stream()
-                                .flatMap(door -> Stream.of(
-                                                door.sources().stream(),
-                                                door.ports().stream(),
-                                                door.unless().stream(),
-                                                Stream.of(door.of()).filter(name -> !name.isEmpty()),
-                                                Stream.of(door.protocol()).filter(name -> !name.isEmpty()),
-                                                door.when().keySet().stream())
+                        facts.traits().ingresses().stream()
+                                .flatMap(ingress -> Stream.of(
+                                                ingress.sources().stream(),
+                                                ingress.ports().stream(),
+                                                ingress.unless().stream(),
+                                                Stream.of(ingress.of()).filter(name -> !name.isEmpty()),
+                                                Stream.of(ingress.protocol()).filter(name -> !name.isEmpty()),
+                                                ingress.when().keySet().stream())
                                         .flatMap(names -> names)
                                         .flatMap(name -> Stream.of(name.split("-")))
                                         .map(name -> name.startsWith("^")
                                                 ? name.substring(1)
-                                                : door.in().isEmpty() ? name : door.in() + "." + name)))
+                                                : ingress.in().isEmpty() ? name : ingress.in() + "." + name)))
                 .flatMap(names -> names);
     }
 

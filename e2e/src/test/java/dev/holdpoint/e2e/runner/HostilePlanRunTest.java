@@ -223,7 +223,7 @@ class HostilePlanRunTest {
     void a_tree_that_must_not_be_laid_out_ends_the_run_before_any_engine_starts(String path) throws Exception {
         PlayedPod pod = pod(Map.of("stacks/shop/main.tf", new byte[0], path, new byte[0]));
 
-        assertThat(pod.companion().wrapper()).isEqualTo(EngineRun.NOTHING);
+        assertThat(pod.sidecar().wrapper()).isEqualTo(EngineRun.NOTHING);
         assertThat(pod.product()).isInstanceOf(Delivery.Failed.class);
         assertThat(pod.paths.run().resolve("init.out")).doesNotExist();
     }
@@ -244,7 +244,7 @@ class HostilePlanRunTest {
                 60);
         PlayedPod pod = new PlayedPod(folder.resolve("pod"), RunKind.PLAN, other, new MemoryGate());
 
-        assertThat(pod.companion().wrapper()).isEqualTo(EngineRun.NOTHING);
+        assertThat(pod.sidecar().wrapper()).isEqualTo(EngineRun.NOTHING);
         assertThat(pod.product()).isEqualTo(new Delivery.Failed("the tree is not the one that was announced"));
     }
 
@@ -269,7 +269,7 @@ class HostilePlanRunTest {
 
     private static void run(PlayedPod pod) throws IOException, InterruptedException {
         try (pod) {
-            pod.companion().wrapper();
+            pod.sidecar().wrapper();
         }
     }
 }

@@ -44,7 +44,7 @@ final class PlayedPod implements RunClient, AutoCloseable {
     final RunKind kind;
     final MemoryGate gate;
     Assignment assignment;
-    private Sidecar companion;
+    private Sidecar sidecar;
 
     PlayedPod(Path root, RunKind kind, Assignment assignment, MemoryGate gate) throws IOException {
         this.paths = new RunPaths(root);
@@ -165,11 +165,11 @@ final class PlayedPod implements RunClient, AutoCloseable {
     }
 
     /** Starts the companion, or starts it again. */
-    PlayedPod companion() throws IOException {
+    PlayedPod sidecar() throws IOException {
         PrintStream out = new PrintStream(log, true, StandardCharsets.UTF_8);
         Sidecar.Parts parts = new Sidecar.Parts(paths, this, new TofuEngine(), PATIENCE, out);
-        companion = new Sidecar(kind, parts, gate::fresh);
-        companion.start();
+        sidecar = new Sidecar(kind, parts, gate::fresh);
+        sidecar.start();
         return this;
     }
 
@@ -221,8 +221,8 @@ final class PlayedPod implements RunClient, AutoCloseable {
 
     @Override
     public void close() {
-        if (companion != null) {
-            companion.close();
+        if (sidecar != null) {
+            sidecar.close();
         }
     }
 }

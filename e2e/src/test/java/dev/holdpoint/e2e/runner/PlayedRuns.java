@@ -26,7 +26,7 @@ record PlayedRuns(Path folder, RealEngine engine) {
                 pod.engineIs(
                         "case $1 in plan) set -- \"$@\" " + option + ";; esac; exec " + engine.binary() + " \"$@\"");
             }
-            assertThat(pod.companion().wrapper()).as(pod::log).isEqualTo(EngineRun.DONE);
+            assertThat(pod.sidecar().wrapper()).as(pod::log).isEqualTo(EngineRun.DONE);
             return pod.plan();
         }
     }
@@ -34,7 +34,7 @@ record PlayedRuns(Path folder, RealEngine engine) {
     /** What {@code show -json} says of a plan. */
     byte[] rendered(byte[] plan) throws IOException, InterruptedException {
         try (PlayedPod pod = pod(RunKind.RENDER, Map.of(), Optional.empty(), Optional.of(plan))) {
-            assertThat(pod.companion().wrapper()).as(pod::log).isEqualTo(EngineRun.DONE);
+            assertThat(pod.sidecar().wrapper()).as(pod::log).isEqualTo(EngineRun.DONE);
             return switch (pod.product()) {
                 case Delivery.Rendered json -> json.json();
                 case Delivery other -> throw new AssertionError(other.toString());
@@ -45,7 +45,7 @@ record PlayedRuns(Path folder, RealEngine engine) {
     MemoryGate apply(Map<String, byte[]> files, byte[] plan, Optional<byte[]> state)
             throws IOException, InterruptedException {
         try (PlayedPod pod = pod(RunKind.APPLY, files, state, Optional.of(plan))) {
-            assertThat(pod.companion().render()).as(pod::log).isEqualTo(EngineRun.DONE);
+            assertThat(pod.sidecar().render()).as(pod::log).isEqualTo(EngineRun.DONE);
             assertThat(pod.wrapper()).as(pod::log).isEqualTo(EngineRun.DONE);
             assertThat(pod.delivered).isEmpty();
             return pod.gate;

@@ -81,7 +81,7 @@ final class PlayedStack {
     /** What a plan run hands over. */
     Delivery planned() throws IOException, InterruptedException {
         try (PlayedPod pod = pod(RunKind.PLAN, assignment(RunKind.PLAN, Optional.empty()))) {
-            pod.companion().wrapper();
+            pod.sidecar().wrapper();
             return pod.product();
         }
     }
@@ -97,7 +97,7 @@ final class PlayedStack {
         byte[] planFile = PlanBundle.read(plan).orElseThrow().planFile();
         try (PlayedPod pod =
                 pod(RunKind.RENDER, engine.assignment(Map.of(), lock(), Optional.empty(), Optional.of(planFile)))) {
-            assertThat(pod.companion().wrapper()).as(pod::log).isEqualTo(EngineRun.DONE);
+            assertThat(pod.sidecar().wrapper()).as(pod::log).isEqualTo(EngineRun.DONE);
             return new RoundDerivation(
                             new PlanDerivation(new EngineFormats(), CatalogFiles.load(), new CelRules()),
                             StaticScan::of)
@@ -107,7 +107,7 @@ final class PlayedStack {
 
     ApplyOutcome apply(byte[] plan) throws IOException, InterruptedException {
         try (PlayedPod pod = pod(RunKind.APPLY, assignment(RunKind.APPLY, Optional.of(plan)))) {
-            assertThat(pod.companion().render()).as(pod::log).isEqualTo(EngineRun.DONE);
+            assertThat(pod.sidecar().render()).as(pod::log).isEqualTo(EngineRun.DONE);
             pod.wrapper();
             if (!pod.gate.stored.isEmpty()) {
                 state = Optional.of(pod.gate.newest());

@@ -160,13 +160,13 @@ class ProviderRunTest {
         Delivery.Plan plan;
         try (PlayedPod pod =
                 pod(RunKind.PLAN, engine.assignment(after, lock, state, Optional.empty()), time.mirror())) {
-            pod.companion().wrapper();
+            pod.sidecar().wrapper();
             plan = (Delivery.Plan) pod.product();
         }
 
         Assignment given = engine.assignment(after, plan.lockFile(), state, Optional.of(plan.plan()));
         try (PlayedPod pod = pod(RunKind.APPLY, given, time.mirror())) {
-            assertThat(pod.companion().render()).as(pod::log).isEqualTo(EngineRun.DONE);
+            assertThat(pod.sidecar().render()).as(pod::log).isEqualTo(EngineRun.DONE);
             assertThat(pod.wrapper()).as(pod::log).isEqualTo(EngineRun.DONE);
             assertThat(new String(pod.gate.newest(), StandardCharsets.UTF_8))
                     .doesNotContain("\"type\":\"time_offset\"", "hashicorp/time");
@@ -261,7 +261,7 @@ class ProviderRunTest {
 
         MemoryGate gate;
         try (PlayedPod pod = pod(RunKind.APPLY, assignment(files, Optional.of(plan.plan()), more), time.mirror())) {
-            pod.companion().render();
+            pod.sidecar().render();
             pod.wrapper();
             gate = pod.gate;
         }
@@ -272,7 +272,7 @@ class ProviderRunTest {
 
     private Delivery planned(Map<String, byte[]> files, String lock, Path mirror) throws Exception {
         try (PlayedPod pod = pod(RunKind.PLAN, assignment(files, Optional.empty(), lock), mirror)) {
-            pod.companion().wrapper();
+            pod.sidecar().wrapper();
             return pod.product();
         }
     }
@@ -284,7 +284,7 @@ class ProviderRunTest {
     private String rendered(Delivery.Plan plan, Path mirror) throws Exception {
         Assignment given = assignment(Map.of(), Optional.of(plan.plan()), plan.lockFile());
         try (PlayedPod pod = pod(RunKind.RENDER, given, mirror)) {
-            assertThat(pod.companion().wrapper()).as(pod::log).isEqualTo(EngineRun.DONE);
+            assertThat(pod.sidecar().wrapper()).as(pod::log).isEqualTo(EngineRun.DONE);
             return new String(((Delivery.Rendered) pod.product()).json(), StandardCharsets.UTF_8);
         }
     }
@@ -292,7 +292,7 @@ class ProviderRunTest {
     private MemoryGate applied(Map<String, byte[]> files, Delivery.Plan plan, Path mirror) throws Exception {
         Assignment given = assignment(files, Optional.of(plan.plan()), plan.lockFile());
         try (PlayedPod pod = pod(RunKind.APPLY, given, mirror)) {
-            assertThat(pod.companion().render()).as(pod::log).isEqualTo(EngineRun.DONE);
+            assertThat(pod.sidecar().render()).as(pod::log).isEqualTo(EngineRun.DONE);
             assertThat(pod.wrapper()).as(pod::log).isEqualTo(EngineRun.DONE);
             return pod.gate;
         }

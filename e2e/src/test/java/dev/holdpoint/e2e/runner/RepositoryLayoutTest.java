@@ -244,7 +244,7 @@ class RepositoryLayoutTest {
     private Delivery run(RunKind kind, Assignment assignment, ProviderPackage provider) throws Exception {
         try (PlayedPod pod = new PlayedPod(folder.resolve(kind.word()), kind, assignment, new MemoryGate())) {
             Files.createSymbolicLink(pod.paths.providers(), provider.mirror());
-            assertThat(pod.companion().wrapper()).as(pod::log).isEqualTo(EngineRun.DONE);
+            assertThat(pod.sidecar().wrapper()).as(pod::log).isEqualTo(EngineRun.DONE);
             return pod.product();
         }
     }

@@ -107,7 +107,7 @@ class SharedModuleRunTest {
         Path pod = folder.resolve("pod");
         try (PlayedPod planning = new PlayedPod(
                 pod, RunKind.PLAN, PlayedPod.assignment(files, Optional.empty(), Optional.empty()), new MemoryGate())) {
-            assertThat(planning.companion().wrapper()).as(planning::log).isEqualTo(EngineRun.DONE);
+            assertThat(planning.sidecar().wrapper()).as(planning::log).isEqualTo(EngineRun.DONE);
             plan = planning.plan();
         }
         assertThat(new EngineFormats().planFile(plan, "stacks/shop"))
@@ -122,7 +122,7 @@ class SharedModuleRunTest {
                 RunKind.APPLY,
                 PlayedPod.assignment(files, Optional.empty(), Optional.of(plan)),
                 new MemoryGate())) {
-            assertThat(applying.companion().render()).as(applying::log).isEqualTo(EngineRun.DONE);
+            assertThat(applying.sidecar().render()).as(applying::log).isEqualTo(EngineRun.DONE);
             applying.wrapper();
             assertThat(applying.gate.outcomes).as(applying::log).containsExactly(new Applied(0, 1));
             assertThat(new String(applying.gate.newest(), StandardCharsets.UTF_8))

@@ -183,7 +183,7 @@ final class StateImportTest {
         approved();
         Assignment order = shop.assignment();
         AtomicBoolean written = new AtomicBoolean();
-        StateStore dying = ShopAtWork.then(StateStore.class, world.ports().custody(), "write", () -> {
+        StateStore dying = ShopAtWork.then(StateStore.class, world.ports().stateStore(), "write", () -> {
             written.set(true);
             throw new Killed();
         });
@@ -247,11 +247,11 @@ final class StateImportTest {
     @Test
     void a_state_that_another_stack_has_is_refused() {
         world.neighbour("payments");
-        StateStore custody = world.ports().custody();
-        StackState held = custody.claim(
-                        custody.find("payments").orElseThrow(), new StateStore.Claim("its-pod", 1, "agents/other"))
+        StateStore stateStore = world.ports().stateStore();
+        StackState held = stateStore
+                .claim(stateStore.find("payments").orElseThrow(), new StateStore.Claim("its-pod", 1, "agents/other"))
                 .orElseThrow();
-        custody.write(held, "its-pod", new StateStore.NewState(state, head.lineage(), head.serial(), true));
+        stateStore.write(held, "its-pod", new StateStore.NewState(state, head.lineage(), head.serial(), true));
         ask(IMPORTER, upload(Shop.STACK, state));
         shop.plan(this::plan, this::render);
 
@@ -284,9 +284,9 @@ final class StateImportTest {
                 "--root",
                 world.shop.root().hex(),
                 "--head",
-                world.scene(shop.change()).history().head().hex());
+                world.context(shop.change()).history().head().hex());
         assertThat(verified.exit()).as(verified.output()).isZero();
-        assertThat(world.scene(shop.change()).history().lastState(Shop.STACK))
+        assertThat(world.context(shop.change()).history().lastState(Shop.STACK))
                 .hasValueSatisfying(known -> assertThat(known.lineage()).isEqualTo(head.lineage()));
     }
 
@@ -357,11 +357,11 @@ final class StateImportTest {
     }
 
     private byte[] stored() {
-        return world.ports().custody().bytes(shop.state().current().orElseThrow());
+        return world.ports().stateStore().bytes(shop.state().current().orElseThrow());
     }
 
     private ApplyGate gate(Assignment assignment) {
-        return shop.gate(shop.with(world.ports().plans(), world.ports().custody()), assignment, () -> {});
+        return shop.gate(shop.with(world.ports().plans(), world.ports().stateStore()), assignment, () -> {});
     }
 
     private Delivery plan(Assignment given) {
@@ -389,7 +389,7 @@ final class StateImportTest {
                     plan,
                     given.limitSeconds());
             try (PlayedPod pod =
-                    new PlayedPod(Files.createTempDirectory(folder, "pod"), kind, real, new MemoryGate()).companion()) {
+                    new PlayedPod(Files.createTempDirectory(folder, "pod"), kind, real, new MemoryGate()).sidecar()) {
                 pod.wrapper();
                 return pod.product();
             }

@@ -43,7 +43,7 @@ class WrapperProcessTest {
                 """.replace("BEGUN", begun.toString()).replace("LEAVE", leave.toString()));
         byte[] plan = planned(files);
         try (PlayedPod pod = pod(RunKind.APPLY, PlayedPod.assignment(files, Optional.empty(), Optional.of(plan)))) {
-            pod.companion().render();
+            pod.sidecar().render();
             Process wrapper = start(pod.paths, RunKind.APPLY, Map.of());
             await(begun);
 
@@ -63,7 +63,7 @@ class WrapperProcessTest {
                 resource "terraform_data" "log" { input = "TF_LOG" }
                 """);
         try (PlayedPod pod = pod(RunKind.PLAN, PlayedPod.assignment(files, Optional.empty(), Optional.empty()))) {
-            pod.companion();
+            pod.sidecar();
             Process wrapper = start(
                     pod.paths,
                     RunKind.PLAN,
@@ -81,7 +81,7 @@ class WrapperProcessTest {
     void a_plan_pod_that_is_told_to_end_hands_over_why_there_is_no_plan() throws Exception {
         PlayedPod pod =
                 pod(RunKind.PLAN, PlayedPod.assignment(PlayedPod.stack(""), Optional.empty(), Optional.empty()));
-        pod.engineIs("touch " + folder + "/begun; exec sleep 300").companion();
+        pod.engineIs("touch " + folder + "/begun; exec sleep 300").sidecar();
         Process wrapper = start(pod.paths, RunKind.PLAN, Map.of());
         await(folder.resolve("begun"));
 
@@ -119,7 +119,7 @@ class WrapperProcessTest {
 
     private byte[] planned(Map<String, byte[]> files) throws Exception {
         try (PlayedPod pod = pod(RunKind.PLAN, PlayedPod.assignment(files, Optional.empty(), Optional.empty()))) {
-            pod.companion().wrapper();
+            pod.sidecar().wrapper();
             return pod.plan();
         }
     }

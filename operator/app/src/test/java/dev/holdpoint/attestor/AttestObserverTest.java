@@ -59,7 +59,7 @@ class AttestObserverTest {
 
     @Test
     void a_ledger_that_contains_the_head_that_the_votes_name_lets_the_round_stand() {
-        planMadeAt(world.scene(change).history().entries().get(1).digest().hex());
+        planMadeAt(world.context(change).history().entries().get(1).digest().hex());
 
         assertThat(basis()).isEqualTo(Basis.STANDS);
     }

@@ -97,10 +97,10 @@ class AttestPerformerTest {
     private AttestorObservation seen(SignedTag... given) {
         ApprovalStatement template = world.shop.template(1);
         List<SignedTag> tags = List.of(given);
-        ChangeContext scene = world.scene(change);
+        ChangeContext context = world.context(change);
         VoteCount votes = VoteCount.of(
                 world.shop.poll(1),
-                scene.settings().roster(),
+                context.settings().roster(),
                 tags,
                 new VoteCount.Standing(
                         new RoundFacts(
@@ -109,7 +109,7 @@ class AttestPerformerTest {
                                 template.pins().inputs(),
                                 template.pins().settings(),
                                 template.state()),
-                        scene.history().recorded(ShopWorld.UID, 1),
+                        context.history().recorded(ShopWorld.UID, 1),
                         new Quorum(1, 1, false),
                         Optional.empty()),
                 Shop.NOW);
@@ -124,7 +124,7 @@ class AttestPerformerTest {
         return new AttestorObservation(
                 snapshot(FlowPhase.AWAITING_APPROVAL, new ApplyRun.NotStarted()),
                 change,
-                Optional.of(scene),
+                Optional.of(context),
                 Optional.empty(),
                 Optional.empty(),
                 Optional.of(new Preview(derived, template, new TreeMap<>())),
@@ -132,7 +132,7 @@ class AttestPerformerTest {
     }
 
     private Optional<Long> order() {
-        return world.scene(change)
+        return world.context(change)
                 .history()
                 .order(ShopWorld.UID, 1, world.shop.template(1).pins().plan());
     }
@@ -179,7 +179,7 @@ class AttestPerformerTest {
         new AttestPerformer(world.ports(), any -> outrun).perform(new AttestStep.RecordVotes(), seen);
 
         assertThat(appended).hasValue(2);
-        assertThat(LedgerHeads.of(world.ports().custody().find(Shop.STACK).orElseThrow()))
+        assertThat(LedgerHeads.of(world.ports().stateStore().find(Shop.STACK).orElseThrow()))
                 .hasValue(real.read(Optional.empty()).head());
     }
 
@@ -228,7 +228,7 @@ class AttestPerformerTest {
 
     @Test
     void nothing_is_granted_while_a_rule_of_the_api_server_is_off_or_nobody_signed_for_the_release() {
-        ChangeContext scene = world.scene(change);
+        ChangeContext context = world.context(change);
         AttestSnapshot snapshot = snapshot(FlowPhase.AWAITING_APPROVAL, new ApplyRun.NotStarted());
         InfrastructurePlan plan = new InfrastructurePlan();
         plan.setSpec(new PlanSpec());
@@ -236,7 +236,7 @@ class AttestPerformerTest {
         AttestorObservation seen = new AttestorObservation(
                 snapshot,
                 change,
-                Optional.of(scene),
+                Optional.of(context),
                 Optional.empty(),
                 Optional.of(plan),
                 Optional.empty(),

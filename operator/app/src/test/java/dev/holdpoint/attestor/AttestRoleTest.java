@@ -55,7 +55,7 @@ class AttestRoleTest {
     }
 
     private long recorded() {
-        return world.scene(refused).history().proven().stream()
+        return world.context(refused).history().proven().stream()
                 .map(Proven::fact)
                 .filter(ChangeRefused.class::isInstance)
                 .count();
@@ -67,11 +67,11 @@ class AttestRoleTest {
         other.getMetadata().setUid("other");
         turns.take("infra", other, false);
 
-        assertThat(role().pass(refused)).isEqualTo(RequeueIntervals.IDLE);
+        assertThat(role().reconcile(refused)).isEqualTo(RequeueIntervals.IDLE);
         assertThat(recorded()).isZero();
 
         turns.leave(other);
-        role().pass(refused);
+        role().reconcile(refused);
         assertThat(recorded()).isOne();
     }
 
@@ -91,7 +91,7 @@ class AttestRoleTest {
 
     @Test
     void it_gives_the_turn_back_whatever_happens() {
-        role().pass(refused);
+        role().reconcile(refused);
         InfrastructureChange other = new InfrastructureChange();
         other.getMetadata().setUid("other");
 

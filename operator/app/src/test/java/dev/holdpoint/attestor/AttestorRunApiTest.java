@@ -45,7 +45,7 @@ class AttestorRunApiTest implements RunApiContract {
     }
 
     @Override
-    public Scene scene() {
+    public Scene context() {
         return new Scene(
                 desk, POD, Delivery.Rendered::new, () -> renders.find(ShopWorld.UID, 1, plan.getSpec().digest));
     }

@@ -74,7 +74,7 @@ class LastLookTest {
         AttestorObservation seen = new AttestorObservation(
                 snapshot,
                 change,
-                Optional.of(world.scene(change)),
+                Optional.of(world.context(change)),
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),

@@ -80,7 +80,7 @@ class MergedAsTest {
                         new RoundReader(world.ports(), new RenderCache()),
                         new RunReports(),
                         new RoundJudge(OperatorSignatures::good)));
-        return EndEntries.fact(world.scene(change), observer.observe(change).snapshot());
+        return EndEntries.fact(world.context(change), observer.observe(change).snapshot());
     }
 
     @Test
@@ -116,10 +116,10 @@ class MergedAsTest {
     @Test
     void the_status_says_what_the_ledger_says() {
         String merge = merged("git merge -q --no-edit " + BRANCH);
-        assertThat(OnBase.mergedAs(world.scene(change))).isEmpty();
+        assertThat(OnBase.mergedAs(world.context(change))).isEmpty();
         world.git.append(fact());
         goesOn();
 
-        assertThat(OnBase.mergedAs(world.scene(change))).hasValue(merge);
+        assertThat(OnBase.mergedAs(world.context(change))).hasValue(merge);
     }
 }

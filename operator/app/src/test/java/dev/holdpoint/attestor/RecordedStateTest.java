@@ -69,7 +69,7 @@ class RecordedStateTest {
         status.outcome = new OutcomeStatus();
         status.outcome.serialAfter = said;
         status.outcome.message = "over";
-        return EndEntries.fact(world.scene(change), snapshot()).state();
+        return EndEntries.fact(world.context(change), snapshot()).state();
     }
 
     private static AttestSnapshot snapshot() {

@@ -82,7 +82,7 @@ class RefusalEntriesTest {
     }
 
     /** One pass of the attestor; returns what it did. */
-    private AttestStep pass() {
+    private AttestStep reconcile() {
         GitLedger ledger = new GitLedger(repository, world.shop.root(), world.shop.key("attestor"));
         ledger.read(Optional.empty());
         AttestorObservation seen = new AttestObserver(world.ports(), null).observe(change);
@@ -95,7 +95,7 @@ class RefusalEntriesTest {
     }
 
     private List<ChangeRefused> recorded() {
-        return world.scene(change).history().proven().stream()
+        return world.context(change).history().proven().stream()
                 .map(Proven::fact)
                 .filter(ChangeRefused.class::isInstance)
                 .map(ChangeRefused.class::cast)
@@ -107,8 +107,8 @@ class RefusalEntriesTest {
         planned(1, REVIEW);
         showOnTheBranch(REVIEW);
 
-        assertThat(pass()).isInstanceOf(AttestStep.RecordRefusal.class);
-        assertThat(pass()).isInstanceOf(AttestStep.Wait.class);
+        assertThat(reconcile()).isInstanceOf(AttestStep.RecordRefusal.class);
+        assertThat(reconcile()).isInstanceOf(AttestStep.Wait.class);
 
         assertThat(recorded()).hasSize(1);
         ChangeRefused refusal = recorded().getFirst();
@@ -125,9 +125,9 @@ class RefusalEntriesTest {
 
     @Test
     void each_refused_round_is() {
-        pass();
+        reconcile();
         change.getStatus().round = 2;
-        pass();
+        reconcile();
 
         assertThat(recorded()).extracting(it -> it.subject().round()).containsExactly(1, 2);
     }
@@ -135,7 +135,7 @@ class RefusalEntriesTest {
     @Test
     void edits_that_never_came_to_a_plan_are_recorded_without_one() {
         change.getStatus().findings = List.of(finding("edit-outside-stack", "refuse"));
-        pass();
+        reconcile();
 
         assertThat(recorded().getFirst().rules()).containsExactly("edit-outside-stack");
         assertThat(recorded().getFirst().plan()).isEmpty();
@@ -146,12 +146,12 @@ class RefusalEntriesTest {
     void a_review_of_an_earlier_round_or_of_somebody_elses_making_is_not_taken_for_this_ones() {
         planned(1, REVIEW);
         showOnTheBranch("# All is well\n");
-        pass();
+        reconcile();
         assertThat(recorded().getFirst().review()).isEmpty();
 
         showOnTheBranch(REVIEW);
         change.getStatus().round = 2;
-        pass();
+        reconcile();
         assertThat(recorded().getLast().review()).isEmpty();
         assertThat(recorded().getLast().plan()).isEmpty();
     }
@@ -160,7 +160,7 @@ class RefusalEntriesTest {
     @Test
     void findings_that_name_no_rule_are_a_refusal_all_the_same() {
         change.getStatus().findings = List.of(finding("Not A Rule", "refuse"), finding(null, null));
-        pass();
+        reconcile();
 
         assertThat(recorded().getFirst().rules()).isEqualTo(List.of("unnamed"));
         assertThat(Optional.of(recorded().getFirst().review()).get()).isEmpty();

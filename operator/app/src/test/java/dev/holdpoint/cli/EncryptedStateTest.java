@@ -34,7 +34,7 @@ final class EncryptedStateTest {
     Path folder;
 
     private ShopWorld world;
-    private StateStore custody;
+    private StateStore stateStore;
     private StateCli cli;
     private String statesKey;
     private String pipelineKey;
@@ -43,7 +43,7 @@ final class EncryptedStateTest {
     @BeforeEach
     void open() throws IOException, NoSuchAlgorithmException {
         world = new ShopWorld(Files.createDirectory(folder.resolve("world")));
-        custody = new KubeStateStore(
+        stateStore = new KubeStateStore(
                 world.kube.client(), ShopWorld.CLOCK, HybridCipher.of(CipherKeys.OPENSSL, CipherKeys.PUBLIC));
         cli = StateCli.on(world.kube, folder);
         statesKey =
@@ -148,15 +148,15 @@ final class EncryptedStateTest {
     private void publish() {
         new OutputPublisher(
                         world.kube.client(),
-                        new ShopAtWork(world).with(world.ports().plans(), custody))
+                        new ShopAtWork(world).with(world.ports().plans(), stateStore))
                 .publish();
     }
 
     private void store(long serial, String state) {
-        StackState held = custody.claim(
-                        custody.find(Shop.STACK).orElseThrow(), new StateStore.Claim("a-pod", serial, "agents/one"))
+        StackState held = stateStore
+                .claim(stateStore.find(Shop.STACK).orElseThrow(), new StateStore.Claim("a-pod", serial, "agents/one"))
                 .orElseThrow();
         StateStore.NewState next = new StateStore.NewState(state.getBytes(UTF_8), "a-lineage", serial, true);
-        custody.release(custody.write(held, "a-pod", next).orElseThrow(), "a-pod", false);
+        stateStore.release(stateStore.write(held, "a-pod", next).orElseThrow(), "a-pod", false);
     }
 }

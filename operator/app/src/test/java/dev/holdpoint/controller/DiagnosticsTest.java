@@ -41,25 +41,25 @@ class DiagnosticsTest {
     private Path folder;
 
     private ShopWorld world;
-    private final RunReports book = new RunReports();
+    private final RunReports reports = new RunReports();
 
     /** The stack's state holds the secret, with its mark. */
     @BeforeEach
     void world() {
         world = new ShopWorld(folder);
-        StateStore custody = world.ports().custody();
-        StackState claimed = custody.claim(
-                        custody.find("shop-prod").orElseThrow(), new StateStore.Claim("a-pod", 1, "agents/earlier"))
+        StateStore stateStore = world.ports().stateStore();
+        StackState claimed = stateStore
+                .claim(stateStore.find("shop-prod").orElseThrow(), new StateStore.Claim("a-pod", 1, "agents/earlier"))
                 .orElseThrow();
         String state = """
                 {"version": 4, "serial": 1, "lineage": "l", "outputs": {}, "resources": [
                  {"mode": "managed", "type": "t", "name": "n", "instances": [{"attributes": {"p": "SECRET"},
                    "sensitive_attributes": [[{"type": "get_attr", "value": "p"}]]}]}]}
                 """.replace("SECRET", SECRET);
-        StackState written = custody.write(
-                        claimed, "a-pod", new StateStore.NewState(state.getBytes(StandardCharsets.UTF_8), "l", 1, true))
+        StackState written = stateStore
+                .write(claimed, "a-pod", new StateStore.NewState(state.getBytes(StandardCharsets.UTF_8), "l", 1, true))
                 .orElseThrow();
-        custody.release(written, "a-pod", false);
+        stateStore.release(written, "a-pod", false);
     }
 
     @AfterEach
@@ -72,7 +72,7 @@ class DiagnosticsTest {
                 world.ports(),
                 world.changes(),
                 world.branches(),
-                new RunApiDependencies(new RenderCache(), book, change -> {}));
+                new RunApiDependencies(new RenderCache(), reports, change -> {}));
     }
 
     private static RunPod pod(RunKind kind) {
@@ -89,8 +89,8 @@ class DiagnosticsTest {
 
     private Run said(ControllerRunApi desk, RunKind kind, Delivery delivery) {
         desk.deliver(pod(kind), delivery);
-        return book.undelivered(
-                Optional.of(new Runs.Sight(
+        return reports.undelivered(
+                Optional.of(new Runs.Observation(
                         "a-job",
                         1,
                         Optional.empty(),

@@ -80,7 +80,7 @@ class EarlyRenderTest {
     void a_run_of_other_settings_than_those_in_force_gets_nothing() {
         InfrastructureChange change = world.change(Phase.Planning);
         world.branch(change);
-        started(world.scene(change).settings().digest());
+        started(world.context(change).settings().digest());
         assertThat(desk().assignment(PLAN)).isPresent();
 
         started(Sha256.of(new byte[0]));

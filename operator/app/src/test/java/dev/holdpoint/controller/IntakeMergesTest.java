@@ -54,11 +54,11 @@ class IntakeMergesTest {
 
     /** What a controller does that has just been started. */
     private MergeOfChange.Merging merged() {
-        ChangeContext there = world.scene(change);
+        ChangeContext there = world.context(change);
         try (JGitRepository fresh = world.git.repository()) {
-            ChangeContext scene = new ChangeContext(
+            ChangeContext context = new ChangeContext(
                     change, there.settings(), fresh, fresh.fetch(), there.ledger(), there.history(), there.state());
-            return new IntakeMerges(new IntakeEdits(), world.shop.key("ada"), ShopWorld.CLOCK).merge(scene);
+            return new IntakeMerges(new IntakeEdits(), world.shop.key("ada"), ShopWorld.CLOCK).merge(context);
         }
     }
 

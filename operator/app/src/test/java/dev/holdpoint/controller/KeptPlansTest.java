@@ -132,20 +132,23 @@ class KeptPlansTest {
     void a_plan_that_comes_when_the_place_is_gone_is_not_stored_and_the_next_attempt_says_why() {
         world.change(Phase.Pending);
         shop.control();
-        RunReports book = new RunReports();
+        RunReports reports = new RunReports();
         Ports full = shop.with(
                 new KubePlans(world.kube.client(), Cipher.NONE, new PlanShare(0)),
-                world.ports().custody());
+                world.ports().stateStore());
         RunApi desk = new ControllerRunApi(
-                full, world.changes(), world.branches(), new RunApiDependencies(new RenderCache(), book, change -> {}));
+                full,
+                world.changes(),
+                world.branches(),
+                new RunApiDependencies(new RenderCache(), reports, change -> {}));
         RunPod pod = new RunPod(RunKind.PLAN, "a-namespace", "a-pod", "a-pod-uid", "plan-1", ShopWorld.UID, 1);
         assertThat(desk.assignment(pod)).isPresent();
 
         assertThat(desk.deliver(pod, new RunApi.Delivery.Plan(new byte[] {1}, "")))
                 .isEqualTo(Receipt.UNWANTED);
         assertThat(kept()).isEmpty();
-        Optional<Runs.Sight> run = world.runs.find(RunKind.PLAN, RunRoles.OPERATOR, ShopWorld.UID, 1);
-        assertThat(book.undelivered(run, RunKind.PLAN, world.shop.root(), Shop.NOW))
+        Optional<Runs.Observation> run = world.runs.find(RunKind.PLAN, RunRoles.OPERATOR, ShopWorld.UID, 1);
+        assertThat(reports.undelivered(run, RunKind.PLAN, world.shop.root(), Shop.NOW))
                 .isInstanceOfSatisfying(
                         Run.Vanished.class, it -> assertThat(it.why()).contains("custodyMegabytes"));
     }

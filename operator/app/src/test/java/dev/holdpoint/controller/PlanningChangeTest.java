@@ -66,7 +66,7 @@ class PlanningChangeTest {
     private void plan(Optional<Runs.Unstarted> unplaced) {
         world.runs.sights.put(
                 RunKind.PLAN,
-                new Runs.Sight(
+                new Runs.Observation(
                         "plan",
                         1,
                         Optional.empty(),

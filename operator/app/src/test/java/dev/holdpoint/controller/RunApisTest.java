@@ -34,7 +34,7 @@ class RunApisTest {
     @Nested
     class InMemory implements RunApiContract {
         @Override
-        public Scene scene() {
+        public Scene context() {
             MemoryRunApi desk = new MemoryRunApi(pod -> Optional.of(new Assignment(
                     "OpenTofu", "1", "ab", "", Map.of(), "cd", "", Optional.empty(), Optional.empty(), 60)));
             return new Scene(
@@ -86,7 +86,7 @@ class RunApisTest {
         @Nested
         class Plans implements RunApiContract {
             @Override
-            public Scene scene() {
+            public Scene context() {
                 change(Phase.Planning);
                 return new Scene(
                         controller(),
@@ -115,7 +115,7 @@ class RunApisTest {
         @Nested
         class Renderings implements RunApiContract {
             @Override
-            public Scene scene() {
+            public Scene context() {
                 change(Phase.Planning);
                 InfrastructurePlan plan = world.plan(change, "a plan");
                 return new Scene(controller(), pod(RunKind.RENDER), Delivery.Rendered::new, () -> rendering(plan));

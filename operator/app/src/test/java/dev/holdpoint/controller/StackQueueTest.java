@@ -70,7 +70,7 @@ class StackQueueTest {
     }
 
     private QueuePosition lane() {
-        return lane(world.scene(mine));
+        return lane(world.context(mine));
     }
 
     private QueuePosition lane(ChangeContext seen) {
@@ -84,7 +84,7 @@ class StackQueueTest {
     /** Two apply pods at once: the second would find another state than it was approved on, and fail for good. */
     @Test
     void one_that_claims_between_two_looks_is_not_overtaken() {
-        ChangeContext before = world.scene(mine);
+        ChangeContext before = world.context(mine);
         world.state(status -> status.lastOrder = MINE - 1);
         ordered(other("applying", Phase.Applying, Shop.STACK), MINE - 1);
 

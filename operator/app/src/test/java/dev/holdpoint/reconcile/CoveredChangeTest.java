@@ -63,7 +63,7 @@ class CoveredChangeTest {
 
         assertThat(engineStarts()).isInstanceOf(Opening.Go.class);
 
-        PlanApproved approved = world.scene(shop.change())
+        PlanApproved approved = world.context(shop.change())
                 .history()
                 .approval(new PlanApproved.Place(Shop.STACK, 1))
                 .orElseThrow();
@@ -86,7 +86,7 @@ class CoveredChangeTest {
         shop.attest();
 
         assertThat(shop.change().getStatus().phase).isEqualTo(Phase.Approved);
-        assertThat(world.scene(shop.change())
+        assertThat(world.context(shop.change())
                         .history()
                         .approval(new PlanApproved.Place(Shop.STACK, 1))
                         .flatMap(approved -> approved.ballot().cover()))
@@ -111,7 +111,7 @@ class CoveredChangeTest {
     @Test
     void a_ledger_that_was_rolled_back_gives_no_stack_the_uses_of_another_again() {
         world.neighbour("payments");
-        world.hasSeen(Shop.STACK, world.scene(shop.change()).history());
+        world.hasSeen(Shop.STACK, world.context(shop.change()).history());
         String before = world.git.atServer("rev-parse", LEDGER);
         History spent = world.git.append(world.shop.covered(
                 world.shop.template("another", "b2b1c1c1-0000-4c02-9a55-0d3f3a2f4b61", 1), 1, cover()));
@@ -122,7 +122,7 @@ class CoveredChangeTest {
         assertThat(shop.change().getStatus().phase).isEqualTo(Phase.AwaitingApproval);
         assertThat(shop.change().getStatus().message)
                 .contains("the stack payments has seen", spent.head().hex(), "put it back");
-        assertThat(world.scene(shop.change()).history().lastOrder(Shop.STACK)).isZero();
+        assertThat(world.context(shop.change()).history().lastOrder(Shop.STACK)).isZero();
     }
 
     @Test
@@ -132,7 +132,7 @@ class CoveredChangeTest {
         late.attest();
 
         assertThat(shop.change().getStatus().message).contains("waiting for approvals: 0 of 1");
-        assertThat(world.scene(shop.change()).history().lastOrder(Shop.STACK)).isZero();
+        assertThat(world.context(shop.change()).history().lastOrder(Shop.STACK)).isZero();
     }
 
     /** Whoever verifies the ledger has the time of the entry alone, and that is never far before the latest one's. */
@@ -143,7 +143,7 @@ class CoveredChangeTest {
         shop.attest();
 
         assertThat(shop.change().getStatus().message).contains("waiting for approvals: 0 of 1");
-        assertThat(world.scene(shop.change()).history().lastOrder(Shop.STACK)).isZero();
+        assertThat(world.context(shop.change()).history().lastOrder(Shop.STACK)).isZero();
     }
 
     @Test

@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class EventRecorderTest {
     private final KubeServer kube = new KubeServer();
     private final List<Runnable> beside = new ArrayList<>();
-    private final EventRecorder announcer = new EventRecorder(kube.client(), ShopWorld.CLOCK, beside::add);
+    private final EventRecorder eventRecorder = new EventRecorder(kube.client(), ShopWorld.CLOCK, beside::add);
 
     @AfterEach
     void close() {
@@ -33,7 +33,7 @@ class EventRecorderTest {
         ChangeStatus status = new ChangeStatus();
         status.phase = phase;
         status.findings = List.of(findings);
-        announcer.announce(change, status);
+        eventRecorder.announce(change, status);
         // The next pass goes on with it.
         status.phase = null;
     }

@@ -74,16 +74,17 @@ class HeldElsewhereTest {
         state.getSpec().stack = "payments";
         state.getSpec().applyAccount = "payments";
         world.install(state);
-        StateStore custody = world.ports().custody();
-        StackState held = custody.claim(
-                        custody.find("payments").orElseThrow(), new StateStore.Claim("its-pod", 1, "agents/other"))
+        StateStore stateStore = world.ports().stateStore();
+        StackState held = stateStore
+                .claim(stateStore.find("payments").orElseThrow(), new StateStore.Claim("its-pod", 1, "agents/other"))
                 .orElseThrow();
         byte[] bytes = """
                 {"version": 4, "serial": 1, "lineage": "l", "resources": [{"mode": "managed", "type": "aws_db_instance",
                  "name": "main", "provider": "provider[\\"registry.opentofu.org/hashicorp/aws\\"]",
                  "instances": [{"index_key": "of-somebody", "attributes": {"id": "payments", "arn": "%s"}}]}]}""".formatted(arn).getBytes(StandardCharsets.UTF_8);
-        custody.release(
-                custody.write(held, "its-pod", new StateStore.NewState(bytes, "l", 1, true))
+        stateStore.release(
+                stateStore
+                        .write(held, "its-pod", new StateStore.NewState(bytes, "l", 1, true))
                         .orElseThrow(),
                 "its-pod",
                 false);

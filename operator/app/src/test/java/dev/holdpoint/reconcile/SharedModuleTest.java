@@ -95,7 +95,7 @@ class SharedModuleTest {
     private ChangeBranch.Found found() {
         InfrastructureChange change = world.change(Phase.Open);
         world.branch(change);
-        return world.branches().of(world.scene(change));
+        return world.branches().of(world.context(change));
     }
 
     @Test

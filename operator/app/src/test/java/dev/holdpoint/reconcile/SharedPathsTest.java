@@ -91,7 +91,7 @@ class SharedPathsTest {
     }
 
     private ChangeBranch.Found found(InfrastructureChange change) {
-        return world.branches().of(world.scene(change));
+        return world.branches().of(world.context(change));
     }
 
     private void assertRefused(InfrastructureChange change, String... words) {
@@ -106,8 +106,8 @@ class SharedPathsTest {
 
     private List<String> remarks(InfrastructureChange change) {
         world.branch(change);
-        ChangeContext scene = world.scene(change);
-        return found(change).standing().orElseThrow().shared().remarks(scene, world.plan(change, "a plan"));
+        ChangeContext context = world.context(change);
+        return found(change).standing().orElseThrow().shared().remarks(context, world.plan(change, "a plan"));
     }
 
     @Test

@@ -70,7 +70,7 @@ public final class ShopAtWork {
         this.world = world;
         RoleDependencies parts = new RoleDependencies(
                 world.kube.client(),
-                with(world.ports().plans(), world.ports().custody(), Clock.fixed(when, ZoneOffset.UTC)),
+                with(world.ports().plans(), world.ports().stateStore(), Clock.fixed(when, ZoneOffset.UTC)),
                 OperatorSignatures::good,
                 Duration.ofMinutes(1),
                 Runnable::run);
@@ -241,7 +241,7 @@ public final class ShopAtWork {
         world.runs.pods.add(podUid);
         world.runs.sights.put(
                 RunKind.APPLY,
-                new Runs.Sight(
+                new Runs.Observation(
                         "apply-1",
                         1,
                         Optional.of(podUid),
@@ -285,7 +285,7 @@ public final class ShopAtWork {
 
     /** {@link #POD} asks whether its engine may start. */
     public ApplyGate.Opening open(RunApi.Assignment assignment) {
-        return open(with(world.ports().plans(), world.ports().custody()), assignment, () -> {});
+        return open(with(world.ports().plans(), world.ports().stateStore()), assignment, () -> {});
     }
 
     /** @param claimed happens when the pod has the lock and the change stands at Applying */
@@ -299,27 +299,27 @@ public final class ShopAtWork {
     }
 
     /** The world with these two, and with a clock that goes on, since a gate does not wait for ever. */
-    public Ports with(Plans plans, StateStore custody) {
+    public Ports with(Plans plans, StateStore stateStore) {
         Instant began = Instant.now();
         InstantSource goesOn = () -> world.now.plus(Duration.between(began, Instant.now()));
-        return with(plans, custody, goesOn.withZone(ZoneOffset.UTC));
+        return with(plans, stateStore, goesOn.withZone(ZoneOffset.UTC));
     }
 
-    private Ports with(Plans plans, StateStore custody, Clock clock) {
+    private Ports with(Plans plans, StateStore stateStore, Clock clock) {
         Ports ports = world.ports();
         return new Ports(
                 ports.settings(),
-                ports.court(),
+                ports.settingsVerifier(),
                 ports.repositories(),
                 ports.ledgers(),
                 plans,
                 ports.grants(),
                 ports.runs(),
-                custody,
+                stateStore,
                 ports.rounds(),
                 clock,
                 clock,
-                ports.vigil());
+                ports.admissionHealth());
     }
 
     /** The real port, but this happens after each call of one of its methods. */
@@ -335,7 +335,7 @@ public final class ShopAtWork {
     }
 
     public StateView state() {
-        return new StateView(world.ports().custody().find(Shop.STACK).orElseThrow());
+        return new StateView(world.ports().stateStore().find(Shop.STACK).orElseThrow());
     }
 
     /** A run asks for its assignment and hands its product over. */

@@ -177,9 +177,9 @@ public final class ShopWorld implements AutoCloseable {
     }
 
     /** The operator's key is ada's: see the shop's repository. */
-    public ChangeContext scene(InfrastructureChange change) {
+    public ChangeContext context(InfrastructureChange change) {
         return switch (new ChangeContextLoader(ports).of(change)) {
-            case ChangeContextLoader.Found.Set(var scene) -> scene;
+            case ChangeContextLoader.Found.Set(var context) -> context;
             case ChangeContextLoader.Found.Missing missing -> throw new IllegalStateException(missing.why());
         };
     }
@@ -250,12 +250,13 @@ public final class ShopWorld implements AutoCloseable {
 
     /** Makes the branch of the change, as the controller does; returns its commit. */
     public String branch(InfrastructureChange change) {
-        ChangeContext scene = scene(change);
-        return switch (branches().fresh(scene)) {
+        ChangeContext context = context(change);
+        return switch (branches().fresh(context)) {
             case EditsOfChange.Building.Refused refused -> throw new IllegalStateException(refused.toString());
             case EditsOfChange.Building.Ready ready -> {
-                String commit = scene.repository().write(ready.draft().signedBy(shop.key("ada")));
-                scene.repository().push(List.of(new RefMove(scene.branchRef(), Optional.empty(), Optional.of(commit))));
+                String commit = context.repository().write(ready.draft().signedBy(shop.key("ada")));
+                context.repository()
+                        .push(List.of(new RefMove(context.branchRef(), Optional.empty(), Optional.of(commit))));
                 yield commit;
             }
         };
@@ -263,7 +264,7 @@ public final class ShopWorld implements AutoCloseable {
 
     /** The stack's StackState says this from now on, and nothing else. */
     public void state(Consumer<StackStateStatus> says) {
-        StackState state = ports.custody().find(Shop.STACK).orElseThrow();
+        StackState state = ports.stateStore().find(Shop.STACK).orElseThrow();
         state.setStatus(new StackStateStatus());
         says.accept(state.getStatus());
         kube.client().resource(state).updateStatus();
@@ -278,7 +279,7 @@ public final class ShopWorld implements AutoCloseable {
 
     /** A stack remembers the newest entry of this. */
     public void hasSeen(String stack, History ledger) {
-        ports.custody().noteLedger(ports.custody().find(stack).orElseThrow(), ledger.number(), ledger.head());
+        ports.stateStore().noteLedger(ports.stateStore().find(stack).orElseThrow(), ledger.number(), ledger.head());
     }
 
     /** The ledger says of another change, with this uid, that it was withdrawn. */
@@ -296,17 +297,17 @@ public final class ShopWorld implements AutoCloseable {
     public void stored(String state) {
         byte[] bytes = state.getBytes(StandardCharsets.UTF_8);
         StateHead head = StateHead.read(bytes).orElseThrow();
-        StackState seen = ports.custody().find(Shop.STACK).orElseThrow();
-        StackState held = ports.custody()
+        StackState seen = ports.stateStore().find(Shop.STACK).orElseThrow();
+        StackState held = ports.stateStore()
                 .claim(seen, new StateStore.Claim("a-pod", 1, "agents/more-memory"))
                 .orElseThrow();
-        StackState written = ports.custody()
+        StackState written = ports.stateStore()
                 .write(
                         held,
                         "a-pod",
                         new StateStore.NewState(bytes, head.lineage(), head.serial(), head.holdsManaged()))
                 .orElseThrow();
-        ports.custody().release(written, "a-pod", false);
+        ports.stateStore().release(written, "a-pod", false);
     }
 
     /** A stored plan of round 1. */
@@ -318,8 +319,8 @@ public final class ShopWorld implements AutoCloseable {
         spec.change.uid = change.getMetadata().getUid();
         spec.stack = Shop.STACK;
         spec.round = 1;
-        spec.settings = scene(change).settings().digest().hex();
-        spec.ledger = scene(change).history().head().hex();
+        spec.settings = context(change).settings().digest().hex();
+        spec.ledger = context(change).history().head().hex();
         return ports.plans().store(spec, bytes.getBytes(StandardCharsets.UTF_8));
     }
 

@@ -38,7 +38,7 @@ import java.util.TreeSet;
 /** Reads what the attestor decides on, from the sources themselves: Git, plan bytes, state, settings, ledger. */
 final class AttestObserver {
     private final Ports ports;
-    private final ChangeContextLoader scenery;
+    private final ChangeContextLoader contextLoader;
     private final AttestorDependencies parts;
     private final ApplyRuns applies;
     private final HeldElsewhere elsewhere;
@@ -53,7 +53,7 @@ final class AttestObserver {
     AttestObserver(Ports ports, AttestorDependencies parts, ReviewReader reviews) {
         this.reviews = reviews;
         this.ports = ports;
-        this.scenery = new ChangeContextLoader(ports);
+        this.contextLoader = new ChangeContextLoader(ports);
         this.parts = parts;
         this.applies = new ApplyRuns(ports.runs(), ports.clock(), ports.steady());
         this.elsewhere = new HeldElsewhere(ports);
@@ -76,10 +76,10 @@ final class AttestObserver {
                     WITHDRAWN,
                     SUPERSEDED,
                     EXPIRED ->
-                switch (scenery.of(change)) {
+                switch (contextLoader.of(change)) {
                     case ChangeContextLoader.Found.Missing(var why, var next) ->
                         nothing(change, stage, new SettingsStanding.NotInForce(why, next));
-                    case ChangeContextLoader.Found.Set(var scene) -> seen(scene, stage);
+                    case ChangeContextLoader.Found.Set(var context) -> seen(context, stage);
                 };
         };
     }
@@ -115,73 +115,79 @@ final class AttestObserver {
         return status == null || status.round == null ? 1 : status.round;
     }
 
-    private AttestorObservation seen(ChangeContext scene, FlowPhase stage) {
-        return stage == FlowPhase.REFUSED ? refused(scene) : decided(scene, stage);
+    private AttestorObservation seen(ChangeContext context, FlowPhase stage) {
+        return stage == FlowPhase.REFUSED ? refused(context) : decided(context, stage);
     }
 
-    private AttestorObservation refused(ChangeContext scene) {
+    private AttestorObservation refused(ChangeContext context) {
         Facts facts = new Facts(
                 FlowPhase.REFUSED,
-                round(scene.change()),
-                new SettingsStanding.InForce(scene.settings().digest().hex()));
-        facts.granted = ports.grants().any(scene.uid());
-        facts.unrecordedRefusal = !scene.history().refused(scene.uid(), facts.round);
+                round(context.change()),
+                new SettingsStanding.InForce(context.settings().digest().hex()));
+        facts.granted = ports.grants().any(context.uid());
+        facts.unrecordedRefusal = !context.history().refused(context.uid(), facts.round);
         return new AttestorObservation(
                 facts.snapshot(),
-                scene.change(),
-                Optional.of(scene),
+                context.change(),
+                Optional.of(context),
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty());
     }
 
-    private AttestorObservation decided(ChangeContext scene, FlowPhase stage) {
-        int round = round(scene.change());
+    private AttestorObservation decided(ChangeContext context, FlowPhase stage) {
+        int round = round(context.change());
         Facts facts = new Facts(
                 stage,
                 round,
-                new SettingsStanding.InForce(scene.settings().digest().hex()));
-        Optional<InfrastructurePlan> plan = ports.plans().find(scene.uid(), round);
+                new SettingsStanding.InForce(context.settings().digest().hex()));
+        Optional<InfrastructurePlan> plan = ports.plans().find(context.uid(), round);
         Optional<Sha256> digest = plan.map(p -> Sha256.parse(p.getSpec().digest));
-        facts.order = digest.flatMap(d -> scene.history().order(scene.uid(), round, d));
+        facts.order = digest.flatMap(d -> context.history().order(context.uid(), round, d));
         boolean roundIsOver = stage.isEnd() || stage == FlowPhase.REJECTED;
         facts.granted = roundIsOver
-                ? ports.grants().any(scene.uid())
-                : digest.map(d -> ports.grants().stands(new Grants.Grant(scene.uid(), scene.stack(), round, d)))
+                ? ports.grants().any(context.uid())
+                : digest.map(d -> ports.grants().stands(new Grants.Grant(context.uid(), context.stack(), round, d)))
                         .orElse(false);
-        facts.intent = facts.order.flatMap(o -> scene.history().intent(scene.stack(), o));
+        facts.intent = facts.order.flatMap(o -> context.history().intent(context.stack(), o));
         if (stage == FlowPhase.AWAITING_APPROVAL || stage == FlowPhase.REJECTED) {
-            return attested(scene, facts, plan);
+            return attested(context, facts, plan);
         }
-        facts.withdrawn = Withdrawals.reason(scene.change()).isPresent();
-        if (scene.change().getStatus().plan != null) {
-            facts.apply = facts.order.isPresent() ? applies.of(scene, stage, round) : new ApplyRun.NotStarted();
+        facts.withdrawn = Withdrawals.reason(context.change()).isPresent();
+        if (context.change().getStatus().plan != null) {
+            facts.apply = facts.order.isPresent() ? applies.of(context, stage, round) : new ApplyRun.NotStarted();
         }
-        facts.endRecorded = scene.history().ended(scene.uid());
+        facts.endRecorded = context.history().ended(context.uid());
         // It was recorded because the merge was seen; the base may have moved on since.
-        facts.mergedSeen = scene.history().ended(scene.uid()) || merged(scene, round);
+        facts.mergedSeen = context.history().ended(context.uid()) || merged(context, round);
         facts.unmerged = facts.order.isPresent()
-                && new StateView(scene.state()).unmerged().equals(facts.order);
+                && new StateView(context.state()).unmerged().equals(facts.order);
         Optional<RoundJudge.Counted> late =
-                stage == FlowPhase.APPROVED ? plan.flatMap(it -> late(scene, it, facts)) : Optional.empty();
+                stage == FlowPhase.APPROVED ? plan.flatMap(it -> late(context, it, facts)) : Optional.empty();
         return new AttestorObservation(
-                facts.snapshot(), scene.change(), Optional.of(scene), Optional.empty(), plan, Optional.empty(), late);
+                facts.snapshot(),
+                context.change(),
+                Optional.of(context),
+                Optional.empty(),
+                plan,
+                Optional.empty(),
+                late);
     }
 
-    private Optional<RoundJudge.Counted> late(ChangeContext scene, InfrastructurePlan plan, Facts facts) {
+    private Optional<RoundJudge.Counted> late(ChangeContext context, InfrastructurePlan plan, Facts facts) {
         boolean release = isRelease(facts);
-        ReviewReader.Reading reading = release ? reviews.now(scene, plan) : reviews.ifUpdated(scene, plan);
+        ReviewReader.Reading reading = release ? reviews.now(context, plan) : reviews.ifUpdated(context, plan);
         Optional<RoundJudge.Counted> late = facts.order
-                .flatMap(order -> scene.history().approval(new PlanApproved.Place(scene.stack(), order)))
+                .flatMap(order -> context.history().approval(new PlanApproved.Place(context.stack(), order)))
                 .map(approved -> parts.judge()
                         .late(
-                                scene,
+                                context,
                                 approved,
                                 reading.reviews(),
-                                scene.history().timeOfNext(ports.clock().instant())));
+                                context.history().timeOfNext(ports.clock().instant())));
         facts.unrecorded = late.map(
-                        counted -> counted.unrecorded(scene.history().recorded(scene.uid(), facts.round))
+                        counted -> counted.unrecorded(context.history().recorded(context.uid(), facts.round))
                                 .size())
                 .orElse(0);
         if (release && facts.unrecorded == 0) {
@@ -199,12 +205,12 @@ final class AttestObserver {
     }
 
     /** Whether the commit that was approved, in the ledger's words, is on the base branch. */
-    private static boolean merged(ChangeContext scene, int round) {
-        return OnBase.approved(scene, round).anyMatch(commit -> OnBase.holds(scene, commit));
+    private static boolean merged(ChangeContext context, int round) {
+        return OnBase.approved(context, round).anyMatch(commit -> OnBase.holds(context, commit));
     }
 
-    private AttestorObservation attested(ChangeContext scene, Facts facts, Optional<InfrastructurePlan> plan) {
-        Optional<ChangeBranch.Standing> standing = parts.branches().of(scene).standing();
+    private AttestorObservation attested(ChangeContext context, Facts facts, Optional<InfrastructurePlan> plan) {
+        Optional<ChangeBranch.Standing> standing = parts.branches().of(context).standing();
         if (plan.isEmpty() || standing.isEmpty()) {
             if (plan.isEmpty()) {
                 facts.basis = Basis.changed("the plan of this round is gone");
@@ -212,43 +218,43 @@ final class AttestObserver {
             facts.derived = new PreviewCheck.Gone();
             return new AttestorObservation(
                     facts.snapshot(),
-                    scene.change(),
-                    Optional.of(scene),
+                    context.change(),
+                    Optional.of(context),
                     standing,
                     plan,
                     Optional.empty(),
                     Optional.empty());
         }
-        facts.basis = basis(scene, plan.get());
-        Optional<RoundSources> sources = parts.rounds().sources(scene, standing.get(), plan.get());
+        facts.basis = basis(context, plan.get());
+        Optional<RoundSources> sources = parts.rounds().sources(context, standing.get(), plan.get());
         facts.render = sources.<Run>map(s -> new Run.Delivered())
-                .orElseGet(() -> parts.book()
+                .orElseGet(() -> parts.reports()
                         .undelivered(
-                                ports.runs().find(RunKind.RENDER, RunRoles.ATTESTOR, scene.uid(), facts.round),
+                                ports.runs().find(RunKind.RENDER, RunRoles.ATTESTOR, context.uid(), facts.round),
                                 RunKind.RENDER,
-                                scene.settings().digest(),
+                                context.settings().digest(),
                                 ports.clock().instant()));
-        Optional<Preview> preview = sources.map(s -> parts.rounds().preview(scene, s));
+        Optional<Preview> preview = sources.map(s -> parts.rounds().preview(context, s));
         Optional<RoundJudge.Counted> votes = Optional.empty();
         if (preview.isPresent()) {
-            facts.derived = parts.judge().compare(scene, standing.get(), plan.get(), preview.get());
-            ReviewReader.Reading reading = reviews.now(scene, plan.get());
+            facts.derived = parts.judge().compare(context, standing.get(), plan.get(), preview.get());
+            ReviewReader.Reading reading = reviews.now(context, plan.get());
             RoundJudge.Counted count = parts.judge()
                     .count(
-                            scene,
+                            context,
                             standing.get(),
                             sources.get(),
                             preview.get(),
                             reading.reviews(),
-                            scene.history().timeOfNext(ports.clock().instant()));
-            facts.unrecorded = count.unrecorded(scene.history().recorded(scene.uid(), facts.round))
+                            context.history().timeOfNext(ports.clock().instant()));
+            facts.unrecorded = count.unrecorded(context.history().recorded(context.uid(), facts.round))
                     .size();
             int required = preview.get().derived().quorum().required();
             facts.ballot = count.votes()
                     .cover()
                     .<BallotView>map(cover -> new BallotView.Covered(cover.words()))
                     .orElseGet(() -> view(count.votes().ballot(), required));
-            facts.heldBack = isGiven(facts.ballot) ? heldBack(scene, preview.get()) : Optional.empty();
+            facts.heldBack = isGiven(facts.ballot) ? heldBack(context, preview.get()) : Optional.empty();
             if (facts.unrecorded == 0
                     && facts.derived instanceof PreviewCheck.Same
                     && !(facts.ballot instanceof BallotView.Denied)) {
@@ -257,7 +263,7 @@ final class AttestObserver {
             votes = Optional.of(count);
         }
         return new AttestorObservation(
-                facts.snapshot(), scene.change(), Optional.of(scene), standing, plan, preview, votes);
+                facts.snapshot(), context.change(), Optional.of(context), standing, plan, preview, votes);
     }
 
     private static boolean isGiven(BallotView ballot) {
@@ -265,17 +271,17 @@ final class AttestObserver {
     }
 
     /** The controller refused what another stack had when it was planned; this is about what one took since. */
-    private Optional<String> heldBack(ChangeContext scene, Preview preview) {
-        return elsewhere.of(scene, preview).stream().findFirst().map(Objection::toString);
+    private Optional<String> heldBack(ChangeContext context, Preview preview) {
+        return elsewhere.of(context, preview).stream().findFirst().map(Objection::toString);
     }
 
     /** The votes name a ledger head; what was fetched must contain it, or somebody shows an older ledger. */
-    private static Basis basis(ChangeContext scene, InfrastructurePlan plan) {
+    private static Basis basis(ChangeContext context, InfrastructurePlan plan) {
         String named = plan.getSpec().ledger;
         boolean known = named == null
-                || Sha256.tryParse(named).filter(scene.history()::contains).isPresent();
+                || Sha256.tryParse(named).filter(context.history()::contains).isPresent();
         return known
-                ? new StateView(scene.state()).basis(plan, scene.settings())
+                ? new StateView(context.state()).basis(plan, context.settings())
                 : Basis.changed("the ledger does not contain the head that the plan was made at");
     }
 

@@ -57,12 +57,12 @@ final class AttestPerformer {
             case AttestStep.NumberOrder number -> closed(seen).orElseGet(() -> numberOrder(seen));
             case AttestStep.WriteGrant grant -> {
                 // A grant says something only while the rules that ask for it are in force.
-                ApplyPreconditions.seen(ports.vigil())
-                        .problem(scene(seen).settings().policies())
+                ApplyPreconditions.seen(ports.admissionHealth())
+                        .problem(context(seen).settings().policies())
                         .ifPresent(why -> {
                             throw new Stalled("approved, and not started: " + why);
                         });
-                ports.grants().write(new Grants.Grant(uid(seen), scene(seen).stack(), round(seen), plan(seen)));
+                ports.grants().write(new Grants.Grant(uid(seen), context(seen).stack(), round(seen), plan(seen)));
                 yield Outcome.DONE;
             }
             case AttestStep.MarkApproved mark -> Outcome.status(s -> approve(s, seen, mark.order()));
@@ -71,8 +71,9 @@ final class AttestPerformer {
             case AttestStep.Alarm alarm -> Outcome.alarm(alarm.what());
             case AttestStep.PushIntent intent ->
                 append(
-                        scene(seen),
-                        new PodIntended(new PlanApproved.Place(scene(seen).stack(), intent.order()), intent.podUid()));
+                        context(seen),
+                        new PodIntended(
+                                new PlanApproved.Place(context(seen).stack(), intent.order()), intent.podUid()));
             case AttestStep.DropGrant drop -> {
                 ports.grants().drop(uid(seen));
                 yield Outcome.DONE;
@@ -86,19 +87,20 @@ final class AttestPerformer {
                 yield Outcome.DONE;
             }
             case AttestStep.FreeLock free -> {
-                ports.custody().free(scene(seen).state(), free.podUid());
+                ports.stateStore().free(context(seen).state(), free.podUid());
                 yield Outcome.DONE;
             }
             case AttestStep.MarkFailed failed -> Outcome.status(s -> fail(s, failed));
-            case AttestStep.RecordRefusal refusal -> append(scene(seen), RefusalEntries.fact(scene(seen), round(seen)));
+            case AttestStep.RecordRefusal refusal ->
+                append(context(seen), RefusalEntries.fact(context(seen), round(seen)));
             case AttestStep.RecordEnd end -> {
                 ports.runs().discard(uid(seen));
-                yield append(scene(seen), EndEntries.fact(scene(seen), seen.snapshot()));
+                yield append(context(seen), EndEntries.fact(context(seen), seen.snapshot()));
             }
             case AttestStep.ClearUnmerged clear -> {
-                ports.custody()
+                ports.stateStore()
                         .clearUnmerged(
-                                scene(seen).state(), seen.snapshot().order().orElseThrow());
+                                context(seen).state(), seen.snapshot().order().orElseThrow());
                 yield Outcome.DONE;
             }
             case AttestStep.Wait wait -> Outcome.DONE;
@@ -108,14 +110,14 @@ final class AttestPerformer {
     /** People have decided, and the calendar has not; a number is given when it is open, so that others are not behind it. */
     private Optional<Outcome> closed(AttestorObservation seen) {
         Instant now = ports.clock().instant();
-        return Calendars.closed(scene(seen).settings().policySpecs(), now).map(closed -> {
+        return Calendars.closed(context(seen).settings().policySpecs(), now).map(closed -> {
             String why = "approved, and not applied yet: " + Calendars.words(closed);
             return closed.opens().map(opens -> Outcome.waits(why, opens)).orElseGet(() -> Outcome.stalled(why));
         });
     }
 
-    private static ChangeContext scene(AttestorObservation seen) {
-        return seen.scene().orElseThrow();
+    private static ChangeContext context(AttestorObservation seen) {
+        return seen.context().orElseThrow();
     }
 
     private static String uid(AttestorObservation seen) {
@@ -131,18 +133,18 @@ final class AttestPerformer {
     }
 
     private static RunRequest render(int attempt, AttestorObservation seen) {
-        ChangeContext scene = scene(seen);
+        ChangeContext context = context(seen);
         ChangeRef ref = new ChangeRef();
-        ref.namespace = scene.change().getMetadata().getNamespace();
-        ref.name = scene.change().getMetadata().getName();
-        ref.uid = scene.uid();
+        ref.namespace = context.change().getMetadata().getNamespace();
+        ref.name = context.change().getMetadata().getName();
+        ref.uid = context.uid();
         return new RunRequest(
                 RunKind.RENDER,
                 RunRoles.ATTESTOR,
                 ref,
-                scene.stack(),
-                scene.settings().stack().getSpec(),
-                scene.settings().digest(),
+                context.stack(),
+                context.settings().stack().getSpec(),
+                context.settings().digest(),
                 round(seen),
                 attempt,
                 Optional.of(plan(seen)),
@@ -151,44 +153,45 @@ final class AttestPerformer {
 
     /** All new votes of the round, one entry each. Who appended first wins; the rest is done in the next pass. */
     private Outcome recordVotes(AttestorObservation seen) {
-        ChangeContext scene = scene(seen);
+        ChangeContext context = context(seen);
         RoundJudge.Counted counted = seen.votes().orElseThrow();
-        others.demand(scene);
-        History history = scene.history();
-        for (Fact fact : counted.unrecorded(history.recorded(scene.uid(), round(seen)))) {
-            Optional<History> next = ledger(scene).append(history, draft(fact));
+        others.demand(context);
+        History history = context.history();
+        for (Fact fact : counted.unrecorded(history.recorded(context.uid(), round(seen)))) {
+            Optional<History> next = ledger(context).append(history, draft(fact));
             if (next.isEmpty()) {
                 return Outcome.DONE;
             }
             history = next.get();
             // At once: the next one may not be written, and this one may be a reject.
-            note(scene, history);
+            note(context, history);
         }
         return Outcome.DONE;
     }
 
     private Outcome numberOrder(AttestorObservation seen) {
-        ChangeContext scene = scene(seen);
+        ChangeContext context = context(seen);
         RoundJudge.Counted counted = seen.votes().orElseThrow();
         Optional<Ballot.Granted> granted = counted.votes().ballot().granted();
         if (granted.isEmpty()) {
             return Outcome.DONE;
         }
-        if (scene.history().proven().isEmpty()) {
+        if (context.history().proven().isEmpty()) {
             return Outcome.stalled("approved, but the ledger of ChangeRepository "
-                    + scene.settings().repository().getMetadata().getName()
+                    + context.settings().repository().getMetadata().getName()
                     + " is not opened; the attestor opens it by itself, or that object's status says why not");
         }
-        Optional<Sha256> recorded =
-                StackDocuments.recorded(scene.history().proven(), scene.stack()).map(StackDocuments::digest);
-        if (!recorded.equals(Optional.of(scene.settings().digest()))) {
+        Optional<Sha256> recorded = StackDocuments.recorded(context.history().proven(), context.stack())
+                .map(StackDocuments::digest);
+        if (!recorded.equals(Optional.of(context.settings().digest()))) {
             return Outcome.stalled(
                     "approved, but the settings that it rests on are not those in the ledger: the attestor"
                             + " records new versions by itself; if this stays, a guard that was recorded is missing here, put it"
                             + " back");
         }
         // A claim that skipped numbers must not make later orders unclaimable: the next one lies above both.
-        long order = Math.max(scene.history().lastOrder(scene.stack()), new StateView(scene.state()).lastOrder()) + 1;
+        long order =
+                Math.max(context.history().lastOrder(context.stack()), new StateView(context.state()).lastOrder()) + 1;
         Optional<AutoApproval> cover = counted.votes().cover();
         Ledger.Draft draft = draft(PlanApproved.of(
                 Approval.of(granted.get()),
@@ -197,27 +200,27 @@ final class AttestPerformer {
                 seen.preview().orElseThrow().derived().review(),
                 cover));
         // Whoever verifies the ledger has the time of the entry alone, and a rule may end between look and entry.
-        Instant written = scene.history().timeOfNext(draft.time());
-        return cover.isPresent() && !written.isBefore(cover.get().until()) ? Outcome.DONE : append(scene, draft);
+        Instant written = context.history().timeOfNext(draft.time());
+        return cover.isPresent() && !written.isBefore(cover.get().until()) ? Outcome.DONE : append(context, draft);
     }
 
-    private Outcome append(ChangeContext scene, Fact fact) {
-        return append(scene, draft(fact));
+    private Outcome append(ChangeContext context, Fact fact) {
+        return append(context, draft(fact));
     }
 
-    private Outcome append(ChangeContext scene, Ledger.Draft draft) {
-        others.demand(scene);
-        ledger(scene).append(scene.history(), draft).ifPresent(history -> note(scene, history));
+    private Outcome append(ChangeContext context, Ledger.Draft draft) {
+        others.demand(context);
+        ledger(context).append(context.history(), draft).ifPresent(history -> note(context, history));
         return Outcome.DONE;
     }
 
     /** The stack remembers the newest head, so that a ledger that was rolled back is noticed. */
-    private void note(ChangeContext scene, History history) {
-        ports.custody().noteLedger(scene.state(), history.number(), history.head());
+    private void note(ChangeContext context, History history) {
+        ports.stateStore().noteLedger(context.state(), history.number(), history.head());
     }
 
-    private Ledger ledger(ChangeContext scene) {
-        return ledgers.apply(scene.settings().repository());
+    private Ledger ledger(ChangeContext context) {
+        return ledgers.apply(context.settings().repository());
     }
 
     private Ledger.Draft draft(Fact fact) {
@@ -225,7 +228,7 @@ final class AttestPerformer {
     }
 
     private void approve(ChangeStatus status, AttestorObservation seen, long order) {
-        ChangeContext scene = scene(seen);
+        ChangeContext context = context(seen);
         Ballot.Granted granted =
                 seen.votes().orElseThrow().votes().ballot().granted().orElseThrow();
         ApprovalStatus approval = new ApprovalStatus();
@@ -235,7 +238,7 @@ final class AttestPerformer {
         approval.required = granted.quorum().required();
         approval.approvers = Approval.of(granted).approvers();
         approval.order = order;
-        approval.ledgerEntry = scene.history().head().hex();
+        approval.ledgerEntry = context.history().head().hex();
         approval.grantedAt =
                 ports.clock().instant().truncatedTo(ChronoUnit.SECONDS).toString();
         status.phase = Phase.Approved;

@@ -54,7 +54,7 @@ final class AttestRole implements Role {
     }
 
     @Override
-    public Duration pass(InfrastructureChange change) {
+    public Duration reconcile(InfrastructureChange change) {
         try {
             long before = turns.ended();
             Look look = look(change);
@@ -89,7 +89,7 @@ final class AttestRole implements Role {
 
     private static String ledger(Look look) {
         return look.seen()
-                .scene()
+                .context()
                 .orElseThrow()
                 .settings()
                 .repository()
@@ -128,7 +128,7 @@ final class AttestRole implements Role {
 
     /** With forge reviews, "2 of 2" may still lack a signed tag. */
     private static String aboutReviews(AttestorObservation seen) {
-        Optional<SettingsInForce> settings = seen.scene()
+        Optional<SettingsInForce> settings = seen.context()
                 .map(ChangeContext::settings)
                 .filter(it -> it.stack().getSpec().forgeReviews == ForgeReviews.Count);
         if (settings.isEmpty()
@@ -143,8 +143,8 @@ final class AttestRole implements Role {
 
     /** Nobody shall take what one person tries out for what two must sign. */
     private static String evaluation(AttestorObservation seen) {
-        boolean one = seen.scene()
-                .filter(scene -> scene.settings().roster().isEvaluation())
+        boolean one = seen.context()
+                .filter(context -> context.settings().roster().isEvaluation())
                 .isPresent();
         return one ? " (profile: evaluation)" : "";
     }
@@ -188,8 +188,8 @@ final class AttestRole implements Role {
      */
     private static boolean isOver(AttestorObservation all) {
         AttestSnapshot seen = all.snapshot();
-        boolean waited = all.scene()
-                .map(scene -> new StateView(scene.state()).waitsFor(scene.change()))
+        boolean waited = all.context()
+                .map(context -> new StateView(context.state()).waitsFor(context.change()))
                 .orElse(true);
         return seen.endRecorded()
                 && !waited

@@ -6,4 +6,4 @@ import dev.holdpoint.reconcile.context.RoundReader;
 import dev.holdpoint.reconcile.runs.RunReports;
 
 /** What the parts of the attestor share. */
-record AttestorDependencies(ChangeBranch branches, RoundReader rounds, RunReports book, RoundJudge judge) {}
+record AttestorDependencies(ChangeBranch branches, RoundReader rounds, RunReports reports, RoundJudge judge) {}

@@ -13,7 +13,7 @@ import java.util.Optional;
 record AttestorObservation(
         AttestSnapshot snapshot,
         InfrastructureChange change,
-        Optional<ChangeContext> scene,
+        Optional<ChangeContext> context,
         Optional<ChangeBranch.Standing> standing,
         Optional<InfrastructurePlan> plan,
         Optional<Preview> preview,

@@ -20,14 +20,14 @@ final class AttestorRunApi implements RunApi {
     private final Ports ports;
     private final Changes changes;
     private final RenderCache renders;
-    private final RunReports book;
+    private final RunReports reports;
     private final Consumer<InfrastructureChange> wake;
 
     AttestorRunApi(Ports ports, Changes changes, RunApiDependencies parts) {
         this.ports = ports;
         this.changes = changes;
         this.renders = parts.renders();
-        this.book = parts.book();
+        this.reports = parts.reports();
         this.wake = parts.wake();
     }
 
@@ -36,12 +36,12 @@ final class AttestorRunApi implements RunApi {
         Optional<InfrastructureChange> change = wanted(pod);
         if (change.isEmpty()
                 || !(new ChangeContextLoader(ports).of(change.get())
-                        instanceof ChangeContextLoader.Found.Set(var scene))) {
+                        instanceof ChangeContextLoader.Found.Set(var context))) {
             return Optional.empty();
         }
-        return ports.plans().find(scene.uid(), pod.round()).map(plan -> {
+        return ports.plans().find(context.uid(), pod.round()).map(plan -> {
             String lock = plan.getSpec().lockFile == null ? "" : plan.getSpec().lockFile;
-            return Assignments.render(scene, ports.plans().bytes(plan), lock);
+            return Assignments.render(context, ports.plans().bytes(plan), lock);
         });
     }
 
@@ -66,11 +66,11 @@ final class AttestorRunApi implements RunApi {
         switch (delivery) {
             case Delivery.Rendered rendered -> {
                 renders.keep(pod.changeUid(), pod.round(), plan.get().getSpec().digest, rendered.json());
-                book.delivered(pod);
+                reports.delivered(pod);
             }
-            case Delivery.Rejected rejected -> book.note(pod, rejected);
-            case Delivery.Failed failed -> book.note(pod, failed);
-            case Delivery.Stalled stalled -> book.note(pod, stalled);
+            case Delivery.Rejected rejected -> reports.note(pod, rejected);
+            case Delivery.Failed failed -> reports.note(pod, failed);
+            case Delivery.Stalled stalled -> reports.note(pod, stalled);
             case Delivery.Unplanned other -> {
                 return Receipt.UNWANTED;
             }

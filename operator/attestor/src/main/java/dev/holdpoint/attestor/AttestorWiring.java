@@ -38,42 +38,45 @@ public final class AttestorWiring {
 
     /**
      * @param ledgers that can append, with the attestor's key
-     * @param docket says which settings are to be recorded
+     * @param pendingSettings says which settings are to be recorded
      */
-    public AttestorWiring(RoleDependencies parts, Function<ChangeRepository, Ledger> ledgers, PendingSettings docket) {
+    public AttestorWiring(
+            RoleDependencies parts, Function<ChangeRepository, Ledger> ledgers, PendingSettings pendingSettings) {
         Ports ports = parts.ports();
         Changes changes = new Changes(parts.client());
         ChangeBranch branches = new ChangeBranch(new IntakeEdits(), parts.signatures(), ports);
         RenderCache renders = new RenderCache();
-        RunReports book = new RunReports();
+        RunReports reports = new RunReports();
         RoundReader rounds = new RoundReader(ports, renders);
         ReviewReader reviews = new ReviewReader(parts.forges(), this::wake, ports.steady());
         AttestObserver observer = new AttestObserver(
-                ports, new AttestorDependencies(branches, rounds, book, new RoundJudge(parts.signatures())), reviews);
-        EventRecorder announcer = new EventRecorder(parts.client(), ports.clock(), parts.beside());
-        StatusWriter reporter = new StatusWriter(parts.client(), ports.clock(), announcer::announce);
+                ports,
+                new AttestorDependencies(branches, rounds, reports, new RoundJudge(parts.signatures())),
+                reviews);
+        EventRecorder eventRecorder = new EventRecorder(parts.client(), ports.clock(), parts.beside());
+        StatusWriter reporter = new StatusWriter(parts.client(), ports.clock(), eventRecorder::announce);
         LedgerAppendQueue turns = new LedgerAppendQueue(this::wake, this::exists, ports.steady());
         Role role = new AttestRole(observer, new AttestPerformer(ports, ledgers), reporter, turns, ports.clock());
-        this.reconciler = new ChangeReconciler(new BudgetedRole(role, rounds.headroom()), changes);
-        this.desk = new AttestorRunApi(ports, changes, new RunApiDependencies(renders, book, this::wake));
-        SettingsRecorder recorder = new SettingsRecorder(parts.client(), ports, ledgers, docket);
+        this.reconciler = new ChangeReconciler(new BudgetedRole(role, rounds.memoryBudget()), changes);
+        this.desk = new AttestorRunApi(ports, changes, new RunApiDependencies(renders, reports, this::wake));
+        SettingsRecorder recorder = new SettingsRecorder(parts.client(), ports, ledgers, pendingSettings);
         LateMerges merges = new LateMerges(parts.client(), ports);
         StaleLockReleaser locks = new StaleLockReleaser(parts.client(), ports, changes);
-        OrphanedRunCollector orphans = new OrphanedRunCollector(ports, changes, book);
+        OrphanedRunCollector orphans = new OrphanedRunCollector(ports, changes, reports);
         Confirmations confirmations = new Confirmations(parts.client(), ports.clock(), ports.steady());
-        Housekeeping chores = Housekeeping.of(
+        Housekeeping housekeeping = Housekeeping.of(
                 // First: the others ask the outside, which may be slow to answer.
-                new Housekeeping.Chore("turns", turns::remind),
-                new Housekeeping.Chore("reviews", reviews::poll),
-                new Housekeeping.Chore("confirmations", confirmations::tell),
-                new Housekeeping.Chore("ledgers", recorder::record),
-                new Housekeeping.Chore("merges", merges::clear),
-                new Housekeeping.Chore("locks", locks::free),
-                new Housekeeping.Chore("orphans", orphans::runsAndGrants));
+                new Housekeeping.Task("turns", turns::remind),
+                new Housekeeping.Task("reviews", reviews::poll),
+                new Housekeeping.Task("confirmations", confirmations::tell),
+                new Housekeeping.Task("ledgers", recorder::record),
+                new Housekeeping.Task("merges", merges::clear),
+                new Housekeeping.Task("locks", locks::free),
+                new Housekeeping.Task("orphans", orphans::runsAndGrants));
         this.watch = new ChangePoller(
                 new PollSources(parts.client(), () -> {}).of(ports, reconciler),
                 this::wake,
-                chores,
+                housekeeping,
                 parts.watchInterval());
     }
 

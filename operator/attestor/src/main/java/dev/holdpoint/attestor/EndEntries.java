@@ -17,29 +17,29 @@ import java.util.Optional;
 final class EndEntries {
     private EndEntries() {}
 
-    static ChangeEnded fact(ChangeContext scene, AttestSnapshot seen) {
-        ChangeStatus status = scene.change().getStatus();
+    static ChangeEnded fact(ChangeContext context, AttestSnapshot seen) {
+        ChangeStatus status = context.change().getStatus();
         ChangeEnded.End end = ChangeEnded.End.ofPhase(status.phase.name())
                 .orElseThrow(() -> new IllegalStateException(status.phase + " is no end"));
         Optional<OutcomeStatus> outcome = Optional.ofNullable(status.outcome);
         return new ChangeEnded(
                 end,
                 new ChangeEnded.Subject(
-                        scene.change().getMetadata().getNamespace() + "/"
-                                + scene.change().getMetadata().getName(),
-                        scene.uid(),
+                        context.change().getMetadata().getNamespace() + "/"
+                                + context.change().getMetadata().getName(),
+                        context.uid(),
                         seen.round()),
                 seen.order()
                         .map(order -> new ChangeEnded.Order(
-                                new PlanApproved.Place(scene.stack(), order), Sha256.parse(status.plan.digest))),
-                seen.order().flatMap(order -> move(scene, order, outcome)),
-                seen.mergedSeen() ? merge(scene, seen.round()) : Optional.empty(),
+                                new PlanApproved.Place(context.stack(), order), Sha256.parse(status.plan.digest))),
+                seen.order().flatMap(order -> move(context, order, outcome)),
+                seen.mergedSeen() ? merge(context, seen.round()) : Optional.empty(),
                 outcome.map(o -> o.message).orElse(status.message == null ? "" : status.message));
     }
 
-    private static Optional<String> merge(ChangeContext scene, int round) {
-        return OnBase.approved(scene, round)
-                .flatMap(commit -> OnBase.since(scene, commit).stream())
+    private static Optional<String> merge(ChangeContext context, int round) {
+        return OnBase.approved(context, round)
+                .flatMap(commit -> OnBase.since(context, commit).stream())
                 .findFirst();
     }
 
@@ -48,8 +48,8 @@ final class EndEntries {
      * what is there is what it left.
      */
     private static Optional<ChangeEnded.StateMove> move(
-            ChangeContext scene, long order, Optional<OutcomeStatus> outcome) {
-        StateView state = new StateView(scene.state());
+            ChangeContext context, long order, Optional<OutcomeStatus> outcome) {
+        StateView state = new StateView(context.state());
         if (state.current().isEmpty() || state.lastOrder() < order) {
             return Optional.empty();
         }
@@ -59,13 +59,13 @@ final class EndEntries {
             return Optional.empty();
         }
         long after = Math.min(said.orElse(now.serial), now.serial);
-        long before = outcome.map(it -> it.serialBefore).orElseGet(() -> planned(scene, order));
+        long before = outcome.map(it -> it.serialBefore).orElseGet(() -> planned(context, order));
         return Optional.of(new ChangeEnded.StateMove(now.lineage, Math.min(before, after), after));
     }
 
-    private static long planned(ChangeContext scene, long order) {
-        return scene.history()
-                .approval(new PlanApproved.Place(scene.stack(), order))
+    private static long planned(ChangeContext context, long order) {
+        return context.history()
+                .approval(new PlanApproved.Place(context.stack(), order))
                 .map(approved -> switch (approved.template().state()) {
                     case ApprovalStatement.State.At(var lineage, var serial) -> serial;
                     case ApprovalStatement.State.None none -> 0L;

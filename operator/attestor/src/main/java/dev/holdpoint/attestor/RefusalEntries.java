@@ -21,26 +21,26 @@ final class RefusalEntries {
 
     private RefusalEntries() {}
 
-    static ChangeRefused fact(ChangeContext scene, int round) {
-        ChangeStatus status = scene.change().getStatus();
-        String name = scene.change().getMetadata().getNamespace() + "/"
-                + scene.change().getMetadata().getName();
+    static ChangeRefused fact(ChangeContext context, int round) {
+        ChangeStatus status = context.change().getStatus();
+        String name = context.change().getMetadata().getNamespace() + "/"
+                + context.change().getMetadata().getName();
         Optional<PlanStatus> plan =
                 Optional.ofNullable(status.plan).filter(it -> it.round != null && it.round == round);
         return new ChangeRefused(
-                new ChangeEnded.Subject(name, scene.uid(), round),
-                scene.stack(),
+                new ChangeEnded.Subject(name, context.uid(), round),
+                context.stack(),
                 plan.flatMap(it -> Sha256.tryParse(it.digest)),
                 rules(status),
-                plan.flatMap(it -> review(scene, ".holdpoint/changes/" + name + "/REVIEW.md", it.review))
+                plan.flatMap(it -> review(context, ".holdpoint/changes/" + name + "/REVIEW.md", it.review))
                         .map(Enclosed::of));
     }
 
     /** The branch may show that of an earlier round, or somebody's own. */
-    private static Optional<byte[]> review(ChangeContext scene, String path, String digest) {
-        return scene.refs()
-                .at(scene.branchRef())
-                .flatMap(head -> scene.repository().file(head, path))
+    private static Optional<byte[]> review(ChangeContext context, String path, String digest) {
+        return context.refs()
+                .at(context.branchRef())
+                .flatMap(head -> context.repository().file(head, path))
                 .filter(bytes -> bytes.length <= ChangeRefused.MAX_REVIEW
                         && Sha256.of(bytes).hex().equals(digest));
     }

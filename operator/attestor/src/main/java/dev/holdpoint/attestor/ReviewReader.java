@@ -60,26 +60,26 @@ final class ReviewReader {
     }
 
     /** The reviews as the forge has them now or, if it cannot tell, as the ledger has them. */
-    Reading now(ChangeContext scene, InfrastructurePlan plan) {
-        if (!scene.settings().countsReviews()) {
+    Reading now(ChangeContext context, InfrastructurePlan plan) {
+        if (!context.settings().countsReviews()) {
             return new Reading(RoundReviews.live(List.of(), plan), Optional.empty());
         }
-        updated.forget(scene.uid());
+        updated.forget(context.uid());
         try {
-            return read(scene, plan);
+            return read(context, plan);
         } catch (Unavailable | Stalled e) {
-            updated.put(scene.uid(), true);
-            return new Reading(RoundReviews.recorded(scene, plan), Optional.of(e));
+            updated.put(context.uid(), true);
+            return new Reading(RoundReviews.recorded(context, plan), Optional.of(e));
         }
     }
 
     /** The number in the status is the controller's word, so the pull request must prove to be that of this change's branch. */
-    private Reading read(ChangeContext scene, InfrastructurePlan plan) {
+    private Reading read(ChangeContext context, InfrastructurePlan plan) {
         long number =
-                watch(scene).orElseThrow(() -> new Unavailable("reviews are counted once the pull request is open"));
-        Forge forge = forges.of(scene.settings().repository());
-        String head = RoundDerivation.branch(scene.change());
-        String base = scene.settings().repository().getSpec().baseBranch;
+                watch(context).orElseThrow(() -> new Unavailable("reviews are counted once the pull request is open"));
+        Forge forge = forges.of(context.settings().repository());
+        String head = RoundDerivation.branch(context.change());
+        String base = context.settings().repository().getSpec().baseBranch;
         Forge.PullRequest pull = forge.get(number).orElseThrow(() -> ended(number));
         if (!pull.head().equals(head) || !pull.base().equals(base)) {
             throw new Stalled("pull request " + number + " does not merge " + head + " into " + base
@@ -94,18 +94,19 @@ final class ReviewReader {
         return new Unavailable("pull request " + number + " is no longer open; the operator withdraws the change");
     }
 
-    private Optional<Long> watch(ChangeContext scene) {
+    private Optional<Long> watch(ChangeContext context) {
         Optional<Long> number =
-                Optional.ofNullable(scene.change().getStatus().pullRequest).map(pull -> pull.number);
-        number.ifPresent(
-                it -> poller.watch(scene.change(), forges.of(scene.settings().repository()), it));
+                Optional.ofNullable(context.change().getStatus().pullRequest).map(pull -> pull.number);
+        number.ifPresent(it ->
+                poller.watch(context.change(), forges.of(context.settings().repository()), it));
         return number;
     }
 
     /** For an approved change that is reconciled twice a second: the forge is asked only after an update. */
-    Reading ifUpdated(ChangeContext scene, InfrastructurePlan plan) {
-        boolean unchanged =
-                scene.settings().countsReviews() && updated.get(scene.uid()).isEmpty() && poller.renew(scene.change());
-        return unchanged ? new Reading(RoundReviews.recorded(scene, plan), Optional.empty()) : now(scene, plan);
+    Reading ifUpdated(ChangeContext context, InfrastructurePlan plan) {
+        boolean unchanged = context.settings().countsReviews()
+                && updated.get(context.uid()).isEmpty()
+                && poller.renew(context.change());
+        return unchanged ? new Reading(RoundReviews.recorded(context, plan), Optional.empty()) : now(context, plan);
     }
 }

@@ -22,14 +22,14 @@ final class SeenByOthers {
     }
 
     /** @throws Stalled if the ledger lacks what some stack has seen of it */
-    void demand(ChangeContext scene) {
-        for (StackState state : ports.custody().all()) {
+    void demand(ChangeContext context) {
+        for (StackState state : ports.stateStore().all()) {
             Optional<Sha256> head = LedgerHeads.of(state);
             String stack = state.getSpec().stack;
             if (head.isPresent()
-                    && !scene.history().contains(head.get())
-                    && isOf(scene.settings().repository(), stack)) {
-                LedgerHeads.read(scene.ledger(), stack, head.get());
+                    && !context.history().contains(head.get())
+                    && isOf(context.settings().repository(), stack)) {
+                LedgerHeads.read(context.ledger(), stack, head.get());
             }
         }
     }

@@ -65,30 +65,30 @@ public final class CheckCommand implements Callable<Integer> {
         if (explain != null) {
             return explained();
         }
-        ReviewModel dossier;
+        ReviewModel model;
         try {
-            dossier = input.judge();
+            model = input.judge();
         } catch (PlanOptions.BadInput e) {
             err().println(e.getMessage());
             return Exit.BAD_INPUT;
         }
         String text = switch (output) {
-            case text -> new VerdictText(colour()).of(dossier);
+            case text -> new VerdictText(colour()).of(model);
             case json ->
                 VerdictJson.of(
-                        dossier.verdict(),
-                        dossier.quorum(),
-                        EffectCounts.of(dossier.seen().plan()));
-            case sarif -> SarifJson.of(dossier.verdict(), input.place(), version());
+                        model.verdict(),
+                        model.quorum(),
+                        EffectCounts.of(model.seen().plan()));
+            case sarif -> SarifJson.of(model.verdict(), input.place(), version());
         };
         if (output != Output.text) {
             // These formats have no field for notes, and a guard that matches nothing must not go unseen.
-            dossier.unmatchedGuards().forEach(note -> err().println("Note: " + Sentences.visible(note) + "."));
+            model.unmatchedGuards().forEach(note -> err().println("Note: " + Sentences.visible(note) + "."));
         }
         PrintWriter out = out();
         out.print(text);
         out.flush();
-        return exit(dossier);
+        return exit(model);
     }
 
     /**
@@ -131,10 +131,10 @@ public final class CheckCommand implements Callable<Integer> {
     }
 
     /** The exit code of a verdict; the same for {@code review}. */
-    static int exit(ReviewModel dossier) {
-        return switch (dossier.verdict()) {
+    static int exit(ReviewModel model) {
+        return switch (model.verdict()) {
             case Verdict.Refused refused -> Exit.REFUSED;
-            case Verdict.Humans humans -> dossier.quorum().required() == 0 ? Exit.DONE : Exit.HUMANS;
+            case Verdict.Humans humans -> model.quorum().required() == 0 ? Exit.DONE : Exit.HUMANS;
         };
     }
 }

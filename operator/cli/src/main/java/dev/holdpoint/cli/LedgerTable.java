@@ -35,22 +35,24 @@ final class LedgerTable {
             case VoteRecorded vote ->
                 vote.person() + ": " + vote.decision().word() + " "
                         + change(vote.poll().template()) + ", plan "
-                        + brief(vote.poll().template().pins().plan()) + " (signed by " + vote.person() + ")";
+                        + runConfig(vote.poll().template().pins().plan()) + " (signed by " + vote.person() + ")";
             case ReviewWitnessed seen ->
                 seen.person() + ": "
                         + (seen.review().dismissed()
                                 ? "approval dismissed,"
                                 : seen.review().decision().word()) + " "
                         + change(seen.poll().template()) + ", plan "
-                        + brief(seen.poll().template().pins().plan())
+                        + runConfig(seen.poll().template().pins().plan())
                         + " (review of pull request " + seen.review().pullRequest() + ", witnessed by the attestor)";
             case PlanApproved approved ->
-                change(approved.template()) + ", plan " + brief(approved.plan()) + ": order "
+                change(approved.template()) + ", plan " + runConfig(approved.plan()) + ": order "
                         + approved.place().order() + " of " + approved.place().stack() + ", by "
                         + by(approved.ballot());
             case ChangeRefused refused ->
                 refused.subject().change() + " round " + refused.subject().round()
-                        + refused.plan().map(plan -> ", plan " + brief(plan)).orElse("") + ": refused by "
+                        + refused.plan()
+                                .map(plan -> ", plan " + runConfig(plan))
+                                .orElse("") + ": refused by "
                         + String.join(", ", refused.rules());
             case PodIntended intended ->
                 "order " + intended.place().order() + " of " + intended.place().stack() + " goes to the pod "
@@ -80,7 +82,7 @@ final class LedgerTable {
         return template.subject().namespace() + "/" + template.subject().name() + " round " + template.round();
     }
 
-    private static String brief(Sha256 digest) {
+    private static String runConfig(Sha256 digest) {
         return digest.hex().substring(0, SHORT);
     }
 }

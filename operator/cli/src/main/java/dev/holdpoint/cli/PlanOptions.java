@@ -168,7 +168,7 @@ final class PlanOptions {
                         .isPresent())));
         new AutoApprovalRemarks(policyFiles, stackFile.map(SpecFile::spec), now)
                 .of(seen, verdict).stream().map(redactor::ownSentence).forEach(remarks::add);
-        ReviewModel dossier = new ReviewModel(
+        ReviewModel model = new ReviewModel(
                 seen,
                 verdict,
                 quorum,
@@ -180,7 +180,7 @@ final class PlanOptions {
                                 .map(file -> missing(file.spec(), policyFiles))
                                 .orElse(""),
                 remarks);
-        return stackFile.map(file -> dossier.on(file.spec())).orElse(dossier);
+        return stackFile.map(file -> model.on(file.spec())).orElse(model);
     }
 
     private static String place(Optional<SpecFile<StackSpec>> stack, EffectivePolicy terms) {

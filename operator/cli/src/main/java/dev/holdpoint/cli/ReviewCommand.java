@@ -39,9 +39,9 @@ public final class ReviewCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        ReviewModel dossier;
+        ReviewModel model;
         try {
-            dossier = input.judge();
+            model = input.judge();
         } catch (PlanOptions.BadInput e) {
             spec.commandLine().getErr().println(e.getMessage());
             return Exit.BAD_INPUT;
@@ -50,10 +50,10 @@ public final class ReviewCommand implements Callable<Integer> {
                 .getOut()
                 .print(
                         switch (output) {
-                            case text -> Review.of(dossier);
-                            case json -> new String(PlanSummary.of(dossier), StandardCharsets.UTF_8);
+                            case text -> Review.of(model);
+                            case json -> new String(PlanSummary.of(model), StandardCharsets.UTF_8);
                         });
         spec.commandLine().getOut().flush();
-        return CheckCommand.exit(dossier);
+        return CheckCommand.exit(model);
     }
 }

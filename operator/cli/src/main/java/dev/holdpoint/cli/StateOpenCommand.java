@@ -50,10 +50,10 @@ public final class StateOpenCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        Cipher seal = key == null ? Cipher.NONE : HybridCipher.of(read(key), "");
+        Cipher cipher = key == null ? Cipher.NONE : HybridCipher.of(read(key), "");
         try {
             // A candidate may be larger than custody takes.
-            byte[] state = StoredState.open(stored(), seal, Integer.MAX_VALUE);
+            byte[] state = StoredState.open(stored(), cipher, Integer.MAX_VALUE);
             spec.commandLine().getOut().println(new String(state, StandardCharsets.UTF_8));
             return Exit.DONE;
         } catch (NoSuchFileException e) {

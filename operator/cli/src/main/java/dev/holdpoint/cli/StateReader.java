@@ -72,7 +72,7 @@ final class StateReader {
     /** Empty when the state is encrypted to another key than those in {@code --key}. */
     private Optional<byte[]> state(StateVersion version) {
         byte[] start = cluster.firstPart(version);
-        if (!Cipher.isClosed(start)) {
+        if (!Cipher.isEncrypted(start)) {
             return Optional.of(cluster.state(version, Cipher.NONE));
         }
         if (keys.isPresent() && !PrivateKeys.hasKeyFor(keys.get(), start)) {

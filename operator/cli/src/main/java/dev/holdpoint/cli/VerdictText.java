@@ -18,16 +18,16 @@ final class VerdictText {
         this.colour = colour;
     }
 
-    String of(ReviewModel dossier) {
+    String of(ReviewModel model) {
         StringBuilder out = new StringBuilder();
-        String headline = Sentences.headline(dossier);
-        out.append(paint(headline, headlineColour(dossier))).append('\n');
-        Sentences.summary(dossier.seen().plan())
+        String headline = Sentences.headline(model);
+        out.append(paint(headline, headlineColour(model))).append('\n');
+        Sentences.summary(model.seen().plan())
                 .ifPresent(summary -> out.append(summary).append('\n'));
-        out.append(plain(dossier.place().strip())).append('\n');
-        dossier.notes()
+        out.append(plain(model.place().strip())).append('\n');
+        model.notes()
                 .forEach(remark -> out.append("Note: ").append(plain(remark)).append(".\n"));
-        List<Finding> findings = dossier.verdict().findings().stream()
+        List<Finding> findings = model.verdict().findings().stream()
                 .filter(finding -> finding.notChecked().isEmpty())
                 .toList();
         findings.stream().limit(MOST).forEach(finding -> finding(finding, out));
@@ -35,15 +35,15 @@ final class VerdictText {
         if (all > MOST) {
             out.append('\n').append(MOST).append(" of ").append(all).append(" findings shown; -o json has all.\n");
         }
-        Sentences.notChecked(dossier.verdict())
+        Sentences.notChecked(model.verdict())
                 .ifPresent(line -> out.append('\n').append(plain(line)).append('\n'));
         return out.toString();
     }
 
-    private static int headlineColour(ReviewModel dossier) {
-        return switch (dossier.verdict()) {
+    private static int headlineColour(ReviewModel model) {
+        return switch (model.verdict()) {
             case Verdict.Refused refused -> 31;
-            case Verdict.Humans humans -> dossier.quorum().required() == 0 ? 32 : 33;
+            case Verdict.Humans humans -> model.quorum().required() == 0 ? 32 : 33;
         };
     }
 

@@ -197,7 +197,7 @@ class CheckCommandTest {
 
     /** The service of the documentation gets so many tasks, and another setting. */
     private Cli scaled(String policy, int tasks, int grace) throws IOException {
-        String thing = """
+        String resource = """
                 "address": "module.web.aws_ecs_service.shop", "mode": "managed", "type": "aws_ecs_service", "name": "shop",
                 "provider_name": "registry.terraform.io/hashicorp/aws\"""";
         String plan = """
@@ -209,7 +209,7 @@ class CheckCommandTest {
                    "before": {"desired_count": 3, "health_check_grace_period_seconds": 10},
                    "after": {"desired_count": %d, "health_check_grace_period_seconds": %d},
                    "after_unknown": {}, "before_sensitive": {}, "after_sensitive": {}}}]}
-                """.formatted(thing, thing, tasks, grace);
+                """.formatted(resource, resource, tasks, grace);
         return check(
                 Files.writeString(folder.resolve("plan.json"), plan).toString(),
                 "--policy",

@@ -31,9 +31,9 @@ class PreviewFormatTest {
     void other_bytes_of_a_preview_have_another_format() {
         ByteArrayOutputStream all = new ByteArrayOutputStream();
         for (String plan : List.of("destroys-all", "made-without-state", "nothing-changes", "one-update")) {
-            ReviewModel dossier = judged(plan);
-            all.writeBytes(Review.of(dossier).getBytes(StandardCharsets.UTF_8));
-            all.writeBytes(PlanSummary.of(dossier));
+            ReviewModel model = judged(plan);
+            all.writeBytes(Review.of(model).getBytes(StandardCharsets.UTF_8));
+            all.writeBytes(PlanSummary.of(model));
         }
 
         assertThat("format " + Inputs.PREVIEW_FORMAT + " "

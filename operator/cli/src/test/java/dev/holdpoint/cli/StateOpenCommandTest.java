@@ -52,7 +52,7 @@ class StateOpenCommandTest {
     }
 
     /** As custody stores it, in several Secrets, and as kubectl prints them: by their names. */
-    private Path stored(Cipher seal) throws IOException {
+    private Path stored(Cipher cipher) throws IOException {
         StackState shop = new StackState();
         shop.getMetadata().setNamespace("holdpoint-state");
         shop.getMetadata().setName("shop");
@@ -65,7 +65,7 @@ class StateOpenCommandTest {
         shop.getStatus().lock.fence = 1L;
         shop.getStatus().lock.order = 1L;
         StackState held = kube.client().resource(shop).create();
-        List<String> names = new KubeStateStore(kube.client(), Clock.systemUTC(), seal)
+        List<String> names = new KubeStateStore(kube.client(), Clock.systemUTC(), cipher)
                 .write(held, "a-pod", new StateStore.NewState(state.getBytes(StandardCharsets.UTF_8), "l", 1, true))
                 .orElseThrow()
                 .getStatus()

@@ -9,7 +9,7 @@ import dev.holdpoint.reconcile.runs.RunReports;
 record ControllerDependencies(
         ChangeBranch branches,
         RoundReader rounds,
-        RunReports book,
+        RunReports reports,
         StackQueue neighbours,
         Successions successions,
         SshSigner operator) {}

@@ -14,7 +14,7 @@ import java.util.Optional;
  */
 record ControllerObservation(
         ControllerSnapshot snapshot,
-        Optional<ChangeContext> scene,
+        Optional<ChangeContext> context,
         ChangeBranch.Found branch,
         Optional<InfrastructurePlan> plan,
         Optional<RoundSources> sources,

@@ -47,10 +47,10 @@ final class ControllerObserver {
     private static final Duration UNPLANNED = Duration.ofDays(30);
 
     private final Ports ports;
-    private final ChangeContextLoader scenery;
+    private final ChangeContextLoader contextLoader;
     private final ChangeBranch branches;
     private final RoundReader rounds;
-    private final RunReports book;
+    private final RunReports reports;
     private final ApplyRuns applies;
     private final HeldElsewhere elsewhere;
     private final UploadCheck uploads;
@@ -61,10 +61,10 @@ final class ControllerObserver {
 
     ControllerObserver(Ports ports, ControllerDependencies parts) {
         this.ports = ports;
-        this.scenery = new ChangeContextLoader(ports);
+        this.contextLoader = new ChangeContextLoader(ports);
         this.branches = parts.branches();
         this.rounds = parts.rounds();
-        this.book = parts.book();
+        this.reports = parts.reports();
         this.applies = new ApplyRuns(ports.runs(), ports.clock(), ports.steady());
         this.elsewhere = new HeldElsewhere(ports);
         this.uploads = new UploadCheck(ports);
@@ -79,10 +79,11 @@ final class ControllerObserver {
         if (stage == FlowPhase.NEW) {
             return bare(change, stage, new SettingsStanding.InForce(""));
         }
-        return switch (scenery.of(change)) {
+        return switch (contextLoader.of(change)) {
             case ChangeContextLoader.Found.Missing(var why, var next) ->
                 bare(change, stage, new SettingsStanding.NotInForce(why, next));
-            case ChangeContextLoader.Found.Set(var scene) -> stage.isEnd() ? ended(scene, stage) : living(scene, stage);
+            case ChangeContextLoader.Found.Set(var context) ->
+                stage.isEnd() ? ended(context, stage) : living(context, stage);
         };
     }
 
@@ -98,110 +99,111 @@ final class ControllerObserver {
                 Optional.empty());
     }
 
-    private ControllerObservation ended(ChangeContext scene, FlowPhase stage) {
+    private ControllerObservation ended(ChangeContext context, FlowPhase stage) {
         Facts facts = new Facts(
-                stage, new SettingsStanding.InForce(scene.settings().digest().hex()));
-        ChangeStatus status = scene.change().getStatus();
-        boolean ended = scene.history().ended(scene.uid());
+                stage, new SettingsStanding.InForce(context.settings().digest().hex()));
+        ChangeStatus status = context.change().getStatus();
+        boolean ended = context.history().ended(context.uid());
         // The attestor records an applied change when it has seen the merge: what the base becomes later undoes
         // nothing.
-        facts.merged = ended || onBase(scene, status);
+        facts.merged = ended || onBase(context, status);
         // Until then D8 keeps the object, and its branch stays: whoever frees the stack needs both.
-        facts.recorded = ended && !new StateView(scene.state()).waitsFor(scene.change());
-        Optional<Runs.Sight> job = status.approval == null
+        facts.recorded = ended && !new StateView(context.state()).waitsFor(context.change());
+        Optional<Runs.Observation> job = status.approval == null
                 ? Optional.empty()
-                : find(RunKind.APPLY, scene.uid(), facts.round(scene.change()));
+                : find(RunKind.APPLY, context.uid(), facts.round(context.change()));
         facts.apply = job.filter(j -> j.ended().isEmpty() && j.unstarted().isEmpty())
                 .<ApplyRun>map(j -> new ApplyRun.Started(j.podUid().orElse(""), Optional.empty()))
                 .orElseGet(ApplyRun.NotStarted::new);
-        facts.said = job.flatMap(book::whyNotApplied);
+        facts.said = job.flatMap(reports::whyNotApplied);
         facts.cleaned = job.isEmpty()
-                && scene.refs().at(scene.branchRef()).isEmpty()
-                && scene.refs().below(scene.tagPrefix()).isEmpty();
+                && context.refs().at(context.branchRef()).isEmpty()
+                && context.refs().below(context.tagPrefix()).isEmpty();
         return new ControllerObservation(
-                facts.snapshot(scene.change(), successions),
-                Optional.of(scene),
+                facts.snapshot(context.change(), successions),
+                Optional.of(context),
                 ChangeBranch.Found.only(new SourceStatus.Unbuilt()),
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty());
     }
 
-    private ControllerObservation living(ChangeContext scene, FlowPhase stage) {
+    private ControllerObservation living(ChangeContext context, FlowPhase stage) {
         Facts facts = new Facts(
-                stage, new SettingsStanding.InForce(scene.settings().digest().hex()));
-        int round = facts.round(scene.change());
-        ChangeBranch.Found branch = uploads.checked(scene, branches.of(scene));
+                stage, new SettingsStanding.InForce(context.settings().digest().hex()));
+        int round = facts.round(context.change());
+        ChangeBranch.Found branch = uploads.checked(context, branches.of(context));
         facts.source = branch.source();
         if (stage == FlowPhase.REFUSED
                 && branch.source() instanceof SourceStatus.Refused refused
-                && !PlanReport.says(scene.change().getStatus(), refused.findings())) {
+                && !PlanReport.says(context.change().getStatus(), refused.findings())) {
             // Whoever pushed another version learns in a new round what is wrong with that one.
             facts.source = new SourceStatus.Unbuilt();
         }
-        facts.unrecordedRefusal = stage == FlowPhase.REFUSED && !scene.history().refused(scene.uid(), round);
-        Optional<InfrastructurePlan> plan = ports.plans().find(scene.uid(), round);
-        facts.basis = basis(scene, stage, branch, plan, ports.clock().instant());
+        facts.unrecordedRefusal =
+                stage == FlowPhase.REFUSED && !context.history().refused(context.uid(), round);
+        Optional<InfrastructurePlan> plan = ports.plans().find(context.uid(), round);
+        facts.basis = basis(context, stage, branch, plan, ports.clock().instant());
         Optional<RoundSources> sources = Optional.empty();
         Optional<Preview> preview = Optional.empty();
         if (stage == FlowPhase.PLANNING) {
             facts.rejected =
-                    !scene.history().recorded(scene.uid(), round).rejected().isEmpty();
-            Optional<Runs.Sight> planning =
-                    plan.isPresent() ? Optional.empty() : find(RunKind.PLAN, scene.uid(), round);
+                    !context.history().recorded(context.uid(), round).rejected().isEmpty();
+            Optional<Runs.Observation> planning =
+                    plan.isPresent() ? Optional.empty() : find(RunKind.PLAN, context.uid(), round);
             facts.plan = plan.<Run>map(p -> new Run.Delivered())
-                    .orElseGet(() -> book.undelivered(
+                    .orElseGet(() -> reports.undelivered(
                             planning,
                             RunKind.PLAN,
-                            scene.settings().digest(),
+                            context.settings().digest(),
                             ports.clock().instant()));
-            sources = plan.flatMap(p -> branch.standing().flatMap(s -> rounds.sources(scene, s, p)));
-            facts.render = render(scene, round, sources.isPresent());
+            sources = plan.flatMap(p -> branch.standing().flatMap(s -> rounds.sources(context, s, p)));
+            facts.render = render(context, round, sources.isPresent());
             if (facts.plan instanceof Run.Running && facts.render instanceof Run.NotStarted) {
                 facts.rendersBefore =
-                        planning.map(p -> waiting.before(scene.uid(), p)).orElse(Integer.MAX_VALUE);
+                        planning.map(p -> waiting.before(context.uid(), p)).orElse(Integer.MAX_VALUE);
             }
-            preview = sources.map(s -> rounds.preview(scene, s));
-            facts.judgement = preview.map(it -> judgement(scene, it)).orElseGet(Judgement.None::new);
-            facts.previewed = previewed(scene, branch, sources, preview);
+            preview = sources.map(s -> rounds.preview(context, s));
+            facts.judgement = preview.map(it -> judgement(context, it)).orElseGet(Judgement.None::new);
+            facts.previewed = previewed(context, branch, sources, preview);
         }
-        facts.apply = apply(scene, stage, round);
+        facts.apply = apply(context, stage, round);
         // Whoever looks for those in front reads all changes, and an apply that was started has nobody in front.
         facts.lane = stage == FlowPhase.APPROVED && facts.apply instanceof ApplyRun.NotStarted
-                ? neighbours.lane(scene)
-                : StackQueue.atWork(scene).orElseGet(QueuePosition.Clear::new);
+                ? neighbours.lane(context)
+                : StackQueue.atWork(context).orElseGet(QueuePosition.Clear::new);
         return new ControllerObservation(
-                facts.snapshot(scene.change(), successions), Optional.of(scene), branch, plan, sources, preview);
+                facts.snapshot(context.change(), successions), Optional.of(context), branch, plan, sources, preview);
     }
 
-    private static boolean onBase(ChangeContext scene, ChangeStatus status) {
+    private static boolean onBase(ChangeContext context, ChangeStatus status) {
         return status.plan != null
                 && status.branch != null
                 && status.branch.changeCommit != null
-                && OnBase.holds(scene, status.branch.changeCommit);
+                && OnBase.holds(context, status.branch.changeCommit);
     }
 
-    private Run render(ChangeContext scene, int round, boolean rendered) {
+    private Run render(ChangeContext context, int round, boolean rendered) {
         return rendered
                 ? new Run.Delivered()
-                : book.undelivered(
-                        find(RunKind.RENDER, scene.uid(), round),
+                : reports.undelivered(
+                        find(RunKind.RENDER, context.uid(), round),
                         RunKind.RENDER,
-                        scene.settings().digest(),
+                        context.settings().digest(),
                         ports.clock().instant());
     }
 
-    private Optional<Runs.Sight> find(RunKind kind, String uid, int round) {
+    private Optional<Runs.Observation> find(RunKind kind, String uid, int round) {
         return ports.runs().find(kind, RunRoles.OPERATOR, uid, round);
     }
 
-    private ApplyRun apply(ChangeContext scene, FlowPhase stage, int round) {
+    private ApplyRun apply(ChangeContext context, FlowPhase stage, int round) {
         boolean possible = stage == FlowPhase.APPROVED || stage == FlowPhase.APPLYING;
-        return possible ? applies.of(scene, stage, round) : new ApplyRun.NotStarted();
+        return possible ? applies.of(context, stage, round) : new ApplyRun.NotStarted();
     }
 
     private static Basis basis(
-            ChangeContext scene,
+            ChangeContext context,
             FlowPhase stage,
             ChangeBranch.Found branch,
             Optional<InfrastructurePlan> plan,
@@ -211,12 +213,12 @@ final class ControllerObserver {
         if (plan.isEmpty()) {
             return planned ? Basis.changed("the plan of this round is gone") : Basis.STANDS;
         }
-        if (stage == FlowPhase.APPROVED && hasEnded(scene, now)) {
+        if (stage == FlowPhase.APPROVED && hasEnded(context, now)) {
             return Basis.changed("the auto-approval rule that covered this plan has expired");
         }
-        Basis basis = new StateView(scene.state()).basis(plan.get(), scene.settings());
+        Basis basis = new StateView(context.state()).basis(plan.get(), context.settings());
         if (basis.stale().isEmpty() && branch.standing().isPresent()) {
-            boolean same = RoundReader.inputs(scene, branch.standing().get(), plan.get())
+            boolean same = RoundReader.inputs(context, branch.standing().get(), plan.get())
                     .hex()
                     .equals(plan.get().getSpec().inputs);
             return same ? basis : Basis.changed("the plan's inputs have changed");
@@ -225,23 +227,23 @@ final class ControllerObserver {
     }
 
     /** An order may wait for others longer than its standing rule lasts; the apply pod would only find that out. */
-    private static boolean hasEnded(ChangeContext scene, Instant now) {
-        return Optional.ofNullable(scene.change().getStatus().approval)
+    private static boolean hasEnded(ChangeContext context, Instant now) {
+        return Optional.ofNullable(context.change().getStatus().approval)
                 .map(approval -> approval.order)
-                .flatMap(order -> scene.history().approval(new PlanApproved.Place(scene.stack(), order)))
+                .flatMap(order -> context.history().approval(new PlanApproved.Place(context.stack(), order)))
                 .flatMap(approved -> approved.ballot().cover())
                 .filter(cover -> !now.isBefore(cover.until()))
                 .isPresent();
     }
 
-    private Judgement judgement(ChangeContext scene, Preview preview) {
+    private Judgement judgement(ChangeContext context, Preview preview) {
         return switch (preview.derived().verdict()) {
             case Verdict.Refused refused ->
                 new Judgement.Refused((int) refused.findings().stream()
                         .filter(f -> f.severity() == Severity.REFUSE)
                         .count());
             case Verdict.Humans humans -> {
-                List<Objection> held = elsewhere.of(scene, preview);
+                List<Objection> held = elsewhere.of(context, preview);
                 yield held.isEmpty()
                         ? new Judgement.Asks(
                                 preview.derived().asked().required(),
@@ -253,12 +255,15 @@ final class ControllerObserver {
 
     /** Whether the branch's head is exactly the preview commit that this role would write. */
     private boolean previewed(
-            ChangeContext scene, ChangeBranch.Found branch, Optional<RoundSources> sources, Optional<Preview> preview) {
+            ChangeContext context,
+            ChangeBranch.Found branch,
+            Optional<RoundSources> sources,
+            Optional<Preview> preview) {
         if (sources.isEmpty() || preview.isEmpty() || branch.standing().isEmpty()) {
             return false;
         }
         Instant when = RoundDerivation.publishedAt(sources.get());
-        String expected = scene.repository()
+        String expected = context.repository()
                 .write(PreviewCommit.draft(branch.standing().get().changeCommit(), preview.get(), when, operator));
         return branch.standing().get().head().equals(expected);
     }

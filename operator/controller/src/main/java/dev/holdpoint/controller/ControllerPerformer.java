@@ -43,7 +43,7 @@ final class ControllerPerformer {
 
     private final Ports ports;
     private final ChangeBranch branches;
-    private final RunReports book;
+    private final RunReports reports;
     private final MergeOfChange merges;
     private final SshSigner operator;
     private final WarmPoolRefill next;
@@ -51,7 +51,7 @@ final class ControllerPerformer {
     ControllerPerformer(Ports ports, ControllerDependencies parts, MergeOfChange merges, WarmPoolRefill next) {
         this.ports = ports;
         this.branches = parts.branches();
-        this.book = parts.book();
+        this.reports = parts.reports();
         this.merges = merges;
         this.operator = parts.operator();
         this.next = next;
@@ -64,7 +64,7 @@ final class ControllerPerformer {
                     s.phase = Phase.Pending;
                     s.round = 1;
                 });
-            case Step.BuildBranch build -> buildBranch(scene(seen), seen);
+            case Step.BuildBranch build -> buildBranch(context(seen), seen);
             case Step.MarkOpen open -> Outcome.status(s -> s.phase = Phase.Open);
             case Step.BeginPlanning begin -> beginPlanning(begin, seen);
             case Step.StartPlan start -> missingSecrets(RunKind.PLAN, seen).orElseGet(() -> startPlan(start, seen));
@@ -88,8 +88,8 @@ final class ControllerPerformer {
                 });
             }
             case Step.StartApply apply -> missingSecrets(RunKind.APPLY, seen).orElseGet(() -> startApply(seen));
-            case Step.Merge merge -> merge(scene(seen));
-            case Step.CleanUp clean -> cleanUp(scene(seen));
+            case Step.Merge merge -> merge(context(seen));
+            case Step.CleanUp clean -> cleanUp(context(seen));
             case Step.End end -> Outcome.status(s -> s.phase = Phases.phase(end.stage()));
             case Step.Wait wait -> Outcome.DONE;
         };
@@ -97,9 +97,12 @@ final class ControllerPerformer {
 
     /** A missing Secret stalls the change with a message, instead of failing a pod. */
     private Optional<Outcome> missingSecrets(RunKind kind, ControllerObservation seen) {
-        ChangeContext scene = scene(seen);
+        ChangeContext context = context(seen);
         return StackSecretValues.problem(
-                        ports.secrets(), scene.stack(), scene.settings().stack().getSpec(), kind)
+                        ports.secrets(),
+                        context.stack(),
+                        context.settings().stack().getSpec(),
+                        kind)
                 .map(Outcome::stalled);
     }
 
@@ -112,8 +115,8 @@ final class ControllerPerformer {
 
     /** Where a plan would find no place, none is made. */
     private Outcome startPlan(Step.StartPlan start, ControllerObservation seen) {
-        Optional<String> full =
-                ports.plans().full(Math.max(UNDER_WAY, book.wanted(scene(seen).uid())));
+        Optional<String> full = ports.plans()
+                .full(Math.max(UNDER_WAY, reports.wanted(context(seen).uid())));
         if (full.isPresent()) {
             return Outcome.stalled("no plan is made: " + full.get());
         }
@@ -132,8 +135,8 @@ final class ControllerPerformer {
         }
     }
 
-    private static ChangeContext scene(ControllerObservation seen) {
-        return seen.scene()
+    private static ChangeContext context(ControllerObservation seen) {
+        return seen.context()
                 .orElseThrow(() -> new Stalled("the settings of this change's stack are not in force; sign them"));
     }
 
@@ -141,28 +144,28 @@ final class ControllerPerformer {
      * What is refused before there is a plan has no branch. One that stands then holds edits that are not the
      * change's any more, and goes; the next pass observes the refusal and says so.
      */
-    private Outcome buildBranch(ChangeContext scene, ControllerObservation seen) {
-        EditsOfChange.Building building = branches.fresh(scene);
+    private Outcome buildBranch(ChangeContext context, ControllerObservation seen) {
+        EditsOfChange.Building building = branches.fresh(context);
         // Where there is no branch, this very building was judged when it was looked at.
         boolean judged = seen.snapshot().source() instanceof SourceStatus.Unbuilt;
         Optional<String> commit = building instanceof EditsOfChange.Building.Ready ready
-                        && (judged || branches.against(scene, building).isEmpty())
-                ? Optional.of(scene.repository().write(ready.draft().signedBy(operator)))
+                        && (judged || branches.against(context, building).isEmpty())
+                ? Optional.of(context.repository().write(ready.draft().signedBy(operator)))
                 : Optional.empty();
-        Optional<String> stands = scene.refs().at(scene.branchRef());
-        if (commit.isEmpty() && stands.isPresent() && scene.settings().hasForge()) {
+        Optional<String> stands = context.refs().at(context.branchRef());
+        if (commit.isEmpty() && stands.isPresent() && context.settings().hasForge()) {
             // Deleting the branch would close its pull request.
-            commit = Optional.of(PlaceholderCommit.write(scene, operator));
+            commit = Optional.of(PlaceholderCommit.write(context, operator));
         }
         return commit.isEmpty() && stands.isEmpty()
                 ? Outcome.DONE
-                : push(scene, List.of(new RefMove(scene.branchRef(), stands, commit)));
+                : push(context, List.of(new RefMove(context.branchRef(), stands, commit)));
     }
 
     private Outcome beginPlanning(Step.BeginPlanning begin, ControllerObservation seen) {
         if (seen.snapshot().stage() != FlowPhase.OPEN) {
             // Before the first round nothing was ever started, and whoever just asked waits for the two lists.
-            ports.runs().discard(scene(seen).uid());
+            ports.runs().discard(context(seen).uid());
         }
         return Outcome.status(s -> {
             s.phase = Phase.Planning;
@@ -176,24 +179,25 @@ final class ControllerPerformer {
     }
 
     private Outcome publish(ControllerObservation seen) {
-        ChangeContext scene = scene(seen);
+        ChangeContext context = context(seen);
         ChangeBranch.Standing standing = seen.branch().standing().orElseThrow();
         RoundSources sources = seen.sources().orElseThrow();
-        String commit = scene.repository()
+        String commit = context.repository()
                 .write(PreviewCommit.draft(
                         standing.changeCommit(),
                         seen.preview().orElseThrow(),
                         RoundDerivation.publishedAt(sources),
                         operator));
-        return push(scene, List.of(new RefMove(scene.branchRef(), Optional.of(standing.head()), Optional.of(commit))));
+        return push(
+                context, List.of(new RefMove(context.branchRef(), Optional.of(standing.head()), Optional.of(commit))));
     }
 
     private RunRequest order(RunKind kind, int attempt, ControllerObservation seen) {
-        ChangeContext scene = scene(seen);
+        ChangeContext context = context(seen);
         // settings that no run could work with stall here, before there is a pod
-        StackLock.of(scene.stack(), scene.settings().stack().getSpec());
-        CloudEnvironment.of(scene.stack(), kind, scene.settings().stack().getSpec());
-        InfrastructureChange change = scene.change();
+        StackLock.of(context.stack(), context.settings().stack().getSpec());
+        CloudEnvironment.of(context.stack(), kind, context.settings().stack().getSpec());
+        InfrastructureChange change = context.change();
         ChangeRef ref = new ChangeRef();
         ref.namespace = change.getMetadata().getNamespace();
         ref.name = change.getMetadata().getName();
@@ -202,25 +206,25 @@ final class ControllerPerformer {
                 kind,
                 RunRoles.OPERATOR,
                 ref,
-                scene.stack(),
-                scene.settings().stack().getSpec(),
-                scene.settings().digest(),
+                context.stack(),
+                context.settings().stack().getSpec(),
+                context.settings().digest(),
                 change.getStatus().round,
                 attempt,
                 kind == RunKind.PLAN ? Optional.empty() : seen.plan().map(p -> Sha256.parse(p.getSpec().digest)),
                 kind == RunKind.APPLY ? Optional.of(change.getStatus().approval.order) : Optional.empty());
     }
 
-    private Outcome merge(ChangeContext scene) {
-        return switch (merges.merge(scene)) {
+    private Outcome merge(ChangeContext context) {
+        return switch (merges.merge(context)) {
             case MergeOfChange.Merging.Done done -> Outcome.DONE;
             case MergeOfChange.Merging.Conflict conflict ->
                 Outcome.stalled("applied, but the base branch changed " + String.join(", ", conflict.files())
                         + " meanwhile; merge the commit "
-                        + scene.change().getStatus().branch.changeCommit
+                        + context.change().getStatus().branch.changeCommit
                         + " by hand, with a merge commit and not squashed, and push that");
             case MergeOfChange.Merging.Draft draft ->
-                push(scene, mergeMoves(scene, scene.repository().write(draft.commit())));
+                push(context, mergeMoves(context, context.repository().write(draft.commit())));
         };
     }
 
@@ -228,32 +232,32 @@ final class ControllerPerformer {
      * A forge detects the merge only if the pull request's head is part of it, so the branch drops its preview in the same push.
      * Done afterwards, Gitea would show the merged pull request without its edits.
      */
-    private static List<RefMove> mergeMoves(ChangeContext scene, String merge) {
+    private static List<RefMove> mergeMoves(ChangeContext context, String merge) {
         List<RefMove> moves = new ArrayList<>();
-        String edits = scene.change().getStatus().branch.changeCommit;
-        scene.refs()
-                .at(scene.branchRef())
-                .filter(head -> scene.settings().hasForge() && !head.equals(edits))
-                .ifPresent(head -> moves.add(new RefMove(scene.branchRef(), Optional.of(head), Optional.of(edits))));
-        moves.add(new RefMove(scene.baseRef(), scene.refs().at(scene.baseRef()), Optional.of(merge)));
+        String edits = context.change().getStatus().branch.changeCommit;
+        context.refs()
+                .at(context.branchRef())
+                .filter(head -> context.settings().hasForge() && !head.equals(edits))
+                .ifPresent(head -> moves.add(new RefMove(context.branchRef(), Optional.of(head), Optional.of(edits))));
+        moves.add(new RefMove(context.baseRef(), context.refs().at(context.baseRef()), Optional.of(merge)));
         return moves;
     }
 
-    private Outcome cleanUp(ChangeContext scene) {
-        ports.runs().discard(scene.uid());
-        ports.runs().discardEndedApply(scene.uid());
+    private Outcome cleanUp(ChangeContext context) {
+        ports.runs().discard(context.uid());
+        ports.runs().discardEndedApply(context.uid());
         List<RefMove> moves = new ArrayList<>();
-        scene.refs()
-                .at(scene.branchRef())
-                .ifPresent(at -> moves.add(new RefMove(scene.branchRef(), Optional.of(at), Optional.empty())));
-        for (String tag : scene.refs().below(scene.tagPrefix())) {
-            moves.add(new RefMove(tag, scene.refs().at(tag), Optional.empty()));
+        context.refs()
+                .at(context.branchRef())
+                .ifPresent(at -> moves.add(new RefMove(context.branchRef(), Optional.of(at), Optional.empty())));
+        for (String tag : context.refs().below(context.tagPrefix())) {
+            moves.add(new RefMove(tag, context.refs().at(tag), Optional.empty()));
         }
-        return moves.isEmpty() ? Outcome.DONE : push(scene, moves);
+        return moves.isEmpty() ? Outcome.DONE : push(context, moves);
     }
 
-    private static Outcome push(ChangeContext scene, List<RefMove> moves) {
-        return switch (scene.repository().push(moves)) {
+    private static Outcome push(ChangeContext context, List<RefMove> moves) {
+        return switch (context.repository().push(moves)) {
             case PushResult.Done done -> Outcome.DONE;
             // Somebody was faster; the next pass sees what they did.
             case PushResult.LeaseLost lost -> Outcome.DONE;

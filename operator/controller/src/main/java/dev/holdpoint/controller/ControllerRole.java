@@ -54,13 +54,13 @@ final class ControllerRole implements Role {
     }
 
     @Override
-    public Duration pass(InfrastructureChange change) {
+    public Duration reconcile(InfrastructureChange change) {
         successions.note(change);
         ControllerObservation seen = observer.observe(change);
         Instant now = clock.instant();
         FlowDecision<Step> decision = Flow.decide(seen.snapshot(), now);
         Optional<FlowDecision<Step>> waiting =
-                seen.scene().flatMap(scene -> PullRequestWait.before(decision, seen.snapshot(), scene));
+                seen.context().flatMap(context -> PullRequestWait.before(decision, seen.snapshot(), context));
         if (waiting.isPresent()) {
             // The update of status.pullRequest wakes the change.
             report(change, seen, waiting.get(), Outcome.DONE);
@@ -93,8 +93,8 @@ final class ControllerRole implements Role {
     private static void merged(ChangeStatus status, ControllerObservation seen) {
         ControllerSnapshot now = seen.snapshot();
         if (now.stage() == FlowPhase.APPLIED && now.merged() && now.recorded() && status.outcome != null) {
-            seen.scene()
-                    .filter(scene -> status.outcome.merged == null)
+            seen.context()
+                    .filter(context -> status.outcome.merged == null)
                     .flatMap(OnBase::mergedAs)
                     .ifPresent(commit -> status.outcome.merged = commit);
         }

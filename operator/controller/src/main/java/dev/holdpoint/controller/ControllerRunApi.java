@@ -48,7 +48,7 @@ final class ControllerRunApi implements RunApi {
 
     private final Ports ports;
     private final Changes changes;
-    private final ChangeContextLoader scenery;
+    private final ChangeContextLoader contextLoader;
     private final ChangeBranch branches;
     private final RunApiDependencies parts;
     private final BoundedCache<Given> given = new BoundedCache<>();
@@ -62,14 +62,14 @@ final class ControllerRunApi implements RunApi {
     ControllerRunApi(Ports ports, Changes changes, ChangeBranch branches, RunApiDependencies parts, Arrivals arrivals) {
         this.ports = ports;
         this.changes = changes;
-        this.scenery = new ChangeContextLoader(ports);
+        this.contextLoader = new ChangeContextLoader(ports);
         this.branches = branches;
         this.parts = parts;
         this.arrivals = arrivals;
     }
 
     /** What a plan run was made from. */
-    private record Given(ChangeContext scene, ChangeBranch.Standing standing) {}
+    private record Given(ChangeContext context, ChangeBranch.Standing standing) {}
 
     @Override
     public Optional<Assignment> assignment(RunPod pod) {
@@ -81,44 +81,47 @@ final class ControllerRunApi implements RunApi {
             }
         }
         Optional<InfrastructureChange> change = wanted(pod);
-        if (change.isEmpty() || !(scenery.of(change.get()) instanceof ChangeContextLoader.Found.Set(var scene))) {
+        if (change.isEmpty()
+                || !(contextLoader.of(change.get()) instanceof ChangeContextLoader.Found.Set(var context))) {
             return Optional.empty();
         }
-        if (pod.kind() != RunKind.APPLY && isOfOtherSettings(pod, scene)) {
+        if (pod.kind() != RunKind.APPLY && isOfOtherSettings(pod, context)) {
             LOG.info("job={} was started under other settings; the next attempt is under these", pod.job());
             return Optional.empty();
         }
-        Optional<ChangeBranch.Standing> standing = branches.of(scene).standing();
+        Optional<ChangeBranch.Standing> standing = branches.of(context).standing();
         if (standing.isEmpty() && pod.kind() != RunKind.APPLY) {
             throw new NotYet("the branch of this change is being made anew");
         }
-        return standing.flatMap(it -> assignment(pod, scene, it));
+        return standing.flatMap(it -> assignment(pod, context, it));
     }
 
-    private Optional<Assignment> assignment(RunPod pod, ChangeContext scene, ChangeBranch.Standing standing) {
-        StackSpec stack = scene.settings().stack().getSpec();
-        SecretValues values = StackSecretValues.read(ports.secrets(), scene.stack(), stack, pod.kind());
+    private Optional<Assignment> assignment(RunPod pod, ChangeContext context, ChangeBranch.Standing standing) {
+        StackSpec stack = context.settings().stack().getSpec();
+        SecretValues values = StackSecretValues.read(ports.secrets(), context.stack(), stack, pod.kind());
         // What the engine says of this tree comes when the branch may be another one.
         StaticScan.sensitive(standing.tree(), stack).ifPresent(texts -> secrets.put(pod.job(), values.and(texts)));
-        return withoutSecrets(pod, scene, standing)
+        return withoutSecrets(pod, context, standing)
                 .map(it -> values.isEmpty() ? it : it.with(StackVariables.inputs(stack, values)));
     }
 
-    private Optional<Assignment> withoutSecrets(RunPod pod, ChangeContext scene, ChangeBranch.Standing standing) {
-        Optional<InfrastructurePlan> plan = ports.plans().find(scene.uid(), pod.round());
+    private Optional<Assignment> withoutSecrets(RunPod pod, ChangeContext context, ChangeBranch.Standing standing) {
+        Optional<InfrastructurePlan> plan = ports.plans().find(context.uid(), pod.round());
         return switch (pod.kind()) {
             case PLAN -> {
                 // An order may have taken the stack while this pod was being started.
-                if (StackQueue.atWork(scene).isPresent() && given.get(pod.job()).isEmpty()) {
-                    parts.book().inVain(pod, "another change of this stack is being applied");
+                if (StackQueue.atWork(context).isPresent()
+                        && given.get(pod.job()).isEmpty()) {
+                    parts.reports().inVain(pod, "another change of this stack is being applied");
                     yield Optional.empty();
                 }
-                given.put(pod.job(), new Given(scene, standing));
-                yield Optional.of(Assignments.plan(scene, standing, state(scene)));
+                given.put(pod.job(), new Given(context, standing));
+                yield Optional.of(Assignments.plan(context, standing, state(context)));
             }
-            case RENDER -> plan.map(p -> Assignments.render(scene, ports.plans().bytes(p), lock(p)));
+            case RENDER ->
+                plan.map(p -> Assignments.render(context, ports.plans().bytes(p), lock(p)));
             case APPLY ->
-                plan.map(p -> Assignments.apply(scene, standing, ports.plans().bytes(p), lock(p), state(scene)));
+                plan.map(p -> Assignments.apply(context, standing, ports.plans().bytes(p), lock(p), state(context)));
         };
     }
 
@@ -126,13 +129,13 @@ final class ControllerRunApi implements RunApi {
      * Its pod has the account and the image of the settings that it was started under, or is of an attempt that another one has
      * followed since; the order gate asks for an apply.
      */
-    private boolean isOfOtherSettings(RunPod pod, ChangeContext scene) {
+    private boolean isOfOtherSettings(RunPod pod, ChangeContext context) {
         return ports.runs()
                 .find(pod.kind(), RunRoles.OPERATOR, pod.changeUid(), pod.round())
                 .filter(run -> !run.job().equals(pod.job())
                         || run.settings()
                                 .filter(its ->
-                                        !its.equals(scene.settings().digest().hex()))
+                                        !its.equals(context.settings().digest().hex()))
                                 .isPresent())
                 .isPresent();
     }
@@ -141,8 +144,8 @@ final class ControllerRunApi implements RunApi {
         return ports.plans().find(pod.changeUid(), pod.round()).isPresent();
     }
 
-    private Optional<byte[]> state(ChangeContext scene) {
-        return StateImports.plannedState(scene, ports.custody());
+    private Optional<byte[]> state(ChangeContext context) {
+        return StateImports.plannedState(context, ports.stateStore());
     }
 
     private static String lock(InfrastructurePlan plan) {
@@ -189,16 +192,16 @@ final class ControllerRunApi implements RunApi {
 
     /** Of a run whose tree nobody remembers, or whose sensitive variables cannot be read, no word is published. */
     private Receipt note(RunPod pod, InfrastructureChange change, Delivery delivery) {
-        List<byte[]> states = ports.custody().find(change.getSpec().stacks.getFirst()).stream()
+        List<byte[]> states = ports.stateStore().find(change.getSpec().stacks.getFirst()).stream()
                 .flatMap(state -> new StateView(state).current().stream())
-                .map(ports.custody()::bytes)
+                .map(ports.stateStore()::bytes)
                 .collect(Collectors.toCollection(ArrayList::new));
         if (change.getSpec().source.state != null) {
-            states.add(ports.custody().uploaded(change.getSpec().stacks.getFirst(), change.getSpec().source.state));
+            states.add(ports.stateStore().uploaded(change.getSpec().stacks.getFirst(), change.getSpec().source.state));
         }
         UnaryOperator<String> scrub =
                 ports.rounds().scrub(new KnownSecrets(states, Optional.empty(), secrets.get(pod.job())));
-        parts.book().note(pod, Scrubbed.of(delivery, scrub));
+        parts.reports().note(pod, Scrubbed.of(delivery, scrub));
         return Receipt.STORED;
     }
 
@@ -208,7 +211,7 @@ final class ControllerRunApi implements RunApi {
             return Receipt.UNWANTED;
         }
         parts.renders().keep(pod.changeUid(), pod.round(), plan.get().getSpec().digest, rendered.json());
-        parts.book().delivered(pod);
+        parts.reports().delivered(pod);
         return Receipt.STORED;
     }
 
@@ -225,35 +228,35 @@ final class ControllerRunApi implements RunApi {
         Optional<String> full = ports.plans().full(delivered.plan().length);
         if (full.isPresent()) {
             // Before the next attempt the operator asks for room once more.
-            parts.book().noRoom(pod, delivered.plan().length, full.get());
+            parts.reports().noRoom(pod, delivered.plan().length, full.get());
             return Receipt.UNWANTED;
         }
         InfrastructurePlan stored = ports.plans().store(spec(pod, from.get(), delivered), delivered.plan());
-        parts.book().delivered(pod);
+        parts.reports().delivered(pod);
         return stored.getSpec().digest.equals(digest.hex()) ? Receipt.STORED : Receipt.CONFLICT;
     }
 
     private static PlanSpec spec(RunPod pod, Given from, Delivery.Plan delivered) {
-        ChangeContext scene = from.scene();
+        ChangeContext context = from.context();
         PlanSpec spec = new PlanSpec();
         spec.change = new ChangeRef();
-        spec.change.namespace = scene.change().getMetadata().getNamespace();
-        spec.change.name = scene.change().getMetadata().getName();
-        spec.change.uid = scene.uid();
-        spec.stack = scene.stack();
+        spec.change.namespace = context.change().getMetadata().getNamespace();
+        spec.change.name = context.change().getMetadata().getName();
+        spec.change.uid = context.uid();
+        spec.stack = context.stack();
         spec.round = pod.round();
         spec.lockFile = delivered.lockFile().isEmpty() ? null : delivered.lockFile();
         spec.inputs = RoundDerivation.inputs(
-                        scene.change(), scene.settings(), from.standing().tree(), delivered.lockFile())
+                        context.change(), context.settings(), from.standing().tree(), delivered.lockFile())
                 .hex();
-        Optional<StateVersion> state = new StateView(scene.state()).current();
+        Optional<StateVersion> state = new StateView(context.state()).current();
         spec.lineage = state.map(v -> v.lineage).orElse(null);
         spec.serial = state.map(v -> v.serial).orElse(null);
         spec.stateDigest = state.map(v -> v.digest).orElse(null);
-        spec.engine = StackEngine.of(scene.settings().stack().getSpec()).label();
-        spec.ledger = scene.history().head().hex();
+        spec.engine = StackEngine.of(context.settings().stack().getSpec()).label();
+        spec.ledger = context.history().head().hex();
         spec.changeCommit = from.standing().changeCommit();
-        spec.settings = scene.settings().digest().hex();
+        spec.settings = context.settings().digest().hex();
         return spec;
     }
 }

@@ -41,33 +41,34 @@ public final class ControllerWiring {
         Changes changes = new Changes(parts.client());
         ChangeBranch branches = new ChangeBranch(new IntakeEdits(), parts.signatures(), ports);
         RenderCache renders = new RenderCache();
-        RunReports book = new RunReports();
+        RunReports reports = new RunReports();
         Successions successions = new Successions(changes, this::wake);
         RoundReader rounds = new RoundReader(ports, renders);
         ControllerDependencies shared = new ControllerDependencies(
-                branches, rounds, book, new StackQueue(parts.client(), parts.ports()), successions, operator);
+                branches, rounds, reports, new StackQueue(parts.client(), parts.ports()), successions, operator);
         ControllerObserver observer = new ControllerObserver(ports, shared);
         WarmPoolRefill next = new WarmPoolRefill(ports.runs(), ports.steady());
         ControllerPerformer performer = new ControllerPerformer(
                 ports, shared, new IntakeMerges(new IntakeEdits(), operator, ports.clock()), next);
-        EventRecorder announcer = new EventRecorder(parts.client(), ports.clock(), parts.beside());
-        StatusWriter reporter = new StatusWriter(parts.client(), ports.clock(), announcer::announce);
+        EventRecorder eventRecorder = new EventRecorder(parts.client(), ports.clock(), parts.beside());
+        StatusWriter reporter = new StatusWriter(parts.client(), ports.clock(), eventRecorder::announce);
         Role role = new ControllerRole(observer, performer, reporter, successions, ports.clock());
-        this.reconciler = new ChangeReconciler(new BudgetedRole(role, rounds.headroom()), changes);
-        this.desk = new ControllerRunApi(ports, changes, branches, new RunApiDependencies(renders, book, this::wake));
+        this.reconciler = new ChangeReconciler(new BudgetedRole(role, rounds.memoryBudget()), changes);
+        this.desk =
+                new ControllerRunApi(ports, changes, branches, new RunApiDependencies(renders, reports, this::wake));
         ForgePoller poller = new ForgePoller(this::wakePullRequest, ports.steady());
         this.pullRequests = new ChangeReconciler(new PullRequestRole(parts, ports, operator, poller), changes);
         SettingsReporter settings = new SettingsReporter(parts.client(), parts.ports());
-        OrphanedRunCollector orphans = new OrphanedRunCollector(ports, changes, book);
+        OrphanedRunCollector orphans = new OrphanedRunCollector(ports, changes, reports);
         StaleRefCollector left = new StaleRefCollector(parts.client(), parts.ports(), changes, parts.signatures());
-        Housekeeping chores = Housekeeping.of(
-                new Housekeeping.Chore("settings", settings::report),
-                new Housekeeping.Chore("orphans", orphans::runs),
-                new Housekeeping.Chore("next-runs", next::tend),
-                new Housekeeping.Chore("pull-requests", poller),
-                new Housekeeping.Chore("outputs", new OutputPublisher(parts.client(), parts.ports())::publish),
+        Housekeeping housekeeping = Housekeeping.of(
+                new Housekeeping.Task("settings", settings::report),
+                new Housekeeping.Task("orphans", orphans::runs),
+                new Housekeeping.Task("next-runs", next::tend),
+                new Housekeeping.Task("pull-requests", poller),
+                new Housekeeping.Task("outputs", new OutputPublisher(parts.client(), parts.ports())::publish),
                 // Last: nobody waits for it, and a Git server may be slow.
-                new Housekeeping.Chore("left-refs", left::remove));
+                new Housekeeping.Task("left-refs", left::remove));
         this.watch = new ChangePoller(
                 new PollSources(parts.client(), () -> {
                             recent.moved();
@@ -75,7 +76,7 @@ public final class ControllerWiring {
                         })
                         .of(ports, reconciler),
                 this::wake,
-                chores,
+                housekeeping,
                 parts.watchInterval());
     }
 

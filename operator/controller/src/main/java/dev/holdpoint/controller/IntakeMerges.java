@@ -29,22 +29,22 @@ final class IntakeMerges implements MergeOfChange {
     }
 
     @Override
-    public Merging merge(ChangeContext scene) {
-        String head = scene.refs()
-                .at(scene.baseRef())
+    public Merging merge(ChangeContext context) {
+        String head = context.refs()
+                .at(context.baseRef())
                 .orElseThrow(
-                        () -> new Stalled("the repository has no branch " + scene.baseRef() + "; create it again"));
-        String commit = scene.change().getStatus().branch.changeCommit;
-        if (!scene.repository().contains(commit, commit)) {
-            makeAgain(scene, commit);
+                        () -> new Stalled("the repository has no branch " + context.baseRef() + "; create it again"));
+        String commit = context.change().getStatus().branch.changeCommit;
+        if (!context.repository().contains(commit, commit)) {
+            makeAgain(context, commit);
         }
         MergeBuilder.Merge merge = new MergeBuilder(
-                        scene.repository(), new OperatorIdentity(PreviewCommit.OPERATOR, operator))
+                        context.repository(), new OperatorIdentity(PreviewCommit.OPERATOR, operator))
                 .merge(
-                        scene.change(),
+                        context.change(),
                         commit,
                         head,
-                        trailers(scene.change().getStatus()),
+                        trailers(context.change().getStatus()),
                         clock.instant().truncatedTo(ChronoUnit.SECONDS));
         return switch (merge) {
             case MergeBuilder.Merge.Ready ready -> new Merging.Draft(ready.draft());
@@ -57,14 +57,14 @@ final class IntakeMerges implements MergeOfChange {
     }
 
     /** Somebody deleted the branch while its plan was applied, and this role was started again: no branch has the edits. */
-    private void makeAgain(ChangeContext scene, String commit) {
-        String base = scene.change().getStatus().branch.base;
-        boolean same = edits.build(scene, base) instanceof EditsOfChange.Building.Ready ready
-                && scene.repository().write(ready.draft().signedBy(operator)).equals(commit);
+    private void makeAgain(ChangeContext context, String commit) {
+        String base = context.change().getStatus().branch.base;
+        boolean same = edits.build(context, base) instanceof EditsOfChange.Building.Ready ready
+                && context.repository().write(ready.draft().signedBy(operator)).equals(commit);
         if (!same) {
             throw new Stalled("applied, but no branch has the edits any more (commit " + commit
                     + "), and they cannot be made again as they were. Push it from a clone that has it: git push REPOSITORY "
-                    + commit + ":" + scene.branchRef());
+                    + commit + ":" + context.branchRef());
         }
     }
 

@@ -7,7 +7,7 @@ import java.util.List;
 /** Makes the merge of an applied change's edits to the base branch as it is now. */
 @FunctionalInterface
 interface MergeOfChange {
-    Merging merge(ChangeContext scene);
+    Merging merge(ChangeContext context);
 
     /** What is to be done. */
     sealed interface Merging {

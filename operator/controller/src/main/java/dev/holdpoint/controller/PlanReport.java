@@ -114,11 +114,11 @@ final class PlanReport {
     }
 
     private static List<String> barred(ControllerObservation seen) {
-        ChangeContext scene = seen.scene().orElseThrow();
+        ChangeContext context = seen.context().orElseThrow();
         Origin origin = new Origin(
-                scene.change().getSpec().requester,
+                context.change().getSpec().requester,
                 seen.branch().standing().orElseThrow().emails());
-        return switch (scene.settings().roster().barred(origin)) {
+        return switch (context.settings().roster().barred(origin)) {
             case Parsed.Ok<Set<String>>(var people) -> people.stream().sorted().toList();
             // Observed before: such a change is refused and gets no plan.
             case Parsed.Bad<Set<String>>(var reason) -> throw new IllegalStateException(reason);

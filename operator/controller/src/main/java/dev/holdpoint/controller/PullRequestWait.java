@@ -16,9 +16,9 @@ final class PullRequestWait {
 
     /** The decision to wait instead; empty if the step may be taken. */
     static Optional<FlowDecision<Step>> before(
-            FlowDecision<Step> decision, ControllerSnapshot seen, ChangeContext scene) {
-        PullRequestStatus pull = scene.change().getStatus().pullRequest;
-        if (!scene.settings().hasForge()) {
+            FlowDecision<Step> decision, ControllerSnapshot seen, ChangeContext context) {
+        PullRequestStatus pull = context.change().getStatus().pullRequest;
+        if (!context.settings().hasForge()) {
             return Optional.empty();
         }
         // Somebody may have closed it to stop the apply.

@@ -31,46 +31,46 @@ final class StackQueue {
     }
 
     /** Orders are applied in the order of their numbers; one that waits for humans has no number and blocks nobody. */
-    QueuePosition lane(ChangeContext scene) {
-        StateView state = new StateView(scene.state());
-        Optional<QueuePosition> busy = atWork(scene).or(() -> inFront(scene));
+    QueuePosition lane(ChangeContext context) {
+        StateView state = new StateView(context.state());
+        Optional<QueuePosition> busy = atWork(context).or(() -> inFront(context));
         if (busy.isPresent()) {
             return busy.get();
         }
         // One that stood in front when the state was read may have claimed before the others were looked at.
-        return ports.custody()
-                .find(scene.stack())
+        return ports.stateStore()
+                .find(context.stack())
                 .filter(now -> new StateView(now).lastOrder() == state.lastOrder())
                 .<QueuePosition>map(now -> new QueuePosition.Clear())
                 .orElseGet(() -> new QueuePosition.Busy("another change's apply started first"));
     }
 
     /** The order that is being applied, or is applied and not in Git yet: until it is, state and files do not fit together. */
-    static Optional<QueuePosition> atWork(ChangeContext scene) {
-        StateView state = new StateView(scene.state());
+    static Optional<QueuePosition> atWork(ChangeContext context) {
+        StateView state = new StateView(context.state());
         return state.lock()
                 .<QueuePosition>map(lock ->
                         new QueuePosition.Busy("order " + lock.order + " of " + lock.change + " holds the lock"))
                 .or(() -> state.unmerged()
                         .map(order -> new QueuePosition.Busy(
-                                "order " + order + name(scene, order) + " is applied and not merged yet")));
+                                "order " + order + name(context, order) + " is applied and not merged yet")));
     }
 
     /** Where it waits for a person, its own status says what for. */
-    private static String name(ChangeContext scene, long order) {
-        return scene.history()
-                .approval(new PlanApproved.Place(scene.stack(), order))
+    private static String name(ChangeContext context, long order) {
+        return context.history()
+                .approval(new PlanApproved.Place(context.stack(), order))
                 .map(approved -> approved.template().subject())
                 .map(change -> " of " + change.namespace() + "/" + change.name())
                 .orElse("");
     }
 
-    private Optional<QueuePosition> inFront(ChangeContext scene) {
-        long mine = scene.change().getStatus().approval.order;
+    private Optional<QueuePosition> inFront(ChangeContext context) {
+        long mine = context.change().getStatus().approval.order;
         NavigableMap<Long, String> earlier = new TreeMap<>();
         changes.each(other -> {
-            if (other.getSpec().stacks.contains(scene.stack()) && other.getStatus() != null) {
-                order(scene, other)
+            if (other.getSpec().stacks.contains(context.stack()) && other.getStatus() != null) {
+                order(context, other)
                         .filter(order -> order < mine)
                         .ifPresent(order -> earlier.put(
                                 order,
@@ -84,7 +84,7 @@ final class StackQueue {
     }
 
     /** Of one that may be applied, or will be as soon as the attestor has marked it: the ledger numbers it before. */
-    private Optional<Long> order(ChangeContext scene, InfrastructureChange other) {
+    private Optional<Long> order(ChangeContext context, InfrastructureChange other) {
         ChangeStatus status = other.getStatus();
         if (status.phase == Phase.Approved) {
             return Optional.ofNullable(status.approval).map(approval -> approval.order);
@@ -94,15 +94,15 @@ final class StackQueue {
         }
         return Optional.ofNullable(status.plan.digest)
                 .flatMap(Sha256::tryParse)
-                .flatMap(plan -> scene.history().order(other.getMetadata().getUid(), status.round, plan))
-                .filter(order -> isFresh(scene, order));
+                .flatMap(plan -> context.history().order(other.getMetadata().getUid(), status.round, plan))
+                .filter(order -> isFresh(context, order));
     }
 
     /** What keeps the attestor for longer may need people, and whoever waits for people blocks nobody. */
-    private boolean isFresh(ChangeContext scene, long order) {
-        PlanApproved.Place place = new PlanApproved.Place(scene.stack(), order);
+    private boolean isFresh(ChangeContext context, long order) {
+        PlanApproved.Place place = new PlanApproved.Place(context.stack(), order);
         Instant since = ports.clock().instant().minus(TO_MARK);
-        return scene.history().proven().stream()
+        return context.history().proven().stream()
                 .filter(entry -> entry.entry().time().isAfter(since))
                 .anyMatch(entry -> entry.fact() instanceof PlanApproved approved
                         && approved.place().equals(place));

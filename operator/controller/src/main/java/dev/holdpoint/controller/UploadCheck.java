@@ -24,31 +24,31 @@ final class UploadCheck {
     }
 
     /** Returns {@code branch}, or a refusal in its place. */
-    ChangeBranch.Found checked(ChangeContext scene, ChangeBranch.Found branch) {
-        return StateImports.source(scene)
+    ChangeBranch.Found checked(ChangeContext context, ChangeBranch.Found branch) {
+        return StateImports.source(context)
                 .filter(upload -> branch.source() instanceof SourceStatus.Unbuilt)
-                .flatMap(upload -> problem(scene, upload))
+                .flatMap(upload -> problem(context, upload))
                 .map(why -> StateImports.objection(
                         why + ".", "Withdraw this change and run `holdpoint state import` again."))
                 .map(objection -> ChangeBranch.Found.only(new SourceStatus.Refused(List.of(objection))))
                 .orElse(branch);
     }
 
-    private Optional<String> problem(ChangeContext scene, StateSource upload) {
-        Optional<Optional<String>> known = problems.get(scene.uid());
+    private Optional<String> problem(ChangeContext context, StateSource upload) {
+        Optional<Optional<String>> known = problems.get(context.uid());
         if (known.isPresent()) {
             return known.get();
         }
         byte[] state;
         try {
-            state = ports.custody().uploaded(scene.stack(), upload);
+            state = ports.stateStore().uploaded(context.stack(), upload);
         } catch (Stalled e) {
             return Optional.of(e.getMessage());
         }
         Optional<String> problem = ports.rounds().managed(state).isEmpty()
                 ? Optional.of(ImportDerivation.NOT_A_STATE)
                 : ImportDerivation.problem(state);
-        problems.put(scene.uid(), problem);
+        problems.put(context.uid(), problem);
         return problem;
     }
 }

@@ -33,7 +33,7 @@ final class WaitingRenders {
     private record Look(List<Runs.UnderWay> renders, List<Runs.UnderWay> plans, long at) {}
 
     /** @param plan the plan run of this change, which is under way */
-    int before(String uid, Runs.Sight plan) {
+    int before(String uid, Runs.Observation plan) {
         Look look = look(new Runs.UnderWay(uid, plan.made()));
         Set<String> others = new HashSet<>();
         for (Runs.UnderWay render : look.renders()) {

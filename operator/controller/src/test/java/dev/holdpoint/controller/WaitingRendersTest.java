@@ -38,8 +38,8 @@ class WaitingRendersTest {
         return new Runs.UnderWay(uid(change), made);
     }
 
-    private static Runs.Sight plan(Instant made) {
-        return new Runs.Sight(
+    private static Runs.Observation plan(Instant made) {
+        return new Runs.Observation(
                 "a-job",
                 1,
                 Optional.empty(),

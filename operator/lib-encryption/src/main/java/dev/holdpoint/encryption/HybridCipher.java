@@ -116,7 +116,7 @@ public final class HybridCipher implements Cipher {
     }
 
     @Override
-    public synchronized byte[] close(byte[] plain, String what) {
+    public synchronized byte[] encrypt(byte[] plain, String what) {
         if (closing.isEmpty()) {
             return plain;
         }
@@ -140,8 +140,8 @@ public final class HybridCipher implements Cipher {
     }
 
     @Override
-    public byte[] open(byte[] stored, String what) {
-        if (!Cipher.isClosed(stored)) {
+    public byte[] decrypt(byte[] stored, String what) {
+        if (!Cipher.isEncrypted(stored)) {
             return stored;
         }
         try {

@@ -33,13 +33,13 @@ class HybridCipherTest {
     void a_run_closes_what_a_role_opens_and_opens_nothing_itself() {
         Cipher run = HybridCipher.toward(CipherKeys.PUBLIC);
 
-        byte[] closed = run.close(STATE, "state");
+        byte[] closed = run.encrypt(STATE, "state");
 
         assertThat(new String(closed, StandardCharsets.ISO_8859_1)).doesNotContain("hunter2", "password");
-        assertThat(Cipher.isClosed(closed)).isTrue();
-        assertThat(role.open(closed, "state")).isEqualTo(STATE);
-        assertThatThrownBy(() -> run.open(closed, "state")).isInstanceOf(Stalled.class);
-        assertThatThrownBy(() -> Cipher.NONE.open(closed, "state"))
+        assertThat(Cipher.isEncrypted(closed)).isTrue();
+        assertThat(role.decrypt(closed, "state")).isEqualTo(STATE);
+        assertThatThrownBy(() -> run.decrypt(closed, "state")).isInstanceOf(Stalled.class);
+        assertThatThrownBy(() -> Cipher.NONE.decrypt(closed, "state"))
                 .isInstanceOf(Stalled.class)
                 .hasMessageContaining("docs/keys.md");
     }
@@ -49,39 +49,39 @@ class HybridCipherTest {
         String former = key("X25519");
         byte[] closed = HybridCipher.toward(
                         DecryptionKey.parse(former).getFirst().publicHalf())
-                .close(STATE, "state");
+                .encrypt(STATE, "state");
         Cipher both = HybridCipher.of(former + CipherKeys.OPENSSL, CipherKeys.PUBLIC);
 
-        assertThat(both.open(closed, "state")).isEqualTo(STATE);
-        assertThat(role.open(both.close(STATE, "state"), "state")).isEqualTo(STATE);
-        assertThatThrownBy(() -> role.open(closed, "state"))
+        assertThat(both.decrypt(closed, "state")).isEqualTo(STATE);
+        assertThat(role.decrypt(both.encrypt(STATE, "state"), "state")).isEqualTo(STATE);
+        assertThatThrownBy(() -> role.decrypt(closed, "state"))
                 .isInstanceOf(Stalled.class)
                 .hasMessageContaining("former key");
     }
 
     @Test
     void what_was_changed_or_was_something_else_does_not_open() {
-        byte[] closed = role.close(STATE, "state").clone();
-        assertThatThrownBy(() -> role.open(closed, "plan")).isInstanceOf(Stalled.class);
+        byte[] closed = role.encrypt(STATE, "state").clone();
+        assertThatThrownBy(() -> role.decrypt(closed, "plan")).isInstanceOf(Stalled.class);
         closed[closed.length - 1] ^= 1;
-        assertThatThrownBy(() -> role.open(closed, "state")).isInstanceOf(Stalled.class);
+        assertThatThrownBy(() -> role.decrypt(closed, "state")).isInstanceOf(Stalled.class);
     }
 
     /** Secrets are named by what they hold, and nobody deletes them: each attempt would leave a set of its own. */
     @Test
     void what_is_stored_again_at_once_is_closed_as_before() {
-        byte[] closed = role.close(STATE, "state");
-        assertThat(role.close(STATE.clone(), "state")).isEqualTo(closed);
-        assertThat(role.close(STATE, "plan")).isNotEqualTo(closed);
+        byte[] closed = role.encrypt(STATE, "state");
+        assertThat(role.encrypt(STATE.clone(), "state")).isEqualTo(closed);
+        assertThat(role.encrypt(STATE, "plan")).isNotEqualTo(closed);
     }
 
     /** An installation may get its key later. */
     @Test
     void what_was_stored_before_there_was_a_key_is_still_read() {
         byte[] gzip = {0x1f, (byte) 0x8b, 8};
-        assertThat(role.open(gzip, "state")).isEqualTo(gzip);
-        assertThat(Cipher.NONE.open(gzip, "state")).isEqualTo(gzip);
-        assertThat(HybridCipher.toward("").close(gzip, "state")).isEqualTo(gzip);
+        assertThat(role.decrypt(gzip, "state")).isEqualTo(gzip);
+        assertThat(Cipher.NONE.decrypt(gzip, "state")).isEqualTo(gzip);
+        assertThat(HybridCipher.toward("").encrypt(gzip, "state")).isEqualTo(gzip);
     }
 
     @Test

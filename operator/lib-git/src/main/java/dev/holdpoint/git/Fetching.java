@@ -46,7 +46,7 @@ final class Fetching {
     }
 
     /** Lists the refs of the scope and fetches those that are wanted, by name and object id; what was kept stays. */
-    SortedMap<String, String> guests(RefScope scope, BiPredicate<String, String> wanted) throws IOException {
+    SortedMap<String, String> untrustedRefs(RefScope scope, BiPredicate<String, String> wanted) throws IOException {
         return fetch(scope, wanted, true);
     }
 

@@ -41,9 +41,9 @@ public record GitRemote(
      * @param transfer most bytes that one fetch may bring
      * @param object most bytes of one object, unpacked
      * @param refs most branches and tags that no agent pushed
-     * @param guests how much of what guests push is borne
+     * @param untrustedRefs how much of what guests push is borne
      */
-    public record Limits(Duration silence, Duration whole, long transfer, long object, int refs, Guests guests) {
+    public record Limits(Duration silence, Duration whole, long transfer, long object, int refs, Guests untrustedRefs) {
         /**
          * For a repository of infrastructure code, with 2 GiB for its objects. The same in roles and runs: what can be
          * reviewed can be applied.

@@ -36,7 +36,7 @@ final class GitTransport implements AutoCloseable {
     /** What is said to the remote. */
     @FunctionalInterface
     interface Talk<T> {
-        T over(Transport transport, TransportSession conversation) throws IOException;
+        T over(Transport transport, TransportSession session) throws IOException;
     }
 
     /**
@@ -55,23 +55,23 @@ final class GitTransport implements AutoCloseable {
         }
     }
 
-    private <T> T talk(Repository local, TransportSession conversation, Talk<T> talk) throws IOException {
+    private <T> T talk(Repository local, TransportSession session, Talk<T> talk) throws IOException {
         try (Transport transport = Transport.open(local, new URIish(url.toString()))) {
             transport.setTimeout((int) remote.limits().silence().toSeconds());
             // A pack that leans on objects which are here is filled up with them: it would grow beyond what was sent.
             transport.setFetchThin(false);
             if (transport instanceof TransportHttp http) {
-                http.setHttpConnectionFactory(conversation);
+                http.setHttpConnectionFactory(session);
                 // Never a CredentialsProvider: JGit would also ask it whether to trust an unknown certificate.
                 remote.credential().ifPresent(who -> http.setPreemptiveBasicAuthentication(who.user(), who.secret()));
             }
             if (transport instanceof SshTransport ssh) {
-                login.orElseThrow().carry(ssh, conversation);
+                login.orElseThrow().carry(ssh, session);
             }
-            return talk.over(transport, conversation);
+            return talk.over(transport, session);
         } catch (TransportException e) {
             leave();
-            throw TransportFailures.judge(e, conversation.lastStatus(), remote);
+            throw TransportFailures.judge(e, session.lastStatus(), remote);
         } catch (URISyntaxException e) {
             throw new Stalled("The repository's URL cannot be read. Correct spec.url of the ChangeRepository.", e);
         }

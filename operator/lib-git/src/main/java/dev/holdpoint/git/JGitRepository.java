@@ -32,7 +32,7 @@ import org.eclipse.jgit.lib.ObjectReader;
 public final class JGitRepository implements Repository, AutoCloseable {
     private final GitRemote remote;
     private final RefScope scope;
-    private final GitTransport talking;
+    private final GitTransport gitTransport;
 
     /** What nobody's guests point at. */
     private final BoundedRepository own;
@@ -40,10 +40,10 @@ public final class JGitRepository implements Repository, AutoCloseable {
     /** All of it, and what is written here. */
     private final QuarantineStore local;
 
-    private final UntrustedRefs guests;
+    private final UntrustedRefs untrustedRefs;
 
     private final LocalReading reading;
-    private final Repacker tidying;
+    private final Repacker repacker;
     private final SingleFlight<Refs> fetches = new SingleFlight<>();
 
     /** All branches and tags of the remote. */
@@ -64,24 +64,24 @@ public final class JGitRepository implements Repository, AutoCloseable {
     JGitRepository(Path folder, GitRemote remote, RefScope scope, LongSupplier clock) {
         this.remote = remote;
         this.scope = scope;
-        this.talking = new GitTransport(remote);
+        this.gitTransport = new GitTransport(remote);
         try {
             Files.createDirectories(folder);
             this.own = BoundedRepository.in(folder, remote.limits().object());
             this.local = new QuarantineStore(
-                    folder.resolve("guests"), own, remote.limits().guests(), clock);
+                    folder.resolve("guests"), own, remote.limits().untrustedRefs(), clock);
         } catch (IOException e) {
             throw new Stalled("The cache folder of " + remote.shown() + " cannot be written.", e);
         }
-        this.tidying = new Repacker(own, clock);
+        this.repacker = new Repacker(own, clock);
         this.reading = new LocalReading(local::current, remote);
-        this.guests = new UntrustedRefs(remote, local, this::ask, scope);
+        this.untrustedRefs = new UntrustedRefs(remote, local, this::ask, scope);
     }
 
     @Override
     public void close() {
-        talking.close();
-        tidying.close();
+        gitTransport.close();
+        repacker.close();
         local.close();
         own.close();
     }
@@ -107,31 +107,31 @@ public final class JGitRepository implements Repository, AutoCloseable {
 
     private Refs ask() {
         return locally(() -> {
-            SortedMap<String, String> listed = talking.talk(
+            SortedMap<String, String> listed = gitTransport.talk(
                     own,
                     remote.limits().transfer(),
-                    (transport, conversation) -> new Fetching(transport, own, remote).own(scope));
-            tidying.whenDue();
-            return guests.refs(listed);
+                    (transport, session) -> new Fetching(transport, own, remote).own(scope));
+            repacker.whenDue();
+            return untrustedRefs.refs(listed);
         });
     }
 
     @Override
     public UntrustedRef bring(Refs seen, String ref) {
-        return locally(() -> guests.bring(seen, ref));
+        return locally(() -> untrustedRefs.bring(seen, ref));
     }
 
     @Override
     public UntrustedRef holding(Refs seen, String where, String commit) {
-        return locally(() -> guests.holding(seen, where, commit, tip -> contains(tip, commit)));
+        return locally(() -> untrustedRefs.holding(seen, where, commit, tip -> contains(tip, commit)));
     }
 
     private UntrustedRefs.Came ask(RefScope about, BiPredicate<String, String> wanted, long mostBytes) {
         BoundedRepository into = local.current();
         long most = Math.min(mostBytes, remote.limits().transfer());
-        return locally(() -> talking.talk(into, most, (transport, conversation) -> {
+        return locally(() -> gitTransport.talk(into, most, (transport, session) -> {
             try {
-                return new UntrustedRefs.Came.All(new Fetching(transport, into, remote).guests(about, wanted));
+                return new UntrustedRefs.Came.All(new Fetching(transport, into, remote).untrustedRefs(about, wanted));
             } catch (TransportException e) {
                 if (TransportFailures.isTooLarge(e)) {
                     return new UntrustedRefs.Came.TooLarge();
@@ -147,17 +147,18 @@ public final class JGitRepository implements Repository, AutoCloseable {
     @Override
     public PushResult push(List<RefMove> moves) {
         BoundedRepository from = local.current();
-        PushResult result = locally(() -> talking.talk(from, remote.limits().transfer(), (transport, conversation) -> {
-            try {
-                return Pushing.push(transport, from, moves);
-            } catch (TransportException e) {
-                Optional<String> why = TransportFailures.readOnly(e, conversation.lastStatus());
-                if (why.isPresent()) {
-                    return new PushResult.Denied(moves.getFirst().ref(), why.get());
-                }
-                throw e;
-            }
-        }));
+        PushResult result =
+                locally(() -> gitTransport.talk(from, remote.limits().transfer(), (transport, session) -> {
+                    try {
+                        return Pushing.push(transport, from, moves);
+                    } catch (TransportException e) {
+                        Optional<String> why = TransportFailures.readOnly(e, session.lastStatus());
+                        if (why.isPresent()) {
+                            return new PushResult.Denied(moves.getFirst().ref(), why.get());
+                        }
+                        throw e;
+                    }
+                }));
         // Each server has other words for a race that was lost between its list of refs and the push.
         return result instanceof PushResult.Denied denied ? lostOr(denied, moves) : result;
     }

@@ -25,9 +25,9 @@ final class SshCommand extends Process {
     private final InputStream answer;
     private final Complaints complaints;
 
-    SshCommand(Process command, TransportSession conversation) {
+    SshCommand(Process command, TransportSession session) {
         this.command = command;
-        this.answer = new Answer(conversation.bounded(command.getInputStream()));
+        this.answer = new Answer(session.bounded(command.getInputStream()));
         this.complaints = new Complaints(command.getErrorStream());
     }
 

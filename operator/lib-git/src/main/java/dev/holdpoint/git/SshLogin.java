@@ -84,17 +84,17 @@ final class SshLogin {
     }
 
     /** Lets the transport speak over this login, and its conversation bear what comes. */
-    void carry(SshTransport transport, TransportSession conversation) {
-        transport.setSshSessionFactory(new Line(conversation));
+    void carry(SshTransport transport, TransportSession transportSession) {
+        transport.setSshSessionFactory(new Line(transportSession));
     }
 
     /** What JGit takes for a login of its own, made for one conversation. */
     private final class Line extends SshSessionFactory implements RemoteSession2 {
-        private final TransportSession conversation;
+        private final TransportSession transportSession;
         private URIish url = new URIish();
 
-        private Line(TransportSession conversation) {
-            this.conversation = conversation;
+        private Line(TransportSession transportSession) {
+            this.transportSession = transportSession;
         }
 
         @Override
@@ -110,7 +110,7 @@ final class SshLogin {
 
         @Override
         public Process exec(String command, Map<String, String> environment, int seconds) throws IOException {
-            return new SshCommand(begin(command, environment, seconds), conversation);
+            return new SshCommand(begin(command, environment, seconds), transportSession);
         }
 
         private Process begin(String command, Map<String, String> environment, int seconds) throws IOException {

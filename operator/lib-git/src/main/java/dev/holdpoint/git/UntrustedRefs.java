@@ -89,7 +89,9 @@ final class UntrustedRefs {
         for (Map.Entry<String, String> ref : listed.entrySet()) {
             boolean missing = ref.getKey().startsWith(RefScope.TAGS) && tags.contains(ref.getValue());
             (missing ? unread : read)
-                    .put(ref.getKey(), missing ? words(remote.limits().guests().each()) : ref.getValue());
+                    .put(
+                            ref.getKey(),
+                            missing ? words(remote.limits().untrustedRefs().each()) : ref.getValue());
         }
         return new Refs(read, unread);
     }
@@ -156,7 +158,7 @@ final class UntrustedRefs {
     /** The list has a bound of its own: it is asked for even when there is room for nothing more. */
     private SortedMap<String, String> names(RefScope which) throws IOException {
         return switch (line.ask(
-                which, (name, id) -> false, remote.limits().guests().each())) {
+                which, (name, id) -> false, remote.limits().untrustedRefs().each())) {
             case Came.All all -> all.refs();
             case Came.TooMany many -> throw unlisted();
             case Came.TooLarge large -> throw unlisted();
@@ -185,11 +187,11 @@ final class UntrustedRefs {
 
     /** Only who exceeds what one may have is refused; for want of room beside others it waits. */
     private UntrustedRef tooMuch(long allowed) {
-        long each = remote.limits().guests().each();
+        long each = remote.limits().untrustedRefs().each();
         if (allowed < each) {
-            throw new Unavailable(
-                    "Branches of agents take " + (remote.limits().guests().together() - allowed)
-                            + " bytes or more of those that they may have together. Delete old ones; it is tried again.");
+            throw new Unavailable("Branches of agents take "
+                    + (remote.limits().untrustedRefs().together() - allowed)
+                    + " bytes or more of those that they may have together. Delete old ones; it is tried again.");
         }
         return new UntrustedRef.TooMuch(words(each));
     }
@@ -248,7 +250,7 @@ final class UntrustedRefs {
 
     private String words(long allowance) {
         return "it brings more than is read (" + remote.limits().object() + " bytes in one object, " + allowance
-                + " in all, of the " + remote.limits().guests().together()
+                + " in all, of the " + remote.limits().untrustedRefs().together()
                 + " that branches of agents and tags may have together)";
     }
 }

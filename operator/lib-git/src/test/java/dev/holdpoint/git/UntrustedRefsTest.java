@@ -48,7 +48,7 @@ class UntrustedRefsTest {
         return new GitRemote.Guests(EACH, together, 100);
     }
 
-    private UntrustedRefs guests(long together) {
+    private UntrustedRefs untrustedRefs(long together) {
         GitRemote.Limits limits =
                 new GitRemote.Limits(Duration.ZERO, Duration.ZERO, 4 * EACH, EACH, 5, limits(together));
         GitRemote remote = new GitRemote("https://git", Optional.empty(), Optional.empty(), Optional.empty(), limits);
@@ -67,10 +67,10 @@ class UntrustedRefsTest {
 
     @Test
     void a_branch_that_nobody_listed_is_brought_once_when_it_is_too_much() throws IOException {
-        UntrustedRefs guests = guests(4 * EACH);
+        UntrustedRefs untrustedRefs = untrustedRefs(4 * EACH);
 
-        assertThat(guests.bring(NOTHING_LISTED, BRANCH)).isInstanceOf(UntrustedRef.TooMuch.class);
-        assertThat(guests.bring(NOTHING_LISTED, BRANCH)).isInstanceOf(UntrustedRef.TooMuch.class);
+        assertThat(untrustedRefs.bring(NOTHING_LISTED, BRANCH)).isInstanceOf(UntrustedRef.TooMuch.class);
+        assertThat(untrustedRefs.bring(NOTHING_LISTED, BRANCH)).isInstanceOf(UntrustedRef.TooMuch.class);
 
         assertThat(brought).isEqualTo(1);
         assertThat(names).isEqualTo(2);
@@ -80,7 +80,7 @@ class UntrustedRefsTest {
     void a_branch_that_is_gone_is_missing_and_nothing_is_brought() throws IOException {
         server.clear();
 
-        assertThat(guests(4 * EACH).bring(NOTHING_LISTED, BRANCH)).isInstanceOf(UntrustedRef.Missing.class);
+        assertThat(untrustedRefs(4 * EACH).bring(NOTHING_LISTED, BRANCH)).isInstanceOf(UntrustedRef.Missing.class);
         assertThat(brought).isZero();
     }
 
@@ -89,13 +89,13 @@ class UntrustedRefsTest {
     void a_commit_waits_for_room_and_is_not_called_missing() throws IOException {
         store.close();
         store = new QuarantineStore(own.getDirectory().toPath().resolve("full"), own, limits(0), () -> 0);
-        UntrustedRefs guests = new UntrustedRefs(
+        UntrustedRefs untrustedRefs = new UntrustedRefs(
                 new GitRemote("https://git", Optional.empty(), Optional.empty(), Optional.empty(), full()),
                 store,
                 this::answer,
                 RefScope.of("main", "payments", "chg"));
 
-        assertThatThrownBy(() -> guests.holding(NOTHING_LISTED, "refs/heads/agents/", TIP, tip -> true))
+        assertThatThrownBy(() -> untrustedRefs.holding(NOTHING_LISTED, "refs/heads/agents/", TIP, tip -> true))
                 .isInstanceOf(Unavailable.class)
                 .hasMessageContaining("that they may have together");
     }

@@ -12,12 +12,12 @@ import java.util.Optional;
 /** Reads a stack's Secrets one by one and caches none, so a rotated value takes effect with the next run. */
 public final class KubeSecrets implements SecretStore {
     private final KubernetesClient client;
-    private final Cipher seal;
+    private final Cipher cipher;
 
-    /** @param seal encrypts this installation's plans and states */
-    public KubeSecrets(KubernetesClient client, Cipher seal) {
+    /** @param cipher encrypts this installation's plans and states */
+    public KubeSecrets(KubernetesClient client, Cipher cipher) {
         this.client = client;
-        this.seal = seal;
+        this.cipher = cipher;
     }
 
     @Override
@@ -38,6 +38,6 @@ public final class KubeSecrets implements SecretStore {
 
     @Override
     public boolean encryptsPlans() {
-        return seal.encrypts();
+        return cipher.encrypts();
     }
 }

@@ -12,13 +12,13 @@ public interface Cipher {
         }
 
         @Override
-        public byte[] close(byte[] plain, String what) {
+        public byte[] encrypt(byte[] plain, String what) {
             return plain;
         }
 
         @Override
-        public byte[] open(byte[] stored, String what) {
-            if (isClosed(stored)) {
+        public byte[] decrypt(byte[] stored, String what) {
+            if (isEncrypted(stored)) {
                 throw new Stalled("a " + what + " was stored closed, and this role has no key for it; docs/keys.md says"
                         + " where it belongs");
             }
@@ -34,22 +34,22 @@ public interface Cipher {
      *
      * @param what it is, as state or plan: it opens as nothing else
      */
-    byte[] close(byte[] plain, String what);
+    byte[] encrypt(byte[] plain, String what);
 
     /**
      * Bytes that were never closed come back as they are: an installation may get its key later.
      *
      * @throws Stalled if they were closed with a key that is not there, or changed since
      */
-    byte[] open(byte[] stored, String what);
+    byte[] decrypt(byte[] stored, String what);
 
-    /** Whether {@link #close} encrypts; without a key it returns its input. */
+    /** Whether {@link #encrypt} encrypts; without a key it returns its input. */
     default boolean encrypts() {
         return true;
     }
 
     /** Whether these are closed bytes. */
-    static boolean isClosed(byte[] stored) {
+    static boolean isEncrypted(byte[] stored) {
         return stored.length > MARK.length()
                 && new String(stored, 0, MARK.length(), StandardCharsets.ISO_8859_1).equals(MARK);
     }

@@ -129,7 +129,7 @@ public record Installation(String image, PullPolicy pullPolicy, String rosterPin
      *
      * @throws Stalled if the value has another form
      */
-    public static long custody(Map<String, String> environment) {
+    public static long stateStore(Map<String, String> environment) {
         String megabytes = environment.getOrDefault(CUSTODY, "");
         check(MEGABYTES.matcher(megabytes).matches(), CUSTODY, "a number from 20 to 999999", megabytes);
         return megabytes.isEmpty() ? USUAL_CUSTODY : Long.parseLong(megabytes) * MEGABYTE;

@@ -168,7 +168,7 @@ public record RunPaths(Path root) {
     }
 
     /** The companion's own volume. */
-    public Path companion() {
+    public Path sidecar() {
         return at(COMPANION);
     }
 

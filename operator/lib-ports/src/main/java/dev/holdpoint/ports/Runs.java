@@ -26,7 +26,7 @@ public interface Runs {
     void dismiss();
 
     /** The newest attempt of a run; empty when no Job of it exists. */
-    Optional<Sight> find(RunKind kind, String asker, String changeUid, int round);
+    Optional<Observation> find(RunKind kind, String asker, String changeUid, int round);
 
     /** The runs of this kind and asker, of all changes, that have not ended; whoever started them. */
     List<UnderWay> underWay(RunKind kind, String asker);
@@ -73,7 +73,7 @@ public interface Runs {
      * @param ours names of all attempts of this run that this process started; what an earlier one started is lost with
      *     it, by no fault of the run
      */
-    record Sight(
+    record Observation(
             String job,
             int attempt,
             Optional<String> podUid,
@@ -84,13 +84,14 @@ public interface Runs {
             Optional<Unstarted> unstarted,
             Optional<Unstarted> unplaced,
             List<String> ours) {
-        public Sight {
+        public Observation {
             ours = List.copyOf(ours);
         }
 
         /** The same, with the attempts of this process. */
-        public Sight startedHere(List<String> attempts) {
-            return new Sight(job, attempt, podUid, ended, made, settings, uncopied, unstarted, unplaced, attempts);
+        public Observation startedHere(List<String> attempts) {
+            return new Observation(
+                    job, attempt, podUid, ended, made, settings, uncopied, unstarted, unplaced, attempts);
         }
     }
 

@@ -39,7 +39,7 @@ public interface RunsContract {
         }
     }
 
-    private Optional<Runs.Sight> find(RunKind kind) {
+    private Optional<Runs.Observation> find(RunKind kind) {
         RunRequest order = cluster().order(kind);
         return runs().find(kind, order.asker(), order.change().uid, order.round());
     }
@@ -70,13 +70,13 @@ public interface RunsContract {
     default void what_was_started_is_found_as_it_was_ordered_however_often_it_was_started() {
         for (RunKind kind : RunKind.values()) {
             start(kind, kind);
-            assertThat(find(kind)).hasValueSatisfying(sight -> {
-                assertThat(sight.attempt()).isEqualTo(1);
-                assertThat(sight.ended()).isEmpty();
-                assertThat(sight.podUid()).isEmpty();
-                assertThat(sight.settings())
+            assertThat(find(kind)).hasValueSatisfying(observation -> {
+                assertThat(observation.attempt()).isEqualTo(1);
+                assertThat(observation.ended()).isEmpty();
+                assertThat(observation.podUid()).isEmpty();
+                assertThat(observation.settings())
                         .hasValue(cluster().order(kind).settings().hex());
-                assertThat(sight.ours()).containsExactly(sight.job());
+                assertThat(observation.ours()).containsExactly(observation.job());
             });
         }
     }

@@ -4,18 +4,18 @@ import dev.holdpoint.api.InfrastructureChange;
 import java.time.Duration;
 
 /** A role whose passes give back the {@link MemoryBudget} that they took, however they end. */
-public record BudgetedRole(Role role, MemoryBudget headroom) implements Role {
+public record BudgetedRole(Role role, MemoryBudget memoryBudget) implements Role {
     @Override
     public String name() {
         return role.name();
     }
 
     @Override
-    public Duration pass(InfrastructureChange change) {
+    public Duration reconcile(InfrastructureChange change) {
         try {
-            return role.pass(change);
+            return role.reconcile(change);
         } finally {
-            headroom.leave();
+            memoryBudget.leave();
         }
     }
 

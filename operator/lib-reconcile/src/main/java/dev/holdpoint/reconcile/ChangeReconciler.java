@@ -100,14 +100,14 @@ public final class ChangeReconciler implements Reconciler<InfrastructureChange> 
             patience.reset(nameOf(cached));
             return UpdateControl.noUpdate();
         }
-        Duration again = pass(change.get());
+        Duration again = reconcile(change.get());
         atRest.saw(change.get().getMetadata().getUid(), again);
         return UpdateControl.<InfrastructureChange>noUpdate().rescheduleAfter(again);
     }
 
-    private Duration pass(InfrastructureChange change) {
+    private Duration reconcile(InfrastructureChange change) {
         try {
-            Duration again = role.pass(change);
+            Duration again = role.reconcile(change);
             patience.reset(nameOf(change));
             return again;
         } catch (Unavailable e) {

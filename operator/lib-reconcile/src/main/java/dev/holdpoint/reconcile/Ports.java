@@ -21,50 +21,50 @@ import java.util.function.Function;
  * @param ledgers to read; whoever may append holds a ledger of its own
  * @param clock shows dates
  * @param steady for waiting: see {@code SteadyClock}
- * @param vigil whether the rules that an apply rests on are in force
+ * @param admissionHealth whether the rules that an apply rests on are in force
  * @param secrets that stacks name; only the controller may read them
  */
 public record Ports(
         SettingsSource settings,
-        SettingsVerifier court,
+        SettingsVerifier settingsVerifier,
         Function<ChangeRepository, Repository> repositories,
         Function<ChangeRepository, LedgerReader> ledgers,
         Plans plans,
         Grants grants,
         Runs runs,
-        StateStore custody,
+        StateStore stateStore,
         RoundDerivation rounds,
         Clock clock,
         Clock steady,
-        AdmissionHealth vigil,
+        AdmissionHealth admissionHealth,
         SecretStore secrets) {
     /** Ports without the Secrets that stacks name. */
     public Ports(
             SettingsSource settings,
-            SettingsVerifier court,
+            SettingsVerifier settingsVerifier,
             Function<ChangeRepository, Repository> repositories,
             Function<ChangeRepository, LedgerReader> ledgers,
             Plans plans,
             Grants grants,
             Runs runs,
-            StateStore custody,
+            StateStore stateStore,
             RoundDerivation rounds,
             Clock clock,
             Clock steady,
-            AdmissionHealth vigil) {
+            AdmissionHealth admissionHealth) {
         this(
                 settings,
-                court,
+                settingsVerifier,
                 repositories,
                 ledgers,
                 plans,
                 grants,
                 runs,
-                custody,
+                stateStore,
                 rounds,
                 clock,
                 steady,
-                vigil,
+                admissionHealth,
                 SecretStore.NONE);
     }
 
@@ -72,17 +72,17 @@ public record Ports(
     public Ports with(SettingsSource elsewhere) {
         return new Ports(
                 elsewhere,
-                court.over(elsewhere),
+                settingsVerifier.over(elsewhere),
                 repositories,
                 ledgers,
                 plans,
                 grants,
                 runs,
-                custody,
+                stateStore,
                 rounds,
                 clock,
                 steady,
-                vigil,
+                admissionHealth,
                 secrets);
     }
 }

@@ -14,7 +14,7 @@ public interface Role {
      * @param change as it is now
      * @return when to look again, if nothing wakes it before
      */
-    Duration pass(InfrastructureChange change);
+    Duration reconcile(InfrastructureChange change);
 
     /** Says in the status what keeps this role from working, if the change's present stage is this role's to speak of. */
     void trouble(InfrastructureChange change, String why, boolean administrator);

@@ -52,7 +52,7 @@ class ChangeReconcilerTest {
     }
 
     /** When the change is looked at again after a pass that did this. */
-    private Optional<Duration> trouble(Runnable pass) {
+    private Optional<Duration> trouble(Runnable reconcile) {
         Role role = new Role() {
             @Override
             public String name() {
@@ -60,8 +60,8 @@ class ChangeReconcilerTest {
             }
 
             @Override
-            public Duration pass(InfrastructureChange seen) {
-                pass.run();
+            public Duration reconcile(InfrastructureChange seen) {
+                reconcile.run();
                 return RequeueIntervals.IDLE;
             }
 
@@ -121,7 +121,7 @@ class ChangeReconcilerTest {
         }
 
         @Override
-        public Duration pass(InfrastructureChange seen) {
+        public Duration reconcile(InfrastructureChange seen) {
             return RequeueIntervals.IDLE;
         }
 
@@ -164,7 +164,7 @@ class ChangeReconcilerTest {
                     }
 
                     @Override
-                    public Duration pass(InfrastructureChange seen) {
+                    public Duration reconcile(InfrastructureChange seen) {
                         if (answers.removeFirst() == 0) {
                             throw new Unavailable("no answer");
                         }
@@ -201,7 +201,7 @@ class ChangeReconcilerTest {
             }
 
             @Override
-            public Duration pass(InfrastructureChange seen) {
+            public Duration reconcile(InfrastructureChange seen) {
                 throw api(403, "no");
             }
 
@@ -259,7 +259,7 @@ class ChangeReconcilerTest {
                     }
 
                     @Override
-                    public Duration pass(InfrastructureChange seen) {
+                    public Duration reconcile(InfrastructureChange seen) {
                         return answers.removeFirst();
                     }
 

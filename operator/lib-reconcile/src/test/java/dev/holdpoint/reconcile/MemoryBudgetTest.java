@@ -12,14 +12,14 @@ import org.junit.jupiter.api.Test;
 class MemoryBudgetTest {
     private static final long MB = 1 << 20;
 
-    private final MemoryBudget headroom = new MemoryBudget(10, Duration.ofMillis(20));
+    private final MemoryBudget memoryBudget = new MemoryBudget(10, Duration.ofMillis(20));
 
     /** In a pass of its own, which has not ended. */
     private void another(long bytes) {
         CompletableFuture<Void> done = new CompletableFuture<>();
         Thread.ofVirtual().start(() -> {
             try {
-                headroom.enter(bytes);
+                memoryBudget.enter(bytes);
                 done.complete(null);
             } catch (RuntimeException e) {
                 done.completeExceptionally(e);
@@ -30,32 +30,32 @@ class MemoryBudgetTest {
 
     @Test
     void large_plans_wait_for_each_other_and_small_ones_for_nobody() {
-        headroom.enter(6 * MB);
+        memoryBudget.enter(6 * MB);
         assertThatThrownBy(() -> another(6 * MB))
                 .hasCauseInstanceOf(Unavailable.class)
                 .hasMessageContaining("other large plans");
         another(4 * MB);
         another(MB / 2);
 
-        headroom.leave();
+        memoryBudget.leave();
         another(6 * MB);
     }
 
     @Test
     void what_is_larger_than_all_of_it_is_judged_alone() {
-        headroom.enter(1000 * MB);
+        memoryBudget.enter(1000 * MB);
         assertThatThrownBy(() -> another(MB)).hasCauseInstanceOf(Unavailable.class);
-        headroom.leave();
+        memoryBudget.leave();
         another(1000 * MB);
     }
 
     /** A pass may look twice before it acts. */
     @Test
     void who_is_in_does_not_wait_for_itself() {
-        headroom.enter(6 * MB);
-        headroom.enter(6 * MB);
-        headroom.leave();
-        headroom.leave();
+        memoryBudget.enter(6 * MB);
+        memoryBudget.enter(6 * MB);
+        memoryBudget.leave();
+        memoryBudget.leave();
         another(10 * MB);
         assertThatThrownBy(() -> another(MB)).hasCauseInstanceOf(Unavailable.class);
     }
@@ -69,17 +69,17 @@ class MemoryBudgetTest {
             }
 
             @Override
-            public Duration pass(InfrastructureChange change) {
-                headroom.enter(10 * MB);
+            public Duration reconcile(InfrastructureChange change) {
+                memoryBudget.enter(10 * MB);
                 throw new Unavailable("no answer");
             }
 
             @Override
             public void trouble(InfrastructureChange change, String why, boolean administrator) {}
         };
-        assertThatThrownBy(() -> new BudgetedRole(failing, headroom).pass(new InfrastructureChange()))
+        assertThatThrownBy(() -> new BudgetedRole(failing, memoryBudget).reconcile(new InfrastructureChange()))
                 .isInstanceOf(Unavailable.class);
         another(10 * MB);
-        assertThat(new BudgetedRole(failing, headroom).name()).isEqualTo("a-role");
+        assertThat(new BudgetedRole(failing, memoryBudget).name()).isEqualTo("a-role");
     }
 }

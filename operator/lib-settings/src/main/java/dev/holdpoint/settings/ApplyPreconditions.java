@@ -15,8 +15,8 @@ import java.util.Optional;
  */
 public record ApplyPreconditions(Optional<String> trouble, Optional<AdmissionHealth.Installed> installed) {
     /** @throws dev.holdpoint.ports.Unavailable if it cannot be known now */
-    public static ApplyPreconditions seen(AdmissionHealth vigil) {
-        return new ApplyPreconditions(vigil.trouble(), vigil.installed());
+    public static ApplyPreconditions seen(AdmissionHealth admissionHealth) {
+        return new ApplyPreconditions(admissionHealth.trouble(), admissionHealth.installed());
     }
 
     /**

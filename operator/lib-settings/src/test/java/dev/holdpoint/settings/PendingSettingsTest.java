@@ -35,7 +35,7 @@ class PendingSettingsTest {
     private ApproverRoster roster;
     private ChangeRepository repository;
     private ChangePolicy policy;
-    private PendingSettings docket;
+    private PendingSettings pendingSettings;
     private RosterFloor elsewhere = RosterFloor.NONE;
 
     @BeforeEach
@@ -44,7 +44,7 @@ class PendingSettingsTest {
         roster = shop.signed(shop.roster(1), "ada", "ben");
         repository = shop.signed(shop.repository(1, "attestor"), "ada", "ben");
         policy = shop.signed(shop.policy(1), "ada", "ben");
-        docket = new PendingSettings(new CanonicalSettings(), shop.root());
+        pendingSettings = new PendingSettings(new CanonicalSettings(), shop.root());
     }
 
     private static History history(List<? extends Fact> facts) {
@@ -63,7 +63,7 @@ class PendingSettingsTest {
     }
 
     private List<String> due(History history) {
-        return docket.due(roster, repository, List.of(policy), elsewhere, history).stream()
+        return pendingSettings.due(roster, repository, List.of(policy), elsewhere, history).stream()
                 .map(recorded -> recorded.document().id().toString())
                 .toList();
     }
@@ -79,7 +79,8 @@ class PendingSettingsTest {
 
     @Test
     void what_is_recorded_is_not_recorded_again() {
-        List<SettingsRecorded> all = docket.due(roster, repository, List.of(policy), RosterFloor.NONE, Chain.empty());
+        List<SettingsRecorded> all =
+                pendingSettings.due(roster, repository, List.of(policy), RosterFloor.NONE, Chain.empty());
         assertThat(due(history(all))).isEmpty();
         policy = shop.signed(shop.policy(2), "ada", "ben");
         assertThat(due(history(all))).containsExactly("ChangePolicy default version 2");
@@ -97,7 +98,8 @@ class PendingSettingsTest {
 
     @Test
     void the_rest_is_judged_under_the_new_roster() {
-        History history = history(docket.due(roster, repository, List.of(policy), RosterFloor.NONE, Chain.empty()));
+        History history =
+                history(pendingSettings.due(roster, repository, List.of(policy), RosterFloor.NONE, Chain.empty()));
         roster = shop.roster(2);
         roster.getSpec().people = List.of(roster.getSpec().people.getFirst());
         roster.getSpec().settingsSigners = List.of("ada");
@@ -176,7 +178,8 @@ class PendingSettingsTest {
 
     @Test
     void a_ledger_that_has_a_roster_takes_none_from_elsewhere() {
-        History history = history(docket.due(roster, repository, List.of(policy), RosterFloor.NONE, Chain.empty()));
+        History history =
+                history(pendingSettings.due(roster, repository, List.of(policy), RosterFloor.NONE, Chain.empty()));
         elsewhere = known(roster(1, "ada", "ben"), roster(2, "ada", "ben"));
         roster = shop.signed(shop.roster(3), "ada", "ben");
         assertThat(due(history)).containsExactly("ApproverRoster people version 3");

@@ -36,7 +36,7 @@ public final class KubeRetention {
             "/apis/holdpoint.dev/v1alpha1/namespaces/" + Namespaces.STATE + "/infrastructureplans";
 
     private final KubernetesClient client;
-    private final StorageObservation sight;
+    private final StorageObservation observation;
     private final RetentionLease lease;
     private final Clock clock;
     private final long budget;
@@ -46,7 +46,7 @@ public final class KubeRetention {
     /** @param budget bytes that states and plans may take of the cluster's etcd */
     public KubeRetention(KubernetesClient client, Clock clock, long budget) {
         this.client = client;
-        this.sight = new StorageObservation(client);
+        this.observation = new StorageObservation(client);
         this.lease = new RetentionLease(client, clock);
         this.clock = clock;
         this.budget = budget;
@@ -64,8 +64,8 @@ public final class KubeRetention {
      */
     public StorageUsage look() {
         // Bytes are there before their plan is, and a plan after its change.
-        List<StoredSecret> pieces = new ArrayList<>(sight.pieces());
-        List<PlanObservation> plans = sight.plans();
+        List<StoredSecret> pieces = new ArrayList<>(observation.pieces());
+        List<PlanObservation> plans = observation.plans();
         Set<String> due = due(pieces, plans);
         for (PlanObservation plan : plans) {
             if (due.contains(plan.uid())) {
@@ -74,7 +74,7 @@ public final class KubeRetention {
         }
         List<StoredSecret> loose =
                 pieces.stream().filter(piece -> due.contains(piece.uid())).toList();
-        Set<String> named = loose.isEmpty() ? Set.of() : names(sight.plans());
+        Set<String> named = loose.isEmpty() ? Set.of() : names(observation.plans());
         loose.stream()
                 .filter(piece -> !named.contains(piece.name()))
                 .forEach(piece -> tried(piece.kind().word() + " " + piece.name(), () -> delete(piece, pieces)));
@@ -84,7 +84,7 @@ public final class KubeRetention {
     }
 
     private Set<String> due(List<StoredSecret> pieces, List<PlanObservation> plans) {
-        RetentionPolicy need = sight.need();
+        RetentionPolicy need = observation.need();
         Instant now = clock.instant();
         Set<String> named = names(plans);
         Set<String> uids = new HashSet<>();
@@ -108,8 +108,8 @@ public final class KubeRetention {
     }
 
     private void delete(PlanObservation seen, List<StoredSecret> pieces) {
-        Optional<PlanObservation> now = sight.again(seen);
-        if (now.isEmpty() || sight.needOf(now.get()).of(now.get()).isPresent()) {
+        Optional<PlanObservation> now = observation.again(seen);
+        if (now.isEmpty() || observation.needOf(now.get()).of(now.get()).isPresent()) {
             return;
         }
         PlanObservation plan = now.get();

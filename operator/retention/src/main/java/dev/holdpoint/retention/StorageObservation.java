@@ -127,7 +127,7 @@ final class StorageObservation {
                                 .withName(place[1])
                                 .get()))
                 .map(ChangeObservation::of)
-                .ifPresent(sight -> change.put(sight.uid(), sight));
+                .ifPresent(observation -> change.put(observation.uid(), observation));
         return new RetentionPolicy(
                 change, stacks(), grants.any(plan.changeUid()) ? Set.of(plan.changeUid()) : Set.of());
     }

@@ -32,7 +32,7 @@ final class ApplyHandler implements RunHandler {
 
     private final RunPaths paths;
     private final ApplyGate gate;
-    private final RetryingRunClient courier;
+    private final RetryingRunClient runClient;
     private final PrintStream log;
     private final EngineFiles files;
     private final ErroredState errored;
@@ -41,13 +41,13 @@ final class ApplyHandler implements RunHandler {
     private final boolean again;
     private boolean handedOver;
 
-    ApplyHandler(Sidecar.Parts parts, Assignment assignment, ApplyGate gate, RetryingRunClient courier) {
+    ApplyHandler(Sidecar.Parts parts, Assignment assignment, ApplyGate gate, RetryingRunClient runClient) {
         this.paths = parts.paths();
         this.gate = gate;
-        this.courier = courier;
+        this.runClient = runClient;
         this.log = parts.log();
         this.files = new EngineFiles(paths, parts.engine(), assignment);
-        this.errored = new ErroredState(files, assignment.stackPath(), gate, courier, log);
+        this.errored = new ErroredState(files, assignment.stackPath(), gate, runClient, log);
         this.again = wasOpened(paths);
         if (again) {
             opening.complete(new ApplyGate.Opening.Stop("this pod's sidecar was restarted"));
@@ -56,7 +56,7 @@ final class ApplyHandler implements RunHandler {
 
     /** Whether the gate was asked in this pod, by this companion or by an earlier one. */
     static boolean wasOpened(RunPaths paths) {
-        return Files.exists(paths.companion().resolve(ASKED));
+        return Files.exists(paths.sidecar().resolve(ASKED));
     }
 
     /** The endpoint that serves this run's states. */
@@ -78,8 +78,8 @@ final class ApplyHandler implements RunHandler {
 
     /** The engine waits for a custody that is away: it tries itself for three seconds only, then leaves its state behind. */
     @Override
-    public RunStateStore shelf() {
-        return RunStateStore.of(gate, state -> courier.stubbornly(() -> holds() && gate.store(state)));
+    public RunStateStore store() {
+        return RunStateStore.of(gate, state -> runClient.stubbornly(() -> holds() && gate.store(state)));
     }
 
     /** What this pod claimed, its companion holds: a companion that was started again takes it up first. */
@@ -105,11 +105,11 @@ final class ApplyHandler implements RunHandler {
     private void open(WrapperResult ended) {
         try {
             ApplyGate.Opening answer = switch (files.read(EngineFiles.output(paths, "show"), RunApi.MAX_PRODUCT)) {
-                case UntrustedFiles.Sight.Found found when ended.well() -> gate.open(found.content());
-                case UntrustedFiles.Sight.Found found -> new ApplyGate.Opening.Stop(ended.text());
-                case UntrustedFiles.Sight.Missing missing -> new ApplyGate.Opening.Stop(ended.text());
-                case UntrustedFiles.Sight.TooLarge tooLarge -> new ApplyGate.Opening.Stop(tooLarge.why());
-                case UntrustedFiles.Sight.Refused refused -> new ApplyGate.Opening.Stop(refused.why());
+                case UntrustedFiles.Observation.Found found when ended.well() -> gate.open(found.content());
+                case UntrustedFiles.Observation.Found found -> new ApplyGate.Opening.Stop(ended.text());
+                case UntrustedFiles.Observation.Missing missing -> new ApplyGate.Opening.Stop(ended.text());
+                case UntrustedFiles.Observation.TooLarge tooLarge -> new ApplyGate.Opening.Stop(tooLarge.why());
+                case UntrustedFiles.Observation.Refused refused -> new ApplyGate.Opening.Stop(refused.why());
             };
             log.println("opening=" + answer);
             opening.complete(answer);
@@ -157,7 +157,7 @@ final class ApplyHandler implements RunHandler {
         } else if (mayHoldTheLock()) {
             reply = finish(new ApplyOutcome.NothingDone(ended.text()));
         } else {
-            reply = courier.deliver(new Delivery.Failed(whyNot(ended)))
+            reply = runClient.deliver(new Delivery.Failed(whyNot(ended)))
                     ? Reply.done()
                     : Reply.wait("nobody took what became of the run");
         }
@@ -175,7 +175,7 @@ final class ApplyHandler implements RunHandler {
             return false;
         }
         try {
-            return courier.stubbornly(this::takenUp);
+            return runClient.stubbornly(this::takenUp);
         } catch (Unavailable | Stalled e) {
             log.println("lock=unknown why=\"" + e.getMessage() + "\"");
             return true;
@@ -223,7 +223,7 @@ final class ApplyHandler implements RunHandler {
     private Reply finish(ApplyOutcome outcome) {
         log.println("outcome=" + outcome.getClass().getSimpleName());
         try {
-            boolean concluded = courier.stubbornly(() -> {
+            boolean concluded = runClient.stubbornly(() -> {
                 holds();
                 return gate.finish(outcome);
             });
@@ -243,7 +243,7 @@ final class ApplyHandler implements RunHandler {
     }
 
     private Path mark(String name) {
-        return paths.companion().resolve(name);
+        return paths.sidecar().resolve(name);
     }
 
     /** Leaves a mark; false when it was there before. */

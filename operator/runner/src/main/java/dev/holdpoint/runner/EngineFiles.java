@@ -65,7 +65,7 @@ final class EngineFiles {
     /** The errors that a phase printed as plain text. */
     List<Diagnostic> printedErrors(String phase) {
         return read(EngineProcess.errors(output(paths, phase)), MAX_PRINTED)
-                        instanceof UntrustedFiles.Sight.Found(var text)
+                        instanceof UntrustedFiles.Observation.Found(var text)
                 ? engine.errors(new String(text, StandardCharsets.UTF_8), context)
                 : List.of();
     }
@@ -75,7 +75,7 @@ final class EngineFiles {
         return state.map(engine::managed).orElse(Set.of());
     }
 
-    UntrustedFiles.Sight read(Path file, int maxBytes) {
+    UntrustedFiles.Observation read(Path file, int maxBytes) {
         try {
             return handed.read(file, maxBytes);
         } catch (IOException e) {
@@ -83,13 +83,13 @@ final class EngineFiles {
         }
     }
 
-    private static UntrustedFiles.Sight unreadable(Path file, IOException e) {
-        return new UntrustedFiles.Sight.Refused(
+    private static UntrustedFiles.Observation unreadable(Path file, IOException e) {
+        return new UntrustedFiles.Observation.Refused(
                 file.getFileName() + " cannot be read: " + e.getClass().getSimpleName());
     }
 
     /** A file in the folder that the engine worked in, compressed: its own size does not matter. */
-    UntrustedFiles.Sight compressed(String stackPath, String name, int maxBytes) {
+    UntrustedFiles.Observation compressed(String stackPath, String name, int maxBytes) {
         Path file = WorkDir.stack(paths, stackPath).resolve(name);
         ByteArrayOutputStream compressed = new ByteArrayOutputStream();
         byte[] buffer = new byte[1 << 16];
@@ -99,17 +99,18 @@ final class EngineFiles {
                 out.write(buffer, 0, n);
             }
         } catch (NoSuchFileException e) {
-            return new UntrustedFiles.Sight.Missing();
+            return new UntrustedFiles.Observation.Missing();
         } catch (IOException e) {
             return unreadable(file, e);
         }
         return compressed.size() > maxBytes
-                ? new UntrustedFiles.Sight.TooLarge(name + " has more than " + maxBytes + " bytes, even compressed")
-                : new UntrustedFiles.Sight.Found(compressed.toByteArray());
+                ? new UntrustedFiles.Observation.TooLarge(
+                        name + " has more than " + maxBytes + " bytes, even compressed")
+                : new UntrustedFiles.Observation.Found(compressed.toByteArray());
     }
 
     /** A file in the folder that the engine worked in. */
-    UntrustedFiles.Sight inStack(String stackPath, String name, int maxBytes) {
+    UntrustedFiles.Observation inStack(String stackPath, String name, int maxBytes) {
         return read(WorkDir.stack(paths, stackPath).resolve(name), maxBytes);
     }
 }

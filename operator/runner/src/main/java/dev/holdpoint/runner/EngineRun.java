@@ -80,22 +80,22 @@ public final class EngineRun {
             }
         });
         try {
-            RunConfig brief = RunConfig.await(Sidecar.brief(paths), BRIEF_WITHIN);
-            if (!brief.stop().isEmpty()) {
-                log.println("run=none why=\"" + brief.stop() + "\"");
+            RunConfig runConfig = RunConfig.await(Sidecar.runConfig(paths), BRIEF_WITHIN);
+            if (!runConfig.stop().isEmpty()) {
+                log.println("run=none why=\"" + runConfig.stop() + "\"");
                 return NOTHING;
             }
-            LoopbackClient companion =
-                    new LoopbackClient(brief.port(), brief.controlToken(), ANSWER_WITHIN, BACK_WITHIN);
+            LoopbackClient sidecar =
+                    new LoopbackClient(runConfig.port(), runConfig.controlToken(), ANSWER_WITHIN, BACK_WITHIN);
             // init containers come one after the other: whoever is last takes the brief away, so the engine never sees
             // it
             if (!render) {
                 Files.writeString(Sidecar.taken(paths), "");
-                Files.deleteIfExists(Sidecar.brief(paths));
+                Files.deleteIfExists(Sidecar.runConfig(paths));
             }
-            WrapperResult ended = work(kind, render, new Told(brief, binary, companion));
+            WrapperResult ended = work(kind, render, new Told(runConfig, binary, sidecar));
             log.println("run=" + kind.word() + " phase=" + ended.phase() + " code=" + ended.code());
-            return report(render ? LoopbackServer.RENDERED : LoopbackServer.ENDED, ended, companion);
+            return report(render ? LoopbackServer.RENDERED : LoopbackServer.ENDED, ended, sidecar);
         } finally {
             end(reader);
             over.countDown();
@@ -127,12 +127,12 @@ public final class EngineRun {
         }
     }
 
-    private int report(String path, WrapperResult ended, LoopbackClient companion) {
+    private int report(String path, WrapperResult ended, LoopbackClient sidecar) {
         try {
             long end = System.nanoTime() + (applying ? HEARD_WITHIN.toNanos() : 0);
-            int heard = companion.say(path, ended.encode()).code();
+            int heard = sidecar.say(path, ended.encode()).code();
             while (heard == RunHandler.Reply.WAIT && System.nanoTime() < end) {
-                heard = companion.say(path, ended.encode()).code();
+                heard = sidecar.say(path, ended.encode()).code();
             }
             boolean handedOver = heard == RunHandler.Reply.DONE;
             return !handedOver ? UNHEARD : ended.well() ? DONE : NOTHING;
@@ -147,13 +147,13 @@ public final class EngineRun {
      *
      * @param binary the engine's binary, being read
      */
-    private record Told(RunConfig brief, CompletableFuture<EngineBinary> binary, LoopbackClient companion) {}
+    private record Told(RunConfig runConfig, CompletableFuture<EngineBinary> binary, LoopbackClient sidecar) {}
 
     private WrapperResult work(RunKind kind, boolean render, Told told) throws IOException, InterruptedException {
-        RunConfig brief = told.brief();
+        RunConfig runConfig = told.runConfig();
         boolean apply = kind == RunKind.APPLY && !render;
         if (apply) {
-            RunHandler.Reply leave = leave(told.companion());
+            RunHandler.Reply leave = leave(told.sidecar());
             if (leave.code() != RunHandler.Reply.DONE) {
                 return WrapperResult.trouble("start", "not started: " + leave.text());
             }
@@ -162,16 +162,16 @@ public final class EngineRun {
         if (binary.end().isPresent()) {
             return binary.end().get();
         }
-        if (!binary.digest().equals(brief.engineSha256())) {
+        if (!binary.digest().equals(runConfig.engineSha256())) {
             return WrapperResult.stalled(
                     "start",
                     "the engine's image holds another binary than the stack's settings name by `engine.sha256`; if the"
                             + " image is right, correct `sha256` and sign the stack again");
         }
         if (kind == RunKind.PLAN) {
-            return plan(brief);
+            return plan(runConfig);
         }
-        return apply ? apply(brief) : show(brief);
+        return apply ? apply(runConfig) : show(runConfig);
     }
 
     private EngineBinary brought() {
@@ -184,49 +184,51 @@ public final class EngineRun {
         }
     }
 
-    private static RunHandler.Reply leave(LoopbackClient companion) throws IOException {
-        RunHandler.Reply reply = companion.say(LoopbackServer.GO, "");
+    private static RunHandler.Reply leave(LoopbackClient sidecar) throws IOException {
+        RunHandler.Reply reply = sidecar.say(LoopbackServer.GO, "");
         while (reply.code() == RunHandler.Reply.WAIT) {
-            reply = companion.say(LoopbackServer.GO, "");
+            reply = sidecar.say(LoopbackServer.GO, "");
         }
         return reply;
     }
 
-    private WrapperResult plan(RunConfig brief) throws IOException, InterruptedException {
-        Path folder = WorkDir.stack(paths, brief.stackPath());
-        EngineProcess process = process(folder, paths.data(), brief, brief.environment());
-        long end = System.nanoTime() + Duration.ofSeconds(brief.limitSeconds()).toNanos();
-        WrapperResult init = init(folder, process, engine.init(brief.options()), end);
-        return init.well() ? phase(PLAN, process, engine.plan(paths.plan(), brief.options()), end) : init;
+    private WrapperResult plan(RunConfig runConfig) throws IOException, InterruptedException {
+        Path folder = WorkDir.stack(paths, runConfig.stackPath());
+        EngineProcess process = process(folder, paths.data(), runConfig, runConfig.environment());
+        long end =
+                System.nanoTime() + Duration.ofSeconds(runConfig.limitSeconds()).toNanos();
+        WrapperResult init = init(folder, process, engine.init(runConfig.options()), end);
+        return init.well() ? phase(PLAN, process, engine.plan(paths.plan(), runConfig.options()), end) : init;
     }
 
-    private WrapperResult show(RunConfig brief) throws IOException, InterruptedException {
+    private WrapperResult show(RunConfig runConfig) throws IOException, InterruptedException {
         Path folder = WorkDir.rendering(paths);
-        EngineProcess process = process(folder, folder.resolve(".data"), brief, Map.of());
-        long end = System.nanoTime() + Duration.ofSeconds(brief.limitSeconds()).toNanos();
+        EngineProcess process = process(folder, folder.resolve(".data"), runConfig, Map.of());
+        long end =
+                System.nanoTime() + Duration.ofSeconds(runConfig.limitSeconds()).toNanos();
         Mirror mirror = new Mirror(paths, folder);
         // No init: show checks each package's hash itself, and hashing a large provider takes seconds.
         Optional<String> missing = mirror.install(folder.resolve(".data"));
         if (missing.isPresent()) {
             return WrapperResult.stalled("init", missing.get());
         }
-        if (!isPlan(brief)) {
+        if (!isPlan(runConfig)) {
             return otherPlan();
         }
         WrapperResult shown = phase("show", process, engine.show(paths.plan()), end);
         return shown.well() ? shown : refusedPackage(mirror).orElse(shown);
     }
 
-    private WrapperResult apply(RunConfig brief) throws IOException, InterruptedException {
+    private WrapperResult apply(RunConfig runConfig) throws IOException, InterruptedException {
         applying = true;
-        Path folder = WorkDir.stack(paths, brief.stackPath());
-        EngineProcess process = process(folder, paths.data(), brief, brief.environment());
+        Path folder = WorkDir.stack(paths, runConfig.stackPath());
+        EngineProcess process = process(folder, paths.data(), runConfig, runConfig.environment());
         Mirror mirror = new Mirror(paths, folder);
         Optional<String> missing = mirror.lay();
         if (missing.isPresent()) {
             return WrapperResult.stalled("init", missing.get());
         }
-        int init = process.start(engine.initWithoutBackend(brief.options()), EngineFiles.output(paths, "init"))
+        int init = process.start(engine.initWithoutBackend(runConfig.options()), EngineFiles.output(paths, "init"))
                 .waitFor();
         if (init != 0) {
             return refusedPackage(mirror).orElse(WrapperResult.by("init", init));
@@ -235,12 +237,12 @@ public final class EngineRun {
         if (missing.isPresent()) {
             return WrapperResult.stalled("init", missing.get());
         }
-        if (!isPlan(brief)) {
+        if (!isPlan(runConfig)) {
             return otherPlan();
         }
         return WrapperResult.by(
                 "apply",
-                process.start(engine.apply(paths.plan(), brief.options()), EngineFiles.output(paths, "apply"))
+                process.start(engine.apply(paths.plan(), runConfig.options()), EngineFiles.output(paths, "apply"))
                         .waitFor());
     }
 
@@ -273,21 +275,21 @@ public final class EngineRun {
     }
 
     /** @param cloud what the engine finds its cloud by; nothing of it replaces what is the operator's own */
-    private EngineProcess process(Path folder, Path data, RunConfig brief, Map<String, String> cloud) {
+    private EngineProcess process(Path folder, Path data, RunConfig runConfig, Map<String, String> cloud) {
         Engine.Places places = new Engine.Places(
                 data,
                 paths.scratch(),
                 WorkDir.cliConfig(paths),
-                URI.create("http://127.0.0.1:" + brief.port() + LoopbackServer.STATE),
-                brief.statePassword());
+                URI.create("http://127.0.0.1:" + runConfig.port() + LoopbackServer.STATE),
+                runConfig.statePassword());
         Map<String, String> environment = new HashMap<>(cloud);
         environment.putAll(engine.environment(places));
         return new EngineProcess(paths.engine(), folder, environment);
     }
 
-    private boolean isPlan(RunConfig brief) {
+    private boolean isPlan(RunConfig runConfig) {
         return Files.isRegularFile(paths.plan(), java.nio.file.LinkOption.NOFOLLOW_LINKS)
-                && digest(paths.plan()).equals(brief.planSha256());
+                && digest(paths.plan()).equals(runConfig.planSha256());
     }
 
     private static WrapperResult otherPlan() {

@@ -13,14 +13,14 @@ final class ErroredState {
     private final EngineFiles files;
     private final String stackPath;
     private final ApplyGate gate;
-    private final RetryingRunClient courier;
+    private final RetryingRunClient runClient;
     private final PrintStream log;
 
-    ErroredState(EngineFiles files, String stackPath, ApplyGate gate, RetryingRunClient courier, PrintStream log) {
+    ErroredState(EngineFiles files, String stackPath, ApplyGate gate, RetryingRunClient runClient, PrintStream log) {
         this.files = files;
         this.stackPath = stackPath;
         this.gate = gate;
-        this.courier = courier;
+        this.runClient = runClient;
         this.log = log;
     }
 
@@ -33,11 +33,12 @@ final class ErroredState {
      */
     Optional<ApplyJudgement.LeftBehind> keep(StateEndpoint endpoint, boolean announced) {
         return switch (files.inStack(stackPath, FILE, StateStore.MAX_STATE)) {
-            case UntrustedFiles.Sight.Missing missing -> Optional.of(ApplyJudgement.LeftBehind.NOTHING);
-            case UntrustedFiles.Sight.Refused refused -> Optional.of(unreadable(refused.why()));
-            case UntrustedFiles.Sight.TooLarge tooLarge -> candidate(ApplyJudgement.LeftBehind.TOO_LARGE);
-            case UntrustedFiles.Sight.Found found when !announced -> candidate(ApplyJudgement.LeftBehind.UNANNOUNCED);
-            case UntrustedFiles.Sight.Found found ->
+            case UntrustedFiles.Observation.Missing missing -> Optional.of(ApplyJudgement.LeftBehind.NOTHING);
+            case UntrustedFiles.Observation.Refused refused -> Optional.of(unreadable(refused.why()));
+            case UntrustedFiles.Observation.TooLarge tooLarge -> candidate(ApplyJudgement.LeftBehind.TOO_LARGE);
+            case UntrustedFiles.Observation.Found found
+            when !announced -> candidate(ApplyJudgement.LeftBehind.UNANNOUNCED);
+            case UntrustedFiles.Observation.Found found ->
                 take(endpoint, found.content())
                         ? Optional.of(ApplyJudgement.LeftBehind.STORED)
                         : candidate(ApplyJudgement.LeftBehind.NOT_STORED);
@@ -57,13 +58,13 @@ final class ErroredState {
 
     private Optional<ApplyJudgement.LeftBehind> candidate(ApplyJudgement.LeftBehind when) {
         return switch (files.compressed(stackPath, FILE, StateStore.MAX_CANDIDATE)) {
-            case UntrustedFiles.Sight.Missing missing -> Optional.of(unreadable(FILE + " is gone"));
-            case UntrustedFiles.Sight.Refused refused -> Optional.of(unreadable(refused.why()));
-            case UntrustedFiles.Sight.TooLarge tooLarge -> {
+            case UntrustedFiles.Observation.Missing missing -> Optional.of(unreadable(FILE + " is gone"));
+            case UntrustedFiles.Observation.Refused refused -> Optional.of(unreadable(refused.why()));
+            case UntrustedFiles.Observation.TooLarge tooLarge -> {
                 log.println("left-behind=lost why=\"" + tooLarge.why() + "\"");
                 yield Optional.of(ApplyJudgement.LeftBehind.LOST);
             }
-            case UntrustedFiles.Sight.Found gzip -> {
+            case UntrustedFiles.Observation.Found gzip -> {
                 log.println("left-behind=" + when + " compressed=" + gzip.content().length);
                 yield keepCandidate(gzip.content()) ? Optional.of(when) : Optional.empty();
             }
@@ -73,7 +74,7 @@ final class ErroredState {
     /** Not by way of the operator: one that was started again during the apply knows this pod no more. */
     private boolean keepCandidate(byte[] gzip) {
         try {
-            log.println("candidate=kept secrets=" + courier.stubbornly(() -> gate.keepCandidate(gzip)));
+            log.println("candidate=kept secrets=" + runClient.stubbornly(() -> gate.keepCandidate(gzip)));
             return true;
         } catch (Unavailable e) {
             log.println("candidate=kept-here why=\"" + e.getMessage() + "\"");

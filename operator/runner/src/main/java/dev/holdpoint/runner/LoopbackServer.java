@@ -29,15 +29,16 @@ final class LoopbackServer implements AutoCloseable {
     private final byte[] token;
 
     /** @param port 0 for any */
-    LoopbackServer(int port, StateEndpoint state, String controlToken, RunHandler duty) throws IOException {
+    LoopbackServer(int port, StateEndpoint state, String controlToken, RunHandler handler) throws IOException {
         token = controlToken.getBytes(StandardCharsets.UTF_8);
         server = HttpServer.create(new InetSocketAddress(InetAddress.getByAddress(LOOPBACK), port), 0);
         server.setExecutor(Executors.newVirtualThreadPerTaskExecutor());
         server.createContext(STATE, exchange -> state(exchange, state));
         server.createContext(
-                RENDERED, exchange -> control(exchange, report -> duty.rendered(WrapperResult.decode(report))));
-        server.createContext(GO, exchange -> control(exchange, report -> duty.go()));
-        server.createContext(ENDED, exchange -> control(exchange, report -> duty.ended(WrapperResult.decode(report))));
+                RENDERED, exchange -> control(exchange, report -> handler.rendered(WrapperResult.decode(report))));
+        server.createContext(GO, exchange -> control(exchange, report -> handler.go()));
+        server.createContext(
+                ENDED, exchange -> control(exchange, report -> handler.ended(WrapperResult.decode(report))));
         server.start();
     }
 

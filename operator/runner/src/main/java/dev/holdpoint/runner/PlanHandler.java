@@ -20,23 +20,23 @@ final class PlanHandler implements RunHandler {
     private final RunPaths paths;
     private final ProviderLock given;
     private final Assignment assignment;
-    private final RetryingRunClient courier;
+    private final RetryingRunClient runClient;
     private final EngineFiles files;
     private boolean handedOver;
 
-    PlanHandler(RunPaths paths, Engine engine, Assignment assignment, RetryingRunClient courier) {
+    PlanHandler(RunPaths paths, Engine engine, Assignment assignment, RetryingRunClient runClient) {
         this.paths = paths;
         // one that cannot be read was refused before anything started, and nothing may be left of it
         this.given = ProviderLock.read(assignment.lockFile()) instanceof ProviderLock.Reading.Sound(var lock)
                 ? lock
                 : ProviderLock.NONE;
         this.assignment = assignment;
-        this.courier = courier;
+        this.runClient = runClient;
         this.files = new EngineFiles(paths, engine, assignment);
     }
 
     @Override
-    public RunStateStore shelf() {
+    public RunStateStore store() {
         return RunStateStore.fixed(assignment.state());
     }
 
@@ -52,14 +52,14 @@ final class PlanHandler implements RunHandler {
 
     @Override
     public synchronized Reply ended(WrapperResult ended) {
-        handedOver = handedOver || courier.deliver(product(ended));
+        handedOver = handedOver || runClient.deliver(product(ended));
         return handedOver ? Reply.done() : Reply.wait("nobody took the plan");
     }
 
     @Override
     public synchronized void lastChance() {
         if (!handedOver) {
-            handedOver = courier.deliver(new Delivery.Failed(
+            handedOver = runClient.deliver(new Delivery.Failed(
                     "the engine's container exited without a result (out of memory, or the pod was terminated)"));
         }
     }
@@ -79,12 +79,12 @@ final class PlanHandler implements RunHandler {
         }
         String text;
         switch (files.inStack(assignment.stackPath(), WorkDir.LOCK, MAX_LOCK)) {
-            case UntrustedFiles.Sight.Found found -> text = new String(found.content(), StandardCharsets.UTF_8);
-            case UntrustedFiles.Sight.Missing missing -> text = "";
-            case UntrustedFiles.Sight.TooLarge tooLarge -> {
+            case UntrustedFiles.Observation.Found found -> text = new String(found.content(), StandardCharsets.UTF_8);
+            case UntrustedFiles.Observation.Missing missing -> text = "";
+            case UntrustedFiles.Observation.TooLarge tooLarge -> {
                 return new Delivery.Failed(tooLarge.why());
             }
-            case UntrustedFiles.Sight.Refused refused -> {
+            case UntrustedFiles.Observation.Refused refused -> {
                 return new Delivery.Failed(refused.why());
             }
         }
@@ -131,10 +131,10 @@ final class PlanHandler implements RunHandler {
                             + stray.get().address() + " " + stray.get().version());
         }
         return switch (files.read(paths.plan(), RunApi.MAX_PRODUCT)) {
-            case UntrustedFiles.Sight.Found found -> bundled(found.content(), lock);
-            case UntrustedFiles.Sight.Missing missing -> new Delivery.Failed("the engine wrote no plan file");
-            case UntrustedFiles.Sight.TooLarge tooLarge -> new Delivery.Failed(tooLarge.why());
-            case UntrustedFiles.Sight.Refused refused -> new Delivery.Failed(refused.why());
+            case UntrustedFiles.Observation.Found found -> bundled(found.content(), lock);
+            case UntrustedFiles.Observation.Missing missing -> new Delivery.Failed("the engine wrote no plan file");
+            case UntrustedFiles.Observation.TooLarge tooLarge -> new Delivery.Failed(tooLarge.why());
+            case UntrustedFiles.Observation.Refused refused -> new Delivery.Failed(refused.why());
         };
     }
 }

@@ -9,18 +9,18 @@ import java.util.Optional;
 /** Hands over the plan as JSON, made from the plan file alone. */
 final class RenderHandler implements RunHandler {
     private final RunPaths paths;
-    private final RetryingRunClient courier;
+    private final RetryingRunClient runClient;
     private final EngineFiles files;
     private boolean handedOver;
 
-    RenderHandler(RunPaths paths, Engine engine, RetryingRunClient courier) {
+    RenderHandler(RunPaths paths, Engine engine, RetryingRunClient runClient) {
         this.paths = paths;
-        this.courier = courier;
+        this.runClient = runClient;
         this.files = new EngineFiles(paths, engine);
     }
 
     @Override
-    public RunStateStore shelf() {
+    public RunStateStore store() {
         return RunStateStore.fixed(Optional.empty());
     }
 
@@ -36,14 +36,14 @@ final class RenderHandler implements RunHandler {
 
     @Override
     public synchronized Reply ended(WrapperResult ended) {
-        handedOver = handedOver || courier.deliver(product(ended));
+        handedOver = handedOver || runClient.deliver(product(ended));
         return handedOver ? Reply.done() : Reply.wait("nobody took the JSON");
     }
 
     @Override
     public synchronized void lastChance() {
         if (!handedOver) {
-            handedOver = courier.deliver(new Delivery.Failed("the engine's container exited without a result"));
+            handedOver = runClient.deliver(new Delivery.Failed("the engine's container exited without a result"));
         }
     }
 
@@ -52,10 +52,10 @@ final class RenderHandler implements RunHandler {
             return ended.stalled() ? new Delivery.Stalled(ended.text()) : new Delivery.Failed(ended.text());
         }
         return switch (files.read(EngineFiles.output(paths, "show"), RunApi.MAX_PRODUCT)) {
-            case UntrustedFiles.Sight.Found found -> new Delivery.Rendered(found.content());
-            case UntrustedFiles.Sight.Missing missing -> new Delivery.Failed("the engine rendered nothing");
-            case UntrustedFiles.Sight.TooLarge tooLarge -> new Delivery.Failed(tooLarge.why());
-            case UntrustedFiles.Sight.Refused refused -> new Delivery.Failed(refused.why());
+            case UntrustedFiles.Observation.Found found -> new Delivery.Rendered(found.content());
+            case UntrustedFiles.Observation.Missing missing -> new Delivery.Failed("the engine rendered nothing");
+            case UntrustedFiles.Observation.TooLarge tooLarge -> new Delivery.Failed(tooLarge.why());
+            case UntrustedFiles.Observation.Refused refused -> new Delivery.Failed(refused.why());
         };
     }
 }

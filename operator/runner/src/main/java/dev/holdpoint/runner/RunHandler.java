@@ -3,7 +3,7 @@ package dev.holdpoint.runner;
 /** What a companion does when it hears from the other containers of its pod; one of them per kind of run. */
 interface RunHandler {
     /** The registered state and whether it may be written. */
-    RunStateStore shelf();
+    RunStateStore store();
 
     /** The render container of an apply pod is done. */
     Reply rendered(WrapperResult ended);

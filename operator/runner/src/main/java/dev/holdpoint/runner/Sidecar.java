@@ -38,10 +38,10 @@ public final class Sidecar implements AutoCloseable {
 
     private final Parts parts;
     private final RunKind kind;
-    private final RetryingRunClient courier;
+    private final RetryingRunClient runClient;
     private final Function<Assignment, ApplyGate> gates;
     private LoopbackServer server;
-    private RunHandler duty;
+    private RunHandler handler;
 
     /**
      * What every companion needs.
@@ -56,11 +56,11 @@ public final class Sidecar implements AutoCloseable {
         this.kind = kind;
         this.parts = parts;
         this.gates = gates;
-        this.courier = new RetryingRunClient(parts.line(), parts.patience(), parts.log());
+        this.runClient = new RetryingRunClient(parts.line(), parts.patience(), parts.log());
     }
 
     /** The wrapper's copy of the brief. */
-    static Path brief(RunPaths paths) {
+    static Path runConfig(RunPaths paths) {
         return paths.run().resolve(BRIEF);
     }
 
@@ -71,7 +71,7 @@ public final class Sidecar implements AutoCloseable {
 
     /** Returns when the other containers, which wait for the brief, know what to do. */
     public void start() throws IOException {
-        Files.createDirectories(parts.paths().companion());
+        Files.createDirectories(parts.paths().sidecar());
         if (Files.exists(own(BRIEF))) {
             takeUp();
         } else {
@@ -82,7 +82,7 @@ public final class Sidecar implements AutoCloseable {
     private void begin() throws IOException {
         Optional<Assignment> assignment;
         try {
-            assignment = courier.within(ASSIGNED_WITHIN).assignment();
+            assignment = runClient.within(ASSIGNED_WITHIN).assignment();
         } catch (Unavailable e) {
             stop(e.getMessage());
             return;
@@ -94,16 +94,14 @@ public final class Sidecar implements AutoCloseable {
             stop("there is nothing to do for this pod any more");
             return;
         }
-        WorkDir workplace = new WorkDir(parts.paths(), parts.engine());
-        Optional<String> trouble = workplace.prepare(kind, assignment.get());
+        WorkDir workDir = new WorkDir(parts.paths(), parts.engine());
+        Optional<String> trouble = workDir.prepare(kind, assignment.get());
         if (trouble.isPresent()) {
-            courier.deliver(new Delivery.Failed(trouble.get()));
+            runClient.deliver(new Delivery.Failed(trouble.get()));
             stop(trouble.get());
             return;
         }
-        listen(
-                assignment.get(),
-                RunConfig.of(assignment.get(), workplace.options(assignment.get()), secret(), secret()));
+        listen(assignment.get(), RunConfig.of(assignment.get(), workDir.options(assignment.get()), secret(), secret()));
     }
 
     /**
@@ -120,60 +118,60 @@ public final class Sidecar implements AutoCloseable {
     }
 
     private void takeUp() throws IOException {
-        RunConfig brief = RunConfig.read(own(BRIEF));
+        RunConfig runConfig = RunConfig.read(own(BRIEF));
         parts.log().println("companion=again kind=" + kind.word());
-        if (brief.stop().isEmpty()) {
+        if (runConfig.stop().isEmpty()) {
             boolean opened = kind == RunKind.APPLY && ApplyHandler.wasOpened(parts.paths());
-            listen(opened ? whatIsLeft(brief) : fetched(), brief);
+            listen(opened ? whatIsLeft(runConfig) : fetched(), runConfig);
         }
         // It may have ended between its own copy and the wrapper's.
         if (!Files.exists(taken(parts.paths()))) {
             Files.createDirectories(parts.paths().run());
-            brief.write(brief(parts.paths()));
+            runConfig.write(runConfig(parts.paths()));
         }
     }
 
     private Assignment fetched() {
-        return courier.assignment().orElseThrow(() -> new Unavailable("this pod's assignment is not given any more"));
+        return runClient.assignment().orElseThrow(() -> new Unavailable("this pod's assignment is not given any more"));
     }
 
     /**
      * All that is needed once the gate was asked. The role that started the run is not: it may have been started again
      * itself, and its new process knows nothing of this pod.
      */
-    private static Assignment whatIsLeft(RunConfig brief) {
+    private static Assignment whatIsLeft(RunConfig runConfig) {
         return new Assignment(
                 "",
                 "",
-                brief.engineSha256(),
-                brief.stackPath(),
+                runConfig.engineSha256(),
+                runConfig.stackPath(),
                 Map.of(),
                 "",
                 "",
                 Optional.empty(),
                 Optional.empty(),
-                brief.limitSeconds());
+                runConfig.limitSeconds());
     }
 
-    private void listen(Assignment assignment, RunConfig brief) throws IOException {
-        duty = switch (kind) {
-            case PLAN -> new PlanHandler(parts.paths(), parts.engine(), assignment, courier);
-            case RENDER -> new RenderHandler(parts.paths(), parts.engine(), courier);
+    private void listen(Assignment assignment, RunConfig runConfig) throws IOException {
+        handler = switch (kind) {
+            case PLAN -> new PlanHandler(parts.paths(), parts.engine(), assignment, runClient);
+            case RENDER -> new RenderHandler(parts.paths(), parts.engine(), runClient);
             case APPLY ->
                 new ApplyHandler(
-                        parts, assignment, new GateAhead(assignment.state(), () -> gates.apply(assignment)), courier);
+                        parts, assignment, new GateAhead(assignment.state(), () -> gates.apply(assignment)), runClient);
         };
-        Path folder = parts.paths().companion();
+        Path folder = parts.paths().sidecar();
         StateEndpoint endpoint;
-        if (duty instanceof ApplyHandler apply) {
-            endpoint = new StateEndpoint(duty.shelf(), brief.statePassword(), folder, apply::firstRead);
+        if (handler instanceof ApplyHandler apply) {
+            endpoint = new StateEndpoint(handler.store(), runConfig.statePassword(), folder, apply::firstRead);
             apply.serveBy(endpoint);
         } else {
-            endpoint = new StateEndpoint(duty.shelf(), brief.statePassword(), folder, () -> {});
+            endpoint = new StateEndpoint(handler.store(), runConfig.statePassword(), folder, () -> {});
         }
-        server = new LoopbackServer(brief.port(), endpoint, brief.controlToken(), duty);
-        if (brief.port() == 0) {
-            publish(brief.withPort(server.port()));
+        server = new LoopbackServer(runConfig.port(), endpoint, runConfig.controlToken(), handler);
+        if (runConfig.port() == 0) {
+            publish(runConfig.withPort(server.port()));
         }
         parts.log().println("companion=listening kind=" + kind.word());
     }
@@ -185,13 +183,13 @@ public final class Sidecar implements AutoCloseable {
     }
 
     /** Our own copy first: whoever finds the other one may already call. */
-    private void publish(RunConfig brief) throws IOException {
-        brief.write(own(BRIEF));
-        brief.write(brief(parts.paths()));
+    private void publish(RunConfig runConfig) throws IOException {
+        runConfig.write(own(BRIEF));
+        runConfig.write(runConfig(parts.paths()));
     }
 
     private Path own(String name) {
-        return parts.paths().companion().resolve(name);
+        return parts.paths().sidecar().resolve(name);
     }
 
     private static String secret() {
@@ -203,8 +201,8 @@ public final class Sidecar implements AutoCloseable {
     /** The pod ends: hands over what can still be handed over. */
     @Override
     public void close() {
-        if (duty != null) {
-            duty.lastChance();
+        if (handler != null) {
+            handler.lastChance();
         }
         if (server != null) {
             server.close();

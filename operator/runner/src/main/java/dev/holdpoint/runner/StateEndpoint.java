@@ -33,7 +33,7 @@ final class StateEndpoint {
     private static final Pattern ID = Pattern.compile("\"ID\"\\s*:\\s*\"([0-9A-Za-z-]{1,64})\"");
     private static final Pattern QUERY = Pattern.compile("ID=([0-9A-Za-z-]{1,64})");
 
-    private final RunStateStore shelf;
+    private final RunStateStore stateStore;
     private final byte[] authorization;
     private final Path lockFile;
     private final Path unlockedFile;
@@ -45,8 +45,8 @@ final class StateEndpoint {
      * @param folder the companion's own
      * @param firstRead told once, when the state was first read under the lock, before the answer is sent
      */
-    StateEndpoint(RunStateStore shelf, String password, Path folder, Runnable firstRead) {
-        this.shelf = shelf;
+    StateEndpoint(RunStateStore stateStore, String password, Path folder, Runnable firstRead) {
+        this.stateStore = stateStore;
         String credentials = Engine.STATE_USER + ":" + password;
         this.authorization = ("Basic "
                         + Base64.getEncoder().encodeToString(credentials.getBytes(StandardCharsets.UTF_8)))
@@ -99,13 +99,13 @@ final class StateEndpoint {
 
     /** Keeps what is registered, for a companion that is started again and may not find the role that handed it over. */
     synchronized void keepRegistered() {
-        shelf.state().ifPresent(state -> keep(stateFile, state));
+        stateStore.state().ifPresent(state -> keep(stateFile, state));
     }
 
     /** The newest state: what was last stored, else what was registered. */
     synchronized Optional<byte[]> newest() {
         Optional<byte[]> stored = file(stateFile);
-        return stored.isPresent() ? stored : shelf.state();
+        return stored.isPresent() ? stored : stateStore.state();
     }
 
     /** Answers one request. */
@@ -169,7 +169,7 @@ final class StateEndpoint {
     }
 
     private Answer post(Request request) {
-        if (!shelf.writable()) {
+        if (!stateStore.writable()) {
             return Answer.of(403, "this run may not write state");
         }
         Matcher query = QUERY.matcher(request.query());
@@ -212,7 +212,7 @@ final class StateEndpoint {
                 return held(409, "another lineage, or a serial that does not rise");
             }
         }
-        if (!shelf.store(state)) {
+        if (!stateStore.store(state)) {
             return held(409, "the order of this run no longer holds the stack");
         }
         keep(stateFile, state);

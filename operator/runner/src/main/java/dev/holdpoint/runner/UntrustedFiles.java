@@ -30,40 +30,42 @@ final class UntrustedFiles {
     }
 
     /** What stands at a place. */
-    sealed interface Sight {
-        record Found(byte[] content) implements Sight {}
+    sealed interface Observation {
+        record Found(byte[] content) implements Observation {}
 
-        record Missing() implements Sight {}
+        record Missing() implements Observation {}
 
         /** A regular file with more bytes than were agreed. */
-        record TooLarge(String why) implements Sight {}
+        record TooLarge(String why) implements Observation {}
 
         /** Something that must not be handed over. */
-        record Refused(String why) implements Sight {}
+        record Refused(String why) implements Observation {}
     }
 
     /** Reads a file below the volume. */
-    Sight read(Path file, int maxBytes) throws IOException {
+    Observation read(Path file, int maxBytes) throws IOException {
         try (InputStream in = open(file)) {
             ByteArrayOutputStream content = new ByteArrayOutputStream();
             byte[] buffer = new byte[1 << 16];
             for (int n = in.read(buffer); n >= 0; n = in.read(buffer)) {
                 if (content.size() + (long) n > maxBytes) {
-                    return new Sight.TooLarge(file.getFileName() + " has more than " + maxBytes + " bytes");
+                    return new Observation.TooLarge(file.getFileName() + " has more than " + maxBytes + " bytes");
                 }
                 content.write(buffer, 0, n);
             }
-            return new Sight.Found(content.toByteArray());
+            return new Observation.Found(content.toByteArray());
         } catch (NoSuchFileException e) {
-            return new Sight.Missing();
+            return new Observation.Missing();
         } catch (NotRegular e) {
-            return new Sight.Refused(file.getFileName() + " is no regular file");
+            return new Observation.Refused(file.getFileName() + " is no regular file");
         }
     }
 
     /** The content of a file that is there and may be handed over. */
     Optional<byte[]> find(Path file, int maxBytes) throws IOException {
-        return read(file, maxBytes) instanceof Sight.Found found ? Optional.of(found.content()) : Optional.empty();
+        return read(file, maxBytes) instanceof Observation.Found found
+                ? Optional.of(found.content())
+                : Optional.empty();
     }
 
     /**

@@ -59,9 +59,11 @@ final class WrittenFiles {
             }
             String path = paths.tree().relativize(file).toString();
             byte[] committed = assignment.files().get(path);
-            UntrustedFiles.Sight sight = reader.read(file, Math.max(room, Tree.MAX_FILE));
-            if (!(sight instanceof UntrustedFiles.Sight.Found(var content))) {
-                return refused(path, sight instanceof UntrustedFiles.Sight.TooLarge ? TOO_MUCH : "It cannot be read.");
+            UntrustedFiles.Observation observation = reader.read(file, Math.max(room, Tree.MAX_FILE));
+            if (!(observation instanceof UntrustedFiles.Observation.Found(var content))) {
+                return refused(
+                        path,
+                        observation instanceof UntrustedFiles.Observation.TooLarge ? TOO_MUCH : "It cannot be read.");
             }
             if (Arrays.equals(content, committed)) {
                 continue;

@@ -30,7 +30,7 @@ class LoopbackServerTest {
 
     @BeforeEach
     void serve() throws IOException, InterruptedException {
-        RunStateStore shelf = new RunStateStore() {
+        RunStateStore stateStore = new RunStateStore() {
             @Override
             public Optional<byte[]> state() {
                 return Optional.empty();
@@ -47,7 +47,7 @@ class LoopbackServerTest {
                 return true;
             }
         };
-        StateEndpoint endpoint = new StateEndpoint(shelf, "pw", folder, () -> {});
+        StateEndpoint endpoint = new StateEndpoint(stateStore, "pw", folder, () -> {});
         // A state needs no duty.
         server = new LoopbackServer(0, endpoint, "token", null);
         assertThat(say("LOCK", "", "{\"ID\":\"one\"}".getBytes(StandardCharsets.UTF_8), "run:pw")

@@ -29,7 +29,7 @@ class RetryingRunClientTest {
     void a_role_that_is_away_for_a_moment_still_gets_the_product() {
         silent = 2;
 
-        assertThat(courier(Duration.ofSeconds(10)).deliver(new Delivery.Failed("x")))
+        assertThat(runClient(Duration.ofSeconds(10)).deliver(new Delivery.Failed("x")))
                 .isTrue();
         assertThat(calls).isEqualTo(3);
     }
@@ -38,7 +38,7 @@ class RetryingRunClientTest {
     void a_role_that_stays_away_is_told_apart_from_one_that_took_it() {
         silent = Integer.MAX_VALUE;
 
-        assertThat(courier(Duration.ofMillis(300)).deliver(new Delivery.Failed("x")))
+        assertThat(runClient(Duration.ofMillis(300)).deliver(new Delivery.Failed("x")))
                 .isFalse();
     }
 
@@ -47,7 +47,7 @@ class RetryingRunClientTest {
     void every_receipt_ends_the_matter(Receipt given) {
         receipt = given;
 
-        assertThat(courier(Duration.ofSeconds(1)).deliver(new Delivery.Failed("secret")))
+        assertThat(runClient(Duration.ofSeconds(1)).deliver(new Delivery.Failed("secret")))
                 .isTrue();
         assertThat(log.toString(StandardCharsets.UTF_8)).contains(given.name()).doesNotContain("secret");
     }
@@ -56,11 +56,11 @@ class RetryingRunClientTest {
     void a_role_that_is_stalled_has_taken_nothing() {
         stalled = true;
 
-        assertThat(courier(Duration.ofSeconds(1)).deliver(new Delivery.Failed("x")))
+        assertThat(runClient(Duration.ofSeconds(1)).deliver(new Delivery.Failed("x")))
                 .isFalse();
     }
 
-    private RetryingRunClient courier(Duration patience) {
+    private RetryingRunClient runClient(Duration patience) {
         RunClient line = new RunClient() {
             @Override
             public Optional<Assignment> assignment() {

@@ -41,8 +41,8 @@ class SidecarReaderTest {
     @Test
     void it_reaches_the_gate_after_each_start_and_no_file_or_log() throws IOException, InterruptedException {
         for (int start = 1; start <= 2; start++) {
-            try (Sidecar companion = companion()) {
-                companion.start();
+            try (Sidecar sidecar = sidecar()) {
+                sidecar.start();
                 assertThat(gates.poll(10, TimeUnit.SECONDS)).contains(READER);
             }
         }
@@ -51,7 +51,7 @@ class SidecarReaderTest {
             files = all.filter(Files::isRegularFile).toList();
         }
         assertThat(files)
-                .contains(Sidecar.brief(new RunPaths(root)))
+                .contains(Sidecar.runConfig(new RunPaths(root)))
                 .allSatisfy(file -> assertThat(Files.readString(file, StandardCharsets.ISO_8859_1))
                         .doesNotContain(READER.secret()));
         assertThat(log.toString(StandardCharsets.UTF_8))
@@ -59,7 +59,7 @@ class SidecarReaderTest {
                 .doesNotContain(READER.secret());
     }
 
-    private Sidecar companion() {
+    private Sidecar sidecar() {
         return new Sidecar(
                 RunKind.APPLY,
                 new Sidecar.Parts(

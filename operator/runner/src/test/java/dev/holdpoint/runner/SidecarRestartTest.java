@@ -44,7 +44,7 @@ class SidecarRestartTest {
     @TempDir
     Path root;
 
-    private final MemoryGate custody = new MemoryGate();
+    private final MemoryGate stateStore = new MemoryGate();
 
     /** The role that started the run, which takes what it is given and gives nothing out a second time. */
     private final MemoryRunApi role = new MemoryRunApi(pod -> {
@@ -53,36 +53,36 @@ class SidecarRestartTest {
 
     private Optional<byte[]> registered = Optional.empty();
     private RunPaths paths;
-    private ApplyHandler duty;
+    private ApplyHandler handler;
     private StateEndpoint endpoint;
 
     @BeforeEach
     void firstCompanion() throws IOException {
         paths = new RunPaths(root);
-        Files.createDirectories(paths.companion());
+        Files.createDirectories(paths.sidecar());
         Files.createDirectories(paths.run());
         Files.createDirectories(paths.tree());
         Files.writeString(EngineFiles.output(paths, "show"), "{}");
-        companion();
+        sidecar();
     }
 
     @Test
     void what_a_running_engine_posts_to_a_companion_that_was_started_again_is_stored_under_the_same_lock() {
         goSaid();
-        companion();
+        sidecar();
 
         assertThat(post(state(1))).isEqualTo(200);
         assertThat(stored()).containsExactly(state(1));
-        assertThat(custody.asked).hasSize(1);
+        assertThat(stateStore.asked).hasSize(1);
     }
 
     @Test
     void the_state_that_was_registered_is_served_by_a_companion_that_no_role_hands_it_to() {
         registered = Optional.of(bytes(state(4)));
-        companion();
+        sidecar();
         goSaid();
         registered = Optional.empty();
-        companion();
+        sidecar();
 
         assertThat(endpoint.newest()).hasValue(bytes(state(4)));
         assertThat(post(state(4).replace("\"l\"", "\"m\""))).isEqualTo(409);
@@ -91,44 +91,44 @@ class SidecarRestartTest {
 
     @Test
     void a_companion_that_was_started_again_never_says_go_and_never_asks_the_gate_again() {
-        duty.rendered(WrapperResult.by("show", 0));
+        handler.rendered(WrapperResult.by("show", 0));
         settle();
-        companion();
+        sidecar();
 
-        assertThat(duty.rendered(WrapperResult.by("show", 0)).code()).isEqualTo(RunHandler.Reply.DONE);
-        assertThat(duty.go().code()).isEqualTo(RunHandler.Reply.NO);
-        assertThat(custody.asked).hasSize(1);
+        assertThat(handler.rendered(WrapperResult.by("show", 0)).code()).isEqualTo(RunHandler.Reply.DONE);
+        assertThat(handler.go().code()).isEqualTo(RunHandler.Reply.NO);
+        assertThat(stateStore.asked).hasSize(1);
     }
 
     @Test
     void a_lock_taken_before_go_is_given_back_by_the_companion_that_finds_it() {
-        duty.rendered(WrapperResult.by("show", 0));
+        handler.rendered(WrapperResult.by("show", 0));
         settle();
-        companion();
+        sidecar();
 
-        assertThat(duty.ended(WrapperResult.trouble("start", "not started")).code())
+        assertThat(handler.ended(WrapperResult.trouble("start", "not started")).code())
                 .isEqualTo(RunHandler.Reply.DONE);
-        assertThat(custody.outcomes).singleElement().isInstanceOf(ApplyOutcome.NothingDone.class);
-        assertThat(custody.isHeld()).isFalse();
+        assertThat(stateStore.outcomes).singleElement().isInstanceOf(ApplyOutcome.NothingDone.class);
+        assertThat(stateStore.isHeld()).isFalse();
         assertThat(role.kept()).isEmpty();
     }
 
     @Test
     void an_end_that_cannot_be_written_since_nothing_is_held_is_not_handed_over() {
         goSaid();
-        custody.holds = false;
-        companion();
+        stateStore.holds = false;
+        sidecar();
 
-        assertThat(duty.ended(WrapperResult.by("apply", 0)).code()).isEqualTo(RunHandler.Reply.NO);
-        assertThat(duty.ended(WrapperResult.by("apply", 0)).code()).isEqualTo(RunHandler.Reply.NO);
-        assertThat(custody.outcomes).isEmpty();
+        assertThat(handler.ended(WrapperResult.by("apply", 0)).code()).isEqualTo(RunHandler.Reply.NO);
+        assertThat(handler.ended(WrapperResult.by("apply", 0)).code()).isEqualTo(RunHandler.Reply.NO);
+        assertThat(stateStore.outcomes).isEmpty();
     }
 
     @Test
     void a_custody_that_is_away_is_waited_for_before_the_engine_is_told() {
         goSaid();
-        companion();
-        custody.awayFor = 2;
+        sidecar();
+        stateStore.awayFor = 2;
 
         assertThat(post(state(1))).isEqualTo(200);
         assertThat(stored()).hasSize(1);
@@ -138,13 +138,13 @@ class SidecarRestartTest {
     void a_state_that_the_engine_left_in_a_file_becomes_current_under_the_lock() throws IOException {
         goSaid();
         couldNotSave();
-        companion();
+        sidecar();
         Files.writeString(paths.tree().resolve("errored.tfstate"), state(1));
 
-        assertThat(duty.ended(WrapperResult.by("apply", 1)).code()).isEqualTo(RunHandler.Reply.DONE);
+        assertThat(handler.ended(WrapperResult.by("apply", 1)).code()).isEqualTo(RunHandler.Reply.DONE);
 
         assertThat(stored()).containsExactly(state(1));
-        assertThat(custody.candidates).isEmpty();
+        assertThat(stateStore.candidates).isEmpty();
     }
 
     /** People approve "one file is made"; what stands in it is another state of this stack. */
@@ -155,25 +155,25 @@ class SidecarRestartTest {
         assertThat(post(state(1))).isEqualTo(200);
         Files.writeString(paths.tree().resolve("errored.tfstate"), state(100));
 
-        assertThat(duty.ended(WrapperResult.by("apply", 0)).code()).isEqualTo(RunHandler.Reply.DONE);
+        assertThat(handler.ended(WrapperResult.by("apply", 0)).code()).isEqualTo(RunHandler.Reply.DONE);
 
         assertThat(stored()).containsExactly(state(1));
-        assertThat(custody.candidates).hasSize(1);
-        assertThat(custody.outcomes.toString()).contains("was not used");
+        assertThat(stateStore.candidates).hasSize(1);
+        assertThat(stateStore.outcomes.toString()).contains("was not used");
     }
 
     @Test
     void a_state_left_in_a_file_after_the_lock_was_lost_is_kept_as_a_candidate() throws IOException {
         goSaid();
         couldNotSave();
-        companion();
-        custody.holds = false;
+        sidecar();
+        stateStore.holds = false;
         Files.writeString(paths.tree().resolve("errored.tfstate"), state(1));
 
-        duty.ended(WrapperResult.by("apply", 1));
+        handler.ended(WrapperResult.by("apply", 1));
 
         assertThat(stored()).isEmpty();
-        assertThat(custody.candidates).hasSize(1);
+        assertThat(stateStore.candidates).hasSize(1);
     }
 
     @Test
@@ -183,14 +183,14 @@ class SidecarRestartTest {
         Path file = paths.tree().resolve("errored.tfstate");
         Files.write(file, new byte[StateStore.MAX_STATE + 1]);
 
-        assertThat(duty.ended(WrapperResult.by("apply", 1)).code()).isEqualTo(RunHandler.Reply.DONE);
+        assertThat(handler.ended(WrapperResult.by("apply", 1)).code()).isEqualTo(RunHandler.Reply.DONE);
 
         assertThat(stored()).isEmpty();
-        byte[] gzip = custody.candidates.getFirst();
+        byte[] gzip = stateStore.candidates.getFirst();
         try (GZIPInputStream in = new GZIPInputStream(new ByteArrayInputStream(gzip))) {
             assertThat(in.readAllBytes()).hasSize(StateStore.MAX_STATE + 1);
         }
-        assertThat(custody.outcomes.toString()).contains("67108864 bytes").contains("kept as a candidate");
+        assertThat(stateStore.outcomes.toString()).contains("67108864 bytes").contains("kept as a candidate");
     }
 
     @Test
@@ -202,10 +202,10 @@ class SidecarRestartTest {
         largest = largest.replace("\"\"", "\"" + "x".repeat(StateStore.MAX_STATE - largest.length()) + "\"");
         Files.writeString(paths.tree().resolve("errored.tfstate"), largest);
 
-        duty.ended(WrapperResult.by("apply", 1));
+        handler.ended(WrapperResult.by("apply", 1));
 
         assertThat(stored()).hasSize(1);
-        assertThat(custody.candidates).isEmpty();
+        assertThat(stateStore.candidates).isEmpty();
     }
 
     @Test
@@ -215,10 +215,12 @@ class SidecarRestartTest {
         new Random(7).nextBytes(noise);
         Files.write(paths.tree().resolve("errored.tfstate"), noise);
 
-        assertThat(duty.ended(WrapperResult.by("apply", 1)).code()).isEqualTo(RunHandler.Reply.DONE);
+        assertThat(handler.ended(WrapperResult.by("apply", 1)).code()).isEqualTo(RunHandler.Reply.DONE);
 
-        assertThat(custody.candidates).isEmpty();
-        assertThat(custody.outcomes.toString()).contains("is lost").contains(StateStore.MAX_CANDIDATE + " compressed");
+        assertThat(stateStore.candidates).isEmpty();
+        assertThat(stateStore.outcomes.toString())
+                .contains("is lost")
+                .contains(StateStore.MAX_CANDIDATE + " compressed");
     }
 
     /** It may be the only copy: "there was nothing" would have people go on as if all stood in the state. */
@@ -227,10 +229,10 @@ class SidecarRestartTest {
         goSaid();
         Files.createDirectory(paths.tree().resolve("errored.tfstate"));
 
-        assertThat(duty.ended(WrapperResult.by("apply", 1)).code()).isEqualTo(RunHandler.Reply.DONE);
+        assertThat(handler.ended(WrapperResult.by("apply", 1)).code()).isEqualTo(RunHandler.Reply.DONE);
 
-        assertThat(custody.candidates).isEmpty();
-        assertThat(custody.outcomes.toString()).contains("errored.tfstate, which could not be read");
+        assertThat(stateStore.candidates).isEmpty();
+        assertThat(stateStore.outcomes.toString()).contains("errored.tfstate, which could not be read");
     }
 
     @Test
@@ -238,17 +240,17 @@ class SidecarRestartTest {
         Files.createDirectory(paths.tree().resolve("errored.tfstate"));
 
         assertThat(new EngineFiles(paths, new TofuEngine()).compressed("", "errored.tfstate", 1000))
-                .isInstanceOf(UntrustedFiles.Sight.Refused.class);
+                .isInstanceOf(UntrustedFiles.Observation.Refused.class);
     }
 
     @Test
     void an_end_is_not_written_while_nobody_took_what_the_engine_left() throws IOException {
         goSaid();
-        custody.awayFor = Integer.MAX_VALUE;
+        stateStore.awayFor = Integer.MAX_VALUE;
         Files.write(paths.tree().resolve("errored.tfstate"), new byte[StateStore.MAX_STATE + 1]);
 
-        assertThat(duty.ended(WrapperResult.by("apply", 1)).code()).isEqualTo(RunHandler.Reply.WAIT);
-        assertThat(custody.outcomes).isEmpty();
+        assertThat(handler.ended(WrapperResult.by("apply", 1)).code()).isEqualTo(RunHandler.Reply.WAIT);
+        assertThat(stateStore.outcomes).isEmpty();
     }
 
     /** An operator that was started again has another key, and never takes anything from this pod. */
@@ -256,29 +258,29 @@ class SidecarRestartTest {
     void what_an_engine_left_is_kept_though_the_operator_is_gone() throws IOException {
         goSaid();
         role.away = true;
-        custody.awayFor = 1;
+        stateStore.awayFor = 1;
         Files.write(paths.tree().resolve("errored.tfstate"), new byte[StateStore.MAX_STATE + 1]);
 
-        assertThat(duty.ended(WrapperResult.by("apply", 1)).code()).isEqualTo(RunHandler.Reply.DONE);
-        assertThat(custody.candidates).hasSize(1);
+        assertThat(handler.ended(WrapperResult.by("apply", 1)).code()).isEqualTo(RunHandler.Reply.DONE);
+        assertThat(stateStore.candidates).hasSize(1);
     }
 
     /** A companion of this pod: the first, or one more after a kill, which closes nothing. */
-    private void companion() {
+    private void sidecar() {
         PrintStream log = new PrintStream(new ByteArrayOutputStream(), true, StandardCharsets.UTF_8);
         RunClient line = role.line(new RunPod(RunKind.APPLY, "ns", "pod", "uid", "job", "change", 1));
         Sidecar.Parts parts = new Sidecar.Parts(paths, line, new TofuEngine(), Duration.ofSeconds(2), log);
-        RetryingRunClient courier = new RetryingRunClient(parts.line(), parts.patience(), log);
+        RetryingRunClient runClient = new RetryingRunClient(parts.line(), parts.patience(), log);
         Assignment assignment =
                 new Assignment("OpenTofu", "1", "0", "", Map.of(), "0", "", registered, Optional.empty(), 60);
-        duty = new ApplyHandler(parts, assignment, custody.fresh(assignment), courier);
-        endpoint = new StateEndpoint(duty.shelf(), PASSWORD, paths.companion(), duty::firstRead);
-        duty.serveBy(endpoint);
+        handler = new ApplyHandler(parts, assignment, stateStore.fresh(assignment), runClient);
+        endpoint = new StateEndpoint(handler.store(), PASSWORD, paths.sidecar(), handler::firstRead);
+        handler.serveBy(endpoint);
     }
 
     private void goSaid() {
-        duty.rendered(WrapperResult.by("show", 0));
-        assertThat(duty.go().code()).isEqualTo(RunHandler.Reply.DONE);
+        handler.rendered(WrapperResult.by("show", 0));
+        assertThat(handler.go().code()).isEqualTo(RunHandler.Reply.DONE);
         endpoint.answer(request("LOCK", "", "{\"ID\":\"one\"}"));
     }
 
@@ -318,14 +320,14 @@ class SidecarRestartTest {
     /** The gate is asked in a thread of its own. */
     private void settle() {
         long end = System.nanoTime() + Duration.ofSeconds(5).toNanos();
-        while (!custody.isHeld() && System.nanoTime() < end) {
+        while (!stateStore.isHeld() && System.nanoTime() < end) {
             Thread.onSpinWait();
         }
-        assertThat(custody.isHeld()).isTrue();
+        assertThat(stateStore.isHeld()).isTrue();
     }
 
     private List<String> stored() {
-        return custody.stored.stream()
+        return stateStore.stored.stream()
                 .map(state -> new String(state, StandardCharsets.UTF_8))
                 .toList();
     }

@@ -38,12 +38,12 @@ class SidecarTest {
         paths = new RunPaths(root);
     }
 
-    private Sidecar companion() {
-        return companion(UnaryOperator.identity());
+    private Sidecar sidecar() {
+        return sidecar(UnaryOperator.identity());
     }
 
     /** @param answers what becomes of each answer of the role */
-    private Sidecar companion(UnaryOperator<Optional<Assignment>> answers) {
+    private Sidecar sidecar(UnaryOperator<Optional<Assignment>> answers) {
         byte[] plan = "plan".getBytes(StandardCharsets.UTF_8);
         Assignment given =
                 new Assignment("OpenTofu", "1", "ab", "", Map.of(), "", "", Optional.empty(), Optional.of(plan), 60);
@@ -60,65 +60,65 @@ class SidecarTest {
 
     /** As if its process had been killed: nothing is handed over, but its port is free again. */
     private void startAndKill() throws IOException {
-        try (Sidecar first = companion()) {
+        try (Sidecar first = sidecar()) {
             first.start();
         }
     }
 
     @Test
     void the_wrapper_waits_for_a_brief_and_finds_it_whole() throws IOException, InterruptedException {
-        assertThatThrownBy(() -> RunConfig.await(Sidecar.brief(paths), Duration.ofMillis(30)))
+        assertThatThrownBy(() -> RunConfig.await(Sidecar.runConfig(paths), Duration.ofMillis(30)))
                 .isInstanceOf(NoSuchFileException.class);
         startAndKill();
-        RunConfig brief = RunConfig.await(Sidecar.brief(paths), Duration.ofSeconds(5));
-        assertThat(brief.port()).isPositive();
-        assertThat(brief.controlToken()).isNotEmpty();
+        RunConfig runConfig = RunConfig.await(Sidecar.runConfig(paths), Duration.ofSeconds(5));
+        assertThat(runConfig.port()).isPositive();
+        assertThat(runConfig.controlToken()).isNotEmpty();
     }
 
     @Test
     void killed_between_its_own_copy_and_the_wrappers_it_leaves_the_same_one_again() throws IOException {
         startAndKill();
-        RunConfig first = RunConfig.read(Sidecar.brief(paths));
-        Files.delete(Sidecar.brief(paths));
+        RunConfig first = RunConfig.read(Sidecar.runConfig(paths));
+        Files.delete(Sidecar.runConfig(paths));
         startAndKill();
-        assertThat(RunConfig.read(Sidecar.brief(paths))).isEqualTo(first);
+        assertThat(RunConfig.read(Sidecar.runConfig(paths))).isEqualTo(first);
     }
 
     @Test
     void a_brief_that_was_taken_is_not_left_where_the_engine_could_read_it() throws IOException {
         startAndKill();
         Files.writeString(Sidecar.taken(paths), "");
-        Files.delete(Sidecar.brief(paths));
+        Files.delete(Sidecar.runConfig(paths));
         startAndKill();
-        assertThat(Sidecar.brief(paths)).doesNotExist();
+        assertThat(Sidecar.runConfig(paths)).doesNotExist();
     }
 
     /** An API server that was just started refuses everything; a role that does not know this pod does so for ever. */
     @Test
     void refused_once_it_asks_again_and_refused_twice_it_says_why_and_asks_no_more() throws IOException {
-        Sidecar refused = companion(answer -> {
+        Sidecar refused = sidecar(answer -> {
             throw new Stalled("the role does not know this pod");
         });
         assertThatThrownBy(refused::start).isInstanceOf(Stalled.class);
-        assertThat(Sidecar.brief(paths)).doesNotExist();
+        assertThat(Sidecar.runConfig(paths)).doesNotExist();
 
         assertThatThrownBy(refused::start)
                 .as("a pod that ends waits for nobody")
                 .isInstanceOf(Stalled.class);
-        assertThat(RunConfig.read(Sidecar.brief(paths)).stop()).isEqualTo("the role does not know this pod");
+        assertThat(RunConfig.read(Sidecar.runConfig(paths)).stop()).isEqualTo("the role does not know this pod");
 
         refused.start();
-        assertThat(RunConfig.read(Sidecar.brief(paths)).stop()).isEqualTo("the role does not know this pod");
+        assertThat(RunConfig.read(Sidecar.runConfig(paths)).stop()).isEqualTo("the role does not know this pod");
     }
 
     @Test
     void refused_for_a_moment_it_begins_when_it_is_started_again() throws IOException {
-        assertThatThrownBy(companion(answer -> {
+        assertThatThrownBy(sidecar(answer -> {
                     throw new Stalled("forbidden");
                 })::start)
                 .isInstanceOf(Stalled.class);
         startAndKill();
-        assertThat(RunConfig.read(Sidecar.brief(paths)).stop()).isEmpty();
+        assertThat(RunConfig.read(Sidecar.runConfig(paths)).stop()).isEmpty();
     }
 
     @Test

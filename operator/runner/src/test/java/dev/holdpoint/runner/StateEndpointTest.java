@@ -240,7 +240,7 @@ class StateEndpointTest {
     }
 
     private StateEndpoint endpoint(boolean writable) {
-        RunStateStore shelf = new RunStateStore() {
+        RunStateStore stateStore = new RunStateStore() {
             @Override
             public Optional<byte[]> state() {
                 return registered;
@@ -259,6 +259,6 @@ class StateEndpointTest {
                 return holds && stored.add(state);
             }
         };
-        return new StateEndpoint(shelf, "pw", folder, () -> reads.add("read"));
+        return new StateEndpoint(stateStore, "pw", folder, () -> reads.add("read"));
     }
 }

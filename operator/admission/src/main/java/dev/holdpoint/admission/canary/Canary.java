@@ -78,7 +78,7 @@ public final class Canary {
         AdmissionHealth.Installed now =
                 new AdmissionHealth.Installed(release, RuleText.digest(texts).hex());
         List<String> words = troubles.stream().map(RuleTrouble::what).toList();
-        lease.write(after, words, new CanaryLease.Sight(readers(), now, acknowledgements.asked()))
+        lease.write(after, words, new CanaryLease.Observation(readers(), now, acknowledgements.asked()))
                 .ifPresent(why -> troubles.add(RuleTrouble.of(why)));
         remembered = Optional.of(after);
         return troubles;

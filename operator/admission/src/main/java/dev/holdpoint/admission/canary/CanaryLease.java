@@ -117,7 +117,7 @@ final class CanaryLease {
      * @param installed see {@link KubeAdmissionHealth#installed}
      * @param asked what two people are asked to acknowledge
      */
-    record Sight(
+    record Observation(
             Optional<String> readers, AdmissionHealth.Installed installed, Optional<Acknowledgements.Asked> asked) {}
 
     /**
@@ -126,17 +126,17 @@ final class CanaryLease {
      *
      * @return why this canary says no more; empty while it does
      */
-    Optional<String> write(Baseline baseline, List<String> problems, Sight sight) {
+    Optional<String> write(Baseline baseline, List<String> problems, Observation observation) {
         if (rewritten) {
             return Optional.of(REWRITTEN);
         }
         Map<String, String> annotations = new HashMap<>(Map.of(
                 RELEASE, baseline.release(), FINGERPRINT, baseline.fingerprint(), REWRITERS, baseline.rewriters()));
-        sight.readers().ifPresent(who -> annotations.put(KubeAdmissionHealth.READERS, shortly(who)));
+        observation.readers().ifPresent(who -> annotations.put(KubeAdmissionHealth.READERS, shortly(who)));
         annotations.put(
                 KubeAdmissionHealth.INSTALLED,
-                sight.installed().image() + " " + sight.installed().rules());
-        sight.asked().ifPresent(what -> annotations.put(ASKED, what.text()));
+                observation.installed().image() + " " + observation.installed().rules());
+        observation.asked().ifPresent(what -> annotations.put(ASKED, what.text()));
         Optional<Lease> there = find();
         Map<String, String> former =
                 there.map(l -> l.getMetadata().getAnnotations()).orElseGet(Map::of);

@@ -31,7 +31,7 @@ class CanaryLeaseTest {
         return lease.write(
                 CanaryLease.Baseline.NONE,
                 List.of(troubles),
-                new CanaryLease.Sight(Optional.of(""), Shop.RELEASE, Optional.empty()));
+                new CanaryLease.Observation(Optional.of(""), Shop.RELEASE, Optional.empty()));
     }
 
     private Optional<String> heard(Clock clock) {

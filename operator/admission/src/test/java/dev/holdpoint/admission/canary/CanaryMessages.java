@@ -19,6 +19,6 @@ public record CanaryMessages(List<String> troubles, Optional<String> readers, Ad
                 .write(
                         CanaryLease.Baseline.NONE,
                         troubles,
-                        new CanaryLease.Sight(readers, installed, Optional.empty()));
+                        new CanaryLease.Observation(readers, installed, Optional.empty()));
     }
 }

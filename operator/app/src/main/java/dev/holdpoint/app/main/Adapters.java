@@ -58,7 +58,7 @@ final class Adapters {
     private final KubernetesClient client;
     private final Sha256 rosterPin;
     private final Git git;
-    private final Cipher seal;
+    private final Cipher cipher;
     private final PlanShare plans;
     private final CanonicalSettings texts = new CanonicalSettings();
     private final Map<String, Repository> sources = new ConcurrentHashMap<>();
@@ -73,11 +73,11 @@ final class Adapters {
     /**
      * @param rosterPin fingerprint of the first roster
      * @param git how this process reaches its repositories
-     * @param seal closes what it stores
+     * @param cipher closes what it stores
      * @param plans what all plans together may take of the cluster's etcd
      */
-    Adapters(KubernetesClient client, Sha256 rosterPin, Git git, Cipher seal, PlanShare plans) {
-        this.seal = seal;
+    Adapters(KubernetesClient client, Sha256 rosterPin, Git git, Cipher cipher, PlanShare plans) {
+        this.cipher = cipher;
         this.plans = plans;
         this.client = client;
         this.rosterPin = rosterPin;
@@ -112,20 +112,20 @@ final class Adapters {
                 new SettingsVerifier(settings, texts, rosterPin),
                 this::repository,
                 this::reader,
-                new KubePlans(client, seal, plans),
+                new KubePlans(client, cipher, plans),
                 new KubeGrants(client),
                 runs,
-                new KubeStateStore(client, Clock.systemUTC(), seal),
+                new KubeStateStore(client, Clock.systemUTC(), cipher),
                 new RoundDerivation(
                         new PlanDerivation(new EngineFormats(), CatalogFiles.load(), new CelRules()), StaticScan::of),
                 Clock.systemUTC(),
                 new SteadyClock(),
                 new KubeAdmissionHealth(client, Clock.systemUTC()),
-                new KubeSecrets(client, seal));
+                new KubeSecrets(client, cipher));
         return new RoleDependencies(client, ports, OperatorSignatures::good, WATCH, beside);
     }
 
-    PendingSettings docket() {
+    PendingSettings pendingSettings() {
         return new PendingSettings(texts, rosterPin);
     }
 

@@ -25,10 +25,10 @@ final class AttestorCommand extends RoleCommand {
     }
 
     @Override
-    Working assemble(RoleDependencies parts, Adapters outside, RoleFiles files) {
+    Working assemble(RoleDependencies parts, Adapters adapters, RoleFiles files) {
         SshSigner signer = files.signer(RoleFiles.KEY);
         AttestorWiring attestor = new AttestorWiring(
-                parts, repository -> outside.ledger(repository, signer, serverTime()), outside.docket());
+                parts, repository -> adapters.ledger(repository, signer, serverTime()), adapters.pendingSettings());
         return new Working(Map.of("changes", attestor.reconciler()), attestor.desk(), attestor.watch());
     }
 }

@@ -28,10 +28,10 @@ final class CanaryCommand implements Callable<Integer> {
     private static final Duration SOON = Duration.ofSeconds(5);
 
     /** What was seen last. */
-    private final AtomicReference<Sight> last = new AtomicReference<>(new Sight(List.of(), Instant.EPOCH));
+    private final AtomicReference<Observation> last = new AtomicReference<>(new Observation(List.of(), Instant.EPOCH));
 
     /** @param looked the epoch before the first look */
-    record Sight(List<RuleTrouble> troubles, Instant looked) {}
+    record Observation(List<RuleTrouble> troubles, Instant looked) {}
 
     @Override
     public Integer call() throws InterruptedException {
@@ -54,7 +54,7 @@ final class CanaryCommand implements Callable<Integer> {
         if (found.isEmpty() && !last.get().troubles().isEmpty()) {
             LOG.info("role=canary the rules are in force again");
         }
-        last.set(new Sight(found, Instant.now()));
+        last.set(new Observation(found, Instant.now()));
         return found.isEmpty();
     }
 
@@ -62,7 +62,7 @@ final class CanaryCommand implements Callable<Integer> {
      * Prometheus' text: how many troubles there are, one line for each rule that they name, and when that was seen: a canary
      * that cannot look keeps saying what it saw last.
      */
-    static String metrics(Sight seen) {
+    static String metrics(Observation seen) {
         return "# HELP holdpoint_rules_looked_timestamp_seconds When the rules were last looked at.\n"
                 + "# TYPE holdpoint_rules_looked_timestamp_seconds gauge\nholdpoint_rules_looked_timestamp_seconds "
                 + seen.looked().getEpochSecond() + "\n"

@@ -34,7 +34,7 @@ final class NoRuns implements Runs {
     }
 
     @Override
-    public Optional<Sight> find(RunKind kind, String asker, String changeUid, int round) {
+    public Optional<Observation> find(RunKind kind, String asker, String changeUid, int round) {
         throw never();
     }
 

@@ -26,7 +26,7 @@ final class OperatorCommand extends RoleCommand {
     }
 
     @Override
-    Working assemble(RoleDependencies parts, Adapters outside, RoleFiles files) {
+    Working assemble(RoleDependencies parts, Adapters adapters, RoleFiles files) {
         ControllerWiring controller = new ControllerWiring(parts, files.signer(RoleFiles.KEY));
         ReaderRunApi desk = new ReaderRunApi(controller.desk(), files.reader(RoleFiles.GIT));
         return new Working(

@@ -43,7 +43,7 @@ final class PodDependencies implements RunDependencies {
                 .withHttpClientFactory(new JdkHttpClientFactory())
                 .build();
         String[] change = value(RunLabels.CHANGE_ENV).split("/", 2);
-        Adapters outside = new Adapters(
+        Adapters adapters = new Adapters(
                 client,
                 Sha256.parse(value(Installation.ROSTER_PIN)),
                 git(assignment.reader(), paths, change[0], change[1]),
@@ -51,7 +51,7 @@ final class PodDependencies implements RunDependencies {
                 // It stores none.
                 PlanShare.of(0));
         return GateWiring.gate(
-                outside.parts(new NoRuns()),
+                adapters.parts(new NoRuns()),
                 new GateSubject(
                         change[0],
                         change[1],

@@ -40,7 +40,7 @@ final class RetentionCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        long budget = Installation.custody(System.getenv());
+        long budget = Installation.stateStore(System.getenv());
         new PeriodicRunner("retention", EVERY, SOON).run(() -> metrics(last.get()), client -> {
             KubeRetention retention = new KubeRetention(client, Clock.systemUTC(), budget);
             return () -> look(retention);

@@ -61,7 +61,7 @@ abstract class RoleCommand implements Callable<Integer> {
         return time;
     }
 
-    abstract Working assemble(RoleDependencies parts, Adapters outside, RoleFiles files);
+    abstract Working assemble(RoleDependencies parts, Adapters adapters, RoleFiles files);
 
     @Override
     public Integer call() throws InterruptedException {
@@ -86,19 +86,19 @@ abstract class RoleCommand implements Callable<Integer> {
             throws InterruptedException {
         Installation installation = Installation.of(System.getenv());
         RoleFiles files = RoleFiles.of(Installation.value(System.getenv(), Installation.KEYS));
-        Adapters outside = new Adapters(
+        Adapters adapters = new Adapters(
                 client,
                 Sha256.parse(installation.rosterPin()),
                 new Adapters.Git(
                         files.login(RoleFiles.GIT), Path.of(System.getProperty("java.io.tmpdir"), "git"), this::view),
-                files.seal(RoleFiles.STATES, installation.statesKey()),
-                PlanShare.of(Installation.custody(System.getenv())));
+                files.cipher(RoleFiles.STATES, installation.statesKey()),
+                PlanShare.of(Installation.stateStore(System.getenv())));
         try (RunApiServer handover = new RunApiServer(DESK, Instant.now())) {
             RunEndpoint desk = handover.desk(asker, podIp());
             OwnJobs own = new OwnJobs();
-            RoleDependencies parts = outside.parts(new KubeRuns(client, installation, desk, own))
+            RoleDependencies parts = adapters.parts(new KubeRuns(client, installation, desk, own))
                     .with(new RoleForges(files.login(RoleFiles.GIT).url(), () -> files.forgeToken(RoleFiles.GIT)));
-            Working working = assemble(parts, outside, files);
+            Working working = assemble(parts, adapters, files);
             handover.serve(
                     new KubePodProof(client, desk, own),
                     new ProviderRunApi(

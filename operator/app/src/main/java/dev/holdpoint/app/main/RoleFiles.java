@@ -142,7 +142,7 @@ final class RoleFiles {
      *
      * @param publicKey half of the key that closes; with keys in a KMS there has to be one
      */
-    Cipher seal(Path file, String publicKey) {
+    Cipher cipher(Path file, String publicKey) {
         if (publicKey.isEmpty() && !ending.isEmpty()) {
             throw new Stalled("keys are outside the cluster, and " + Installation.STATES_KEY
                     + " is empty: whoever reads Secrets would find states. Install with statesKey (docs/keys.md)");

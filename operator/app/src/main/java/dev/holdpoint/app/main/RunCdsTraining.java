@@ -60,11 +60,11 @@ final class RunCdsTraining {
                     RunEndpoint.OPERATOR, InetAddress.getLoopbackAddress().getHostAddress());
             server.serve(any -> Optional.of(new RunApi.RunPod(kind, "n", "p", "u", "j", "c", 1)), play);
             RunApiClient line = new RunApiClient(desk.address(), desk.pin(), token);
-            try (Sidecar companion = new Sidecar(
+            try (Sidecar sidecar = new Sidecar(
                     kind,
                     new Sidecar.Parts(paths, line, new TofuEngine(), PATIENCE, nowhere),
                     RunCdsTraining::noGate)) {
-                companion.start();
+                sidecar.start();
                 new EngineRun(paths, new TofuEngine(), nowhere).run(kind, false);
             }
         }

@@ -69,7 +69,7 @@ final class RunCommand implements Callable<Integer> {
     public Integer call() throws IOException, InterruptedException {
         RunPaths paths = new RunPaths(root);
         return switch (as) {
-            case COMPANION -> companion(paths);
+            case COMPANION -> sidecar(paths);
             case RENDER -> engine(paths, true);
             case WRAPPER -> engine(paths, false);
         };
@@ -82,15 +82,15 @@ final class RunCommand implements Callable<Integer> {
     }
 
     /** Listens until the kubelet ends the pod; what is left to hand over then, is handed over within its grace period. */
-    private int companion(RunPaths paths) throws IOException, InterruptedException {
+    private int sidecar(RunPaths paths) throws IOException, InterruptedException {
         ServerLimits.set();
-        RunDependencies outside = parts.get();
-        Sidecar companion = new Sidecar(
+        RunDependencies adapters = parts.get();
+        Sidecar sidecar = new Sidecar(
                 kind,
-                new Sidecar.Parts(paths, outside.line(paths), new TofuEngine(), PATIENCE, System.err),
-                assignment -> outside.gate(paths, assignment));
-        companion.start();
-        Runtime.getRuntime().addShutdownHook(Thread.ofPlatform().unstarted(companion::close));
+                new Sidecar.Parts(paths, adapters.line(paths), new TofuEngine(), PATIENCE, System.err),
+                assignment -> adapters.gate(paths, assignment));
+        sidecar.start();
+        Runtime.getRuntime().addShutdownHook(Thread.ofPlatform().unstarted(sidecar::close));
         new CountDownLatch(1).await();
         return EngineRun.DONE;
     }

@@ -82,12 +82,10 @@ class HostileTextTest {
         String plan = "{\"format_version\": \"1.2\", \"terraform_version\": \"1.11.4\", \"errored\": false,"
                 + " \"resource_changes\": [" + String.join(",", changes) + "]}";
         return TimeLimit.within(inputs, () -> {
-            ReviewModel dossier = Corpus.dossier(plan.getBytes(StandardCharsets.UTF_8), Optional.empty());
-            assertThat(Review.of(dossier))
-                    .hasSizeLessThanOrEqualTo(Review.LIMIT)
-                    .doesNotContain(secret);
-            assertThat(PlanSummary.of(dossier)).isNotEmpty();
-            return dossier.verdict().findings();
+            ReviewModel model = Corpus.model(plan.getBytes(StandardCharsets.UTF_8), Optional.empty());
+            assertThat(Review.of(model)).hasSizeLessThanOrEqualTo(Review.LIMIT).doesNotContain(secret);
+            assertThat(PlanSummary.of(model)).isNotEmpty();
+            return model.verdict().findings();
         });
     }
 

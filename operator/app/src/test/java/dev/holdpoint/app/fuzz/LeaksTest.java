@@ -63,7 +63,7 @@ class LeaksTest {
                 Cli.run(new ReviewCommand(), plan, "--state", state).output());
         planted.areNotIn(
                 "the redacted plan of " + name,
-                new String(PlanSummary.of(Corpus.dossier(json, Optional.empty())), StandardCharsets.UTF_8));
+                new String(PlanSummary.of(Corpus.model(json, Optional.empty())), StandardCharsets.UTF_8));
     }
 
     @Test

@@ -230,14 +230,14 @@ public final class Planted {
                                 .put("Action", "s3:*" + text)
                                 .put("Resource", "*"))
                 .toString();
-        Map<String, JsonNode> things = Map.of(
+        Map<String, JsonNode> resources = Map.of(
                 "aws_scheduler_schedule", NODES.objectNode().put("schedule_expression", text),
                 "aws_cloudformation_stack", NODES.objectNode().put("template_url", text),
                 "aws_db_instance", NODES.objectNode().put("identifier", text),
                 "aws_iam_role_policy", NODES.objectNode().put("policy", policy),
                 "google_project_iam_member",
                         NODES.objectNode().put("role", "roles/owner").put("member", text));
-        things.forEach((type, values) -> {
+        resources.forEach((type, values) -> {
             String name = "told" + whole.path("resource_changes").size();
             ObjectNode one = whole.withArray("/resource_changes").addObject();
             one.put("address", type + "." + name)

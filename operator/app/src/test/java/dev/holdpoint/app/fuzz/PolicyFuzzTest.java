@@ -44,9 +44,9 @@ class PolicyFuzzTest {
                   "provider_name": "p", "change": {"actions": ["create"], "before": null,
                    "after": {"name": "x", "policy": POLICY}, "after_unknown": {}}}]}
                 """.replace("POLICY", JSON.writeValueAsString(policy));
-        ReviewModel dossier =
-                TimeLimit.within(() -> Corpus.dossier(plan.getBytes(StandardCharsets.UTF_8), Optional.empty()));
-        return dossier.verdict().findings().stream()
+        ReviewModel model =
+                TimeLimit.within(() -> Corpus.model(plan.getBytes(StandardCharsets.UTF_8), Optional.empty()));
+        return model.verdict().findings().stream()
                 .filter(finding -> finding.severity() != Severity.NOTE)
                 .map(Finding::rule)
                 .toList();

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 class CanaryMetricsTest {
     @Test
     void an_alert_can_say_which_rule_is_off() {
-        assertThat(CanaryCommand.metrics(new CanaryCommand.Sight(
+        assertThat(CanaryCommand.metrics(new CanaryCommand.Observation(
                         List.of(
                                 RuleTrouble.of("holdpoint-s1", "it did not deny POST /apis/x"),
                                 RuleTrouble.of("holdpoint-s1", "its binding is missing"),
@@ -23,7 +23,7 @@ class CanaryMetricsTest {
                         "\nholdpoint_rules_trouble 5\n",
                         "\nholdpoint_rule_trouble{rule=\"R2B\"} 1\nholdpoint_rule_trouble{rule=\"S1\"} 1\n")
                 .doesNotContain("D2");
-        assertThat(CanaryCommand.metrics(new CanaryCommand.Sight(List.of(), Instant.EPOCH)))
+        assertThat(CanaryCommand.metrics(new CanaryCommand.Observation(List.of(), Instant.EPOCH)))
                 .contains("\nholdpoint_rules_looked_timestamp_seconds 0\n", "\nholdpoint_rules_trouble 0\n")
                 .doesNotContain("{rule=");
     }

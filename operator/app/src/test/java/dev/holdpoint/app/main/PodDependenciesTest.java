@@ -34,7 +34,9 @@ class PodDependenciesTest {
     @Test
     void what_it_may_fetch_fits_twice_into_its_volume_for_git_objects() {
         assertThat(git.folder()).isEqualTo(paths.gitObjects());
-        assertThat(2 * (git.limits().transfer() + 2 * git.limits().guests().together()))
+        assertThat(2
+                        * (git.limits().transfer()
+                                + 2 * git.limits().untrustedRefs().together()))
                 .isLessThan((long) RunPaths.GIT_OBJECTS_MIB << 20);
     }
 

@@ -21,8 +21,8 @@ class RoleFilesTest {
     @Test
     void where_keys_are_in_secrets_states_may_stay_open() {
         Path none = folder.resolve("states");
-        assertThat(RoleFiles.of("").seal(none, "")).isSameAs(Cipher.NONE);
-        assertThat(RoleFiles.of("secrets").seal(none, "")).isSameAs(Cipher.NONE);
+        assertThat(RoleFiles.of("").cipher(none, "")).isSameAs(Cipher.NONE);
+        assertThat(RoleFiles.of("secrets").cipher(none, "")).isSameAs(Cipher.NONE);
     }
 
     /** Which key closes is installed, and not up to whoever can write a Secret: states closed with another one are lost. */
@@ -30,19 +30,20 @@ class RoleFilesTest {
     void a_key_that_lies_there_closes_nothing_unless_it_is_the_installed_one() throws IOException {
         Path file = Files.writeString(folder.resolve("states"), CipherKeys.OPENSSL);
         byte[] state = {0x1f, (byte) 0x8b, 8};
-        assertThat(RoleFiles.of("secrets").seal(file, "").close(state, "state")).isEqualTo(state);
-        assertThat(RoleFiles.of("secrets").seal(file, CipherKeys.PUBLIC).close(state, "state"))
+        assertThat(RoleFiles.of("secrets").cipher(file, "").encrypt(state, "state"))
+                .isEqualTo(state);
+        assertThat(RoleFiles.of("secrets").cipher(file, CipherKeys.PUBLIC).encrypt(state, "state"))
                 .isNotEqualTo(state);
-        assertThatThrownBy(() -> RoleFiles.of("secrets").seal(file, "A".repeat(43) + "="))
+        assertThatThrownBy(() -> RoleFiles.of("secrets").cipher(file, "A".repeat(43) + "="))
                 .isInstanceOf(Stalled.class)
                 .hasMessageContainingAll(CipherKeys.PUBLIC, "docs/keys.md");
-        assertThatThrownBy(() -> RoleFiles.of("secrets").seal(folder.resolve("none"), CipherKeys.PUBLIC))
+        assertThatThrownBy(() -> RoleFiles.of("secrets").cipher(folder.resolve("none"), CipherKeys.PUBLIC))
                 .isInstanceOf(Stalled.class);
     }
 
     @Test
     void where_keys_are_outside_states_are_closed() {
-        assertThatThrownBy(() -> RoleFiles.of("aws-kms").seal(folder.resolve("states"), ""))
+        assertThatThrownBy(() -> RoleFiles.of("aws-kms").cipher(folder.resolve("states"), ""))
                 .isInstanceOf(Stalled.class)
                 .hasMessageContaining("statesKey");
     }
@@ -62,7 +63,7 @@ class RoleFilesTest {
     void where_keys_are_outside_each_has_to_be_there() {
         RoleFiles files = RoleFiles.of("aws-kms");
         for (String name : new String[] {"key", "states"}) {
-            assertThatThrownBy(() -> files.seal(folder.resolve(name), CipherKeys.PUBLIC))
+            assertThatThrownBy(() -> files.cipher(folder.resolve(name), CipherKeys.PUBLIC))
                     .isInstanceOf(Stalled.class)
                     .hasMessageContaining(name + ".aws-kms");
         }

@@ -49,7 +49,7 @@ class ConfirmationsTest {
     }
 
     private StackState state() {
-        return world.ports().custody().find(Shop.STACK).orElseThrow();
+        return world.ports().stateStore().find(Shop.STACK).orElseThrow();
     }
 
     private List<Event> after(Duration time) {

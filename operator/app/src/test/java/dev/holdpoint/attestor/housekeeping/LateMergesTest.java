@@ -75,7 +75,7 @@ class LateMergesTest {
 
     private Optional<Long> unmerged() {
         new LateMerges(world.kube.client(), world.ports()).clear();
-        return new StateView(world.ports().custody().find(Shop.STACK).orElseThrow()).unmerged();
+        return new StateView(world.ports().stateStore().find(Shop.STACK).orElseThrow()).unmerged();
     }
 
     @Test

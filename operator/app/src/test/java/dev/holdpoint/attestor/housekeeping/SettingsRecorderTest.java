@@ -140,8 +140,8 @@ class SettingsRecorderTest {
     }
 
     private void seenByTheStack(History history) {
-        StackState state = world.ports().custody().find(Shop.STACK).orElseThrow();
-        world.ports().custody().noteLedger(state, history.entries().size(), history.head());
+        StackState state = world.ports().stateStore().find(Shop.STACK).orElseThrow();
+        world.ports().stateStore().noteLedger(state, history.entries().size(), history.head());
     }
 
     private void putRosterBack() {

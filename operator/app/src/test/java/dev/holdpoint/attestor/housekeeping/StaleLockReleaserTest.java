@@ -85,14 +85,14 @@ class StaleLockReleaserTest {
     }
 
     private StackStateStatus state() {
-        return world.ports().custody().find(Shop.STACK).orElseThrow().getStatus();
+        return world.ports().stateStore().find(Shop.STACK).orElseThrow().getStatus();
     }
 
     private void run(Optional<String> ended) {
         world.runs.pods.add(POD);
         world.runs.sights.put(
                 RunKind.APPLY,
-                new Runs.Sight(
+                new Runs.Observation(
                         "job",
                         1,
                         Optional.of(POD),

@@ -35,7 +35,7 @@ class StaleRefCollectorTest {
 
     private ShopWorld world;
     private InfrastructureChange change;
-    private StaleRefCollector chore;
+    private StaleRefCollector task;
 
     @BeforeEach
     void deleted() {
@@ -43,7 +43,7 @@ class StaleRefCollectorTest {
         change = world.change(Phase.AwaitingApproval);
         world.branch(change);
         push(VOTE);
-        chore = new StaleRefCollector(world.kube.client(), world.ports(), world.changes(), OperatorSignatures::good);
+        task = new StaleRefCollector(world.kube.client(), world.ports(), world.changes(), OperatorSignatures::good);
         delete();
     }
 
@@ -69,7 +69,7 @@ class StaleRefCollectorTest {
     /** One look, some minutes after the one before. */
     private String look() {
         world.now = world.now.plus(Duration.ofMinutes(5));
-        chore.remove();
+        task.remove();
         return world.git.atServer("for-each-ref", "--format=%(refname)", "refs/heads/holdpoint", "refs/tags/holdpoint");
     }
 
@@ -81,7 +81,7 @@ class StaleRefCollectorTest {
     @Test
     void branch_and_votes_go_when_they_had_no_change_at_two_looks() {
         assertThat(look()).contains(BRANCH, VOTE);
-        chore.remove();
+        task.remove();
         assertThat(world.git.atServer("for-each-ref")).as("at once again").contains(BRANCH, VOTE);
         assertThat(look()).isEmpty();
     }
@@ -133,18 +133,18 @@ class StaleRefCollectorTest {
         Ports real = world.ports();
         Ports ports = new Ports(
                 real.settings(),
-                real.court(),
+                real.settingsVerifier(),
                 repository -> protecting(real.repositories().apply(repository)),
                 real.ledgers(),
                 real.plans(),
                 real.grants(),
                 real.runs(),
-                real.custody(),
+                real.stateStore(),
                 real.rounds(),
                 real.clock(),
                 real.steady(),
-                real.vigil());
-        chore = new StaleRefCollector(world.kube.client(), ports, world.changes(), OperatorSignatures::good);
+                real.admissionHealth());
+        task = new StaleRefCollector(world.kube.client(), ports, world.changes(), OperatorSignatures::good);
         assertThat(looks()).isEqualTo(VOTE);
     }
 
@@ -204,8 +204,9 @@ class StaleRefCollectorTest {
 
     @Test
     void a_stack_that_is_locked_by_the_change_keeps_them() {
-        StateStore custody = world.ports().custody();
-        custody.claim(custody.find(Shop.STACK).orElseThrow(), new StateStore.Claim("a-pod", 1, "agents/more-memory"));
+        StateStore stateStore = world.ports().stateStore();
+        stateStore.claim(
+                stateStore.find(Shop.STACK).orElseThrow(), new StateStore.Claim("a-pod", 1, "agents/more-memory"));
         assertThat(looks()).contains(BRANCH, VOTE);
     }
 

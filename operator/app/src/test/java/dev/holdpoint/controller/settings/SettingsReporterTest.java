@@ -215,17 +215,17 @@ class SettingsReporterTest {
                         world.kube.client(),
                         new Ports(
                                 ports.settings(),
-                                ports.court(),
+                                ports.settingsVerifier(),
                                 ports.repositories(),
                                 ledgers,
                                 ports.plans(),
                                 ports.grants(),
                                 ports.runs(),
-                                ports.custody(),
+                                ports.stateStore(),
                                 ports.rounds(),
                                 ports.clock(),
                                 ports.steady(),
-                                ports.vigil()))
+                                ports.admissionHealth()))
                 .report();
     }
 

@@ -50,7 +50,7 @@ class ChangeBranchTest {
     private ChangeBranch.Found taken() {
         InfrastructureChange change = world.pushed(REF, Phase.Open);
         world.branch(change);
-        return world.branches().of(world.scene(change));
+        return world.branches().of(world.context(change));
     }
 
     @Test
@@ -66,11 +66,17 @@ class ChangeBranchTest {
     void the_tree_of_its_base_is_read_once_however_often_it_is_looked_at() {
         InfrastructureChange change = world.change(Phase.Open);
         world.branch(change);
-        ChangeContext scene = world.scene(change);
+        ChangeContext context = world.context(change);
         AtomicInteger trees = new AtomicInteger();
-        Repository counted = ShopAtWork.then(Repository.class, scene.repository(), "tree", trees::incrementAndGet);
+        Repository counted = ShopAtWork.then(Repository.class, context.repository(), "tree", trees::incrementAndGet);
         ChangeContext watched = new ChangeContext(
-                change, scene.settings(), counted, scene.refs(), scene.ledger(), scene.history(), scene.state());
+                change,
+                context.settings(),
+                counted,
+                context.refs(),
+                context.ledger(),
+                context.history(),
+                context.state());
         ChangeBranch branches = world.branches();
 
         ChangeBranch.Standing first = branches.of(watched).standing().orElseThrow();
@@ -86,7 +92,7 @@ class ChangeBranchTest {
         Processes.must(world.clone, "git", "push", "-q", "origin", "HEAD:refs/heads/agents/large");
         InfrastructureChange large = world.pushed("refs/heads/agents/large", Phase.Open);
 
-        assertThat(world.branches().of(world.scene(large)).source())
+        assertThat(world.branches().of(world.context(large)).source())
                 .isInstanceOfSatisfying(
                         SourceStatus.Refused.class,
                         refused -> assertThat(refused.findings())
@@ -156,7 +162,7 @@ class ChangeBranchTest {
     void a_commit_that_somebody_pushed_over_the_operators_branch_is_seen() {
         ShopAtWork shop = overwritten(FOREIGN);
 
-        assertThat(world.branches().of(world.scene(shop.change())))
+        assertThat(world.branches().of(world.context(shop.change())))
                 .isEqualTo(ChangeBranch.Found.only(new SourceStatus.Moved(
                         "somebody moved the branch " + BRANCH + ", or the edits are other ones now")));
     }
@@ -192,6 +198,6 @@ class ChangeBranchTest {
         shop.control();
 
         assertThat(shop.change().getStatus().round).isEqualTo(2);
-        assertThat(world.branches().of(world.scene(shop.change())).standing()).isPresent();
+        assertThat(world.branches().of(world.context(shop.change())).standing()).isPresent();
     }
 }

@@ -43,7 +43,7 @@ class MovedBaseTest {
 
     private SourceStatus after(String script) {
         git(script + "\ngit push -q -f origin HEAD:main");
-        return world.branches().of(world.scene(change)).source();
+        return world.branches().of(world.context(change)).source();
     }
 
     private void stands(SourceStatus source) {

@@ -41,12 +41,12 @@ class OnBaseTest {
 
     private boolean merged(String script) {
         git(script + "\ngit push -q origin HEAD:main");
-        return OnBase.holds(world.scene(change), changeCommit);
+        return OnBase.holds(world.context(change), changeCommit);
     }
 
     @Test
     void a_branch_that_nobody_merged_is_not_on_base_though_the_base_moved() {
-        assertThat(OnBase.holds(world.scene(change), changeCommit)).isFalse();
+        assertThat(OnBase.holds(world.context(change), changeCommit)).isFalse();
         assertThat(merged("echo x >other/new && git add -A && git commit -qm other"))
                 .isFalse();
     }
@@ -72,6 +72,6 @@ class OnBaseTest {
 
     @Test
     void a_commit_that_is_nowhere_is_not_on_base() {
-        assertThat(OnBase.holds(world.scene(change), "1".repeat(40))).isFalse();
+        assertThat(OnBase.holds(world.context(change), "1".repeat(40))).isFalse();
     }
 }

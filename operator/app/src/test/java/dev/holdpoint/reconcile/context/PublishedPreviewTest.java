@@ -61,47 +61,48 @@ class PublishedPreviewTest {
     }
 
     /** One look at the branch as it is now. */
-    private record Sight(
-            ChangeContext scene,
+    private record Observation(
+            ChangeContext context,
             ChangeBranch.Standing standing,
             InfrastructurePlan plan,
             RoundSources sources,
             Preview preview) {}
 
-    private Sight look(byte[] rendered) {
-        ChangeContext scene = world.scene(shop.change());
-        ChangeBranch.Standing standing = world.branches().of(scene).standing().orElseThrow();
+    private Observation look(byte[] rendered) {
+        ChangeContext context = world.context(shop.change());
+        ChangeBranch.Standing standing = world.branches().of(context).standing().orElseThrow();
         InfrastructurePlan plan = world.ports().plans().find(ShopWorld.UID, 1).orElseThrow();
         RenderCache renders = new RenderCache();
         renders.keep(ShopWorld.UID, 1, plan.getSpec().digest, rendered);
         RoundReader rounds = new RoundReader(world.ports(), renders);
-        RoundSources sources = rounds.sources(scene, standing, plan).orElseThrow();
-        return new Sight(scene, standing, plan, sources, rounds.preview(scene, sources));
+        RoundSources sources = rounds.sources(context, standing, plan).orElseThrow();
+        return new Observation(context, standing, plan, sources, rounds.preview(context, sources));
     }
 
     private PreviewCheck judged(byte[] rendered) {
-        Sight sight = look(rendered);
+        Observation observation = look(rendered);
         return new RoundJudge(OperatorSignatures::good)
-                .compare(sight.scene(), sight.standing(), sight.plan(), sight.preview());
+                .compare(observation.context(), observation.standing(), observation.plan(), observation.preview());
     }
 
     /** The preview as the operator would commit it, with these files. */
-    private CommitDraft draft(Sight sight, SortedMap<String, byte[]> files) {
+    private CommitDraft draft(Observation observation, SortedMap<String, byte[]> files) {
         return PreviewCommit.draft(
-                sight.standing().changeCommit(),
-                new Preview(sight.preview().derived(), sight.preview().template(), files),
+                observation.standing().changeCommit(),
+                new Preview(
+                        observation.preview().derived(), observation.preview().template(), files),
                 Shop.NOW,
                 world.shop.key("ada"));
     }
 
     /** Puts another commit in the place of the preview, as whoever has the operator's rights in Git can. */
     private void show(CommitDraft draft) {
-        ChangeContext scene = world.scene(shop.change());
-        scene.repository()
+        ChangeContext context = world.context(shop.change());
+        context.repository()
                 .push(List.of(new RefMove(
-                        scene.branchRef(),
-                        scene.refs().at(scene.branchRef()),
-                        Optional.of(scene.repository().write(draft)))));
+                        context.branchRef(),
+                        context.refs().at(context.branchRef()),
+                        Optional.of(context.repository().write(draft)))));
     }
 
     private void differs(String what) {
@@ -116,42 +117,44 @@ class PublishedPreviewTest {
     @ParameterizedTest
     @ValueSource(strings = {"REVIEW.md", "plan.json", "APPROVE.txt"})
     void one_changed_byte_of_a_file_differs_and_the_file_is_named(String name) {
-        Sight sight = look(ShopAtWork.RENDERED);
-        SortedMap<String, byte[]> files = new TreeMap<>(sight.preview().files());
+        Observation observation = look(ShopAtWork.RENDERED);
+        SortedMap<String, byte[]> files = new TreeMap<>(observation.preview().files());
         files.compute(FOLDER + name, (path, bytes) -> {
             byte[] other = bytes.clone();
             other[other.length / 2] ^= 1;
             return other;
         });
-        show(draft(sight, files));
+        show(draft(observation, files));
 
         differs(FOLDER + name + " is not what follows from the plan");
     }
 
     @Test
     void the_right_files_in_a_commit_that_another_signed_are_not_the_operators_word() {
-        Sight sight = look(ShopAtWork.RENDERED);
-        show(draft(sight, sight.preview().files()).signedBy(world.shop.key("ben")));
+        Observation observation = look(ShopAtWork.RENDERED);
+        show(draft(observation, observation.preview().files()).signedBy(world.shop.key("ben")));
 
         differs("the preview commit is not signed by the operator");
     }
 
     @Test
     void a_fourth_file_beside_the_three_differs() {
-        Sight sight = look(ShopAtWork.RENDERED);
-        SortedMap<String, byte[]> files = new TreeMap<>(sight.preview().files());
+        Observation observation = look(ShopAtWork.RENDERED);
+        SortedMap<String, byte[]> files = new TreeMap<>(observation.preview().files());
         files.put("shop/main.tf", new byte[0]);
-        show(draft(sight, files));
+        show(draft(observation, files));
 
         differs("the preview commit touches other files than review, plan and template");
     }
 
     @Test
     void a_preview_that_merges_something_into_the_change_is_none() {
-        Sight sight = look(ShopAtWork.RENDERED);
-        CommitDraft honest = draft(sight, sight.preview().files());
+        Observation observation = look(ShopAtWork.RENDERED);
+        CommitDraft honest = draft(observation, observation.preview().files());
         show(new CommitDraft(
-                List.of(sight.standing().changeCommit(), sight.standing().base()),
+                List.of(
+                        observation.standing().changeCommit(),
+                        observation.standing().base()),
                 honest.tree(),
                 honest.writes(),
                 honest.author(),
@@ -179,17 +182,17 @@ class PublishedPreviewTest {
     /** What people approved because the stack may be lost is not applied when it may not any more. */
     @Test
     void a_round_that_destroys_in_a_disposable_stack_ends_with_its_last_day() {
-        Sight sight = look(DELETES);
-        LocalDate today = LocalDate.ofInstant(RoundDerivation.publishedAt(sight.sources()), ZoneOffset.UTC);
-        StackSpec stack = sight.scene().settings().stack().getSpec();
+        Observation observation = look(DELETES);
+        LocalDate today = LocalDate.ofInstant(RoundDerivation.publishedAt(observation.sources()), ZoneOffset.UTC);
+        StackSpec stack = observation.context().settings().stack().getSpec();
         stack.stage = Stage.Development;
         stack.disposable = new DisposableSpec();
         stack.disposable.until = today.toString();
 
-        Preview preview = world.ports().rounds().derive(sight.sources());
+        Preview preview = world.ports().rounds().derive(observation.sources());
         assertThat(preview.template().expires())
                 .isEqualTo(today.plusDays(1).atStartOfDay(ZoneOffset.UTC).toInstant())
-                .isBefore(sight.preview().template().expires());
+                .isBefore(observation.preview().template().expires());
         assertThat(new String(preview.derived().review(), StandardCharsets.UTF_8))
                 .contains("This stack is disposable until " + today);
     }
@@ -197,8 +200,8 @@ class PublishedPreviewTest {
     /** All else is right: the review says itself that the plan is refused, and people are asked all the same. */
     @Test
     void a_refused_plan_is_not_for_people_to_approve() {
-        Sight sight = look(DELETES);
-        show(draft(sight, sight.preview().files()));
+        Observation observation = look(DELETES);
+        show(draft(observation, observation.preview().files()));
 
         assertThat(judged(DELETES))
                 .isEqualTo(

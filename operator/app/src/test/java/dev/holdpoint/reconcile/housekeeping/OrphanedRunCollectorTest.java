@@ -30,7 +30,7 @@ class OrphanedRunCollectorTest {
     @TempDir
     private Path folder;
 
-    private final RunReports book = new RunReports();
+    private final RunReports reports = new RunReports();
     private ShopWorld world;
 
     @BeforeEach
@@ -51,12 +51,13 @@ class OrphanedRunCollectorTest {
     }
 
     private OrphanedRunCollector orphans() {
-        return new OrphanedRunCollector(world.ports(), world.changes(), book);
+        return new OrphanedRunCollector(world.ports(), world.changes(), reports);
     }
 
     private void claim(String change) {
-        StateStore custody = world.ports().custody();
-        assertThat(custody.claim(custody.find(Shop.STACK).orElseThrow(), new StateStore.Claim("a-pod", 1, change)))
+        StateStore stateStore = world.ports().stateStore();
+        assertThat(stateStore.claim(
+                        stateStore.find(Shop.STACK).orElseThrow(), new StateStore.Claim("a-pod", 1, change)))
                 .isPresent();
     }
 
@@ -76,9 +77,9 @@ class OrphanedRunCollectorTest {
     void runs_of_a_waiting_change_go_when_what_they_said_is_kept() {
         RunApi.RunPod plan = pod("plan-1");
         RunApi.RunPod refused = pod("plan-2");
-        book.delivered(plan);
-        book.note(refused, new RunApi.Delivery.Rejected(List.of()));
-        book.note(pod("plan-3"), new RunApi.Delivery.Failed("it crashed"));
+        reports.delivered(plan);
+        reports.note(refused, new RunApi.Delivery.Rejected(List.of()));
+        reports.note(pod("plan-3"), new RunApi.Delivery.Failed("it crashed"));
         world.runs.ended.addAll(List.of("plan-1", "plan-2", "plan-3", "plan-4"));
         orphans().runs();
 
@@ -133,18 +134,18 @@ class OrphanedRunCollectorTest {
         left(RunKind.PLAN, GONE, "agents/gone");
         Ports denied = new Ports(
                 ports.settings(),
-                ports.court(),
+                ports.settingsVerifier(),
                 ports.repositories(),
                 ports.ledgers(),
                 ports.plans(),
                 new Undroppable(ports.grants(), "0" + GONE.substring(1)),
                 ports.runs(),
-                ports.custody(),
+                ports.stateStore(),
                 ports.rounds(),
                 ports.clock(),
                 ports.steady(),
-                ports.vigil());
-        new OrphanedRunCollector(denied, world.changes(), book).runsAndGrants();
+                ports.admissionHealth());
+        new OrphanedRunCollector(denied, world.changes(), reports).runsAndGrants();
 
         assertThat(ports.grants().changes()).containsExactly("0" + GONE.substring(1));
         assertThat(world.runs.discarded).contains(GONE);

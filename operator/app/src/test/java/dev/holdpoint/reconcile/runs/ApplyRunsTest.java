@@ -62,8 +62,8 @@ class ApplyRunsTest {
         world.close();
     }
 
-    private static Runs.Sight endedJob() {
-        return new Runs.Sight(
+    private static Runs.Observation endedJob() {
+        return new Runs.Observation(
                 "job",
                 1,
                 Optional.of(POD),
@@ -77,7 +77,7 @@ class ApplyRunsTest {
     }
 
     private ApplyRun now() {
-        return runs.of(world.scene(change), FlowPhase.APPROVED, 1);
+        return runs.of(world.context(change), FlowPhase.APPROVED, 1);
     }
 
     /** What is known when every credential of its pod has lapsed. */

@@ -62,10 +62,10 @@ class ScriptedRunsTest implements RunsContract, RunsContract.Cluster {
     }
 
     private void change(RunKind kind, String pod, boolean ended, boolean unstarted) {
-        Runs.Sight seen = runs.sights.get(kind);
+        Runs.Observation seen = runs.sights.get(kind);
         runs.sights.put(
                 kind,
-                new Runs.Sight(
+                new Runs.Observation(
                         seen.job(),
                         seen.attempt(),
                         Optional.of(pod),

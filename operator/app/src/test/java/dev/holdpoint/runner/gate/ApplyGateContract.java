@@ -16,13 +16,13 @@ interface ApplyGateContract {
     /**
      * A pod whose order may be applied.
      *
-     * @param companion the gate of a companion that has just started, the first or one more
+     * @param sidecar the gate of a companion that has just started, the first or one more
      * @param takeLock somebody takes the pod's lock away
      * @param stored the state that is current; empty while there is none
      */
-    record Pod(Supplier<ApplyGate> companion, Runnable takeLock, Supplier<Optional<byte[]>> stored) {
+    record Pod(Supplier<ApplyGate> sidecar, Runnable takeLock, Supplier<Optional<byte[]>> stored) {
         ApplyGate opened() {
-            ApplyGate gate = companion.get();
+            ApplyGate gate = sidecar.get();
             assertThat(gate.open(ShopAtWork.RENDERED)).isEqualTo(new Opening.Go(1, 1));
             return gate;
         }
@@ -49,7 +49,7 @@ interface ApplyGateContract {
     @Test
     default void before_it_said_go_there_is_nothing_to_store_to_take_up_or_to_end() {
         Pod pod = pod();
-        ApplyGate gate = pod.companion().get();
+        ApplyGate gate = pod.sidecar().get();
         assertThat(store(gate, 1)).isFalse();
         assertThat(gate.resume(0)).isFalse();
         assertThat(finish(gate)).isFalse();
@@ -62,7 +62,7 @@ interface ApplyGateContract {
         assertThat(store(pod.opened(), 1)).isTrue();
         assertThat(pod.state()).contains(state(1));
 
-        ApplyGate again = pod.companion().get();
+        ApplyGate again = pod.sidecar().get();
         assertThat(store(again, 2)).isFalse();
         assertThat(again.resume(0)).isTrue();
         assertThat(store(again, 2)).isTrue();
@@ -75,7 +75,7 @@ interface ApplyGateContract {
         ApplyGate gate = pod.opened();
         pod.takeLock().run();
         assertThat(store(gate, 1)).isFalse();
-        assertThat(pod.companion().get().resume(0)).isFalse();
+        assertThat(pod.sidecar().get().resume(0)).isFalse();
         assertThat(pod.state()).isEmpty();
     }
 
@@ -87,7 +87,7 @@ interface ApplyGateContract {
         assertThat(finish(gate)).isTrue();
         assertThat(store(gate, 1)).isFalse();
 
-        ApplyGate again = pod.companion().get();
+        ApplyGate again = pod.sidecar().get();
         assertThat(again.resume(0)).isFalse();
         assertThat(finish(again)).isTrue();
     }
@@ -101,7 +101,7 @@ interface ApplyGateContract {
 
         assertThat(gate.keepCandidate(left))
                 .isNotEmpty()
-                .isEqualTo(pod.companion().get().keepCandidate(left));
+                .isEqualTo(pod.sidecar().get().keepCandidate(left));
         assertThat(pod.state()).isEmpty();
     }
 }

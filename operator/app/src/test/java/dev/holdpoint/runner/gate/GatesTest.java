@@ -47,11 +47,11 @@ class GatesTest {
             shop.approve();
             shop.name(ShopAtWork.POD);
             Assignment assignment = shop.assignment();
-            Ports ports = shop.with(world.ports().plans(), world.ports().custody());
+            Ports ports = shop.with(world.ports().plans(), world.ports().stateStore());
             return new Pod(
                     () -> shop.gate(ports, assignment, () -> {}),
                     () -> world.state(status -> {}),
-                    () -> shop.state().current().map(ports.custody()::bytes));
+                    () -> shop.state().current().map(ports.stateStore()::bytes));
         }
     }
 }

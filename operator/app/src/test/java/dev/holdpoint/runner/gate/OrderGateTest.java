@@ -296,7 +296,7 @@ class OrderGateTest {
         shop.name(ShopAtWork.POD);
         Ports ports = world.ports();
         return shop.open(
-                shop.with(ShopAtWork.then(Plans.class, ports.plans(), "find", happens), ports.custody()),
+                shop.with(ShopAtWork.then(Plans.class, ports.plans(), "find", happens), ports.stateStore()),
                 shop.assignment(),
                 () -> {});
     }

@@ -42,7 +42,7 @@ class UnderTheLockTest {
 
     /** The engine does not start, the lock that was taken is free again, and the change says that nothing was done. */
     private void givesBack(Runnable spoilt, String why) {
-        Ports ports = shop.with(world.ports().plans(), world.ports().custody());
+        Ports ports = shop.with(world.ports().plans(), world.ports().stateStore());
 
         assertThat(shop.open(ports, shop.assignment(), spoilt)).isEqualTo(new Opening.Stop("under the lock: " + why));
         assertThat(shop.state().lastOrder()).isEqualTo(1);
@@ -92,10 +92,10 @@ class UnderTheLockTest {
 
     @Test
     void a_change_that_went_on_to_another_round_is_left_as_it_is_and_its_lock_is_free() {
-        StateStore custody =
-                ShopAtWork.then(StateStore.class, world.ports().custody(), "claim", this::beginAnotherRound);
+        StateStore stateStore =
+                ShopAtWork.then(StateStore.class, world.ports().stateStore(), "claim", this::beginAnotherRound);
 
-        assertThat(shop.open(shop.with(world.ports().plans(), custody), shop.assignment(), () -> {}))
+        assertThat(shop.open(shop.with(world.ports().plans(), stateStore), shop.assignment(), () -> {}))
                 .isEqualTo(new Opening.Stop("the change could not be set to Applying"));
         assertThat(shop.state().lastOrder()).isEqualTo(1);
         assertThat(shop.state().lock()).isEmpty();

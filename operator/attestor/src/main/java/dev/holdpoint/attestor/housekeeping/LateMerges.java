@@ -55,7 +55,7 @@ public final class LateMerges {
                 client.resources(InfrastructureStack.class).list().getItems()) {
             String name = stack.getMetadata().getName();
             try {
-                Optional<StackState> state = ports.custody().find(name);
+                Optional<StackState> state = ports.stateStore().find(name);
                 Optional<Long> order = state.flatMap(it -> new StateView(it).unmerged());
                 if (order.isPresent()) {
                     clear(stack, state.get(), new PlanApproved.Place(name, order.get()));
@@ -69,7 +69,7 @@ public final class LateMerges {
     private void clear(InfrastructureStack stack, StackState state, PlanApproved.Place place) {
         Optional<String> missing = missing(stack, state, place);
         if (missing.isEmpty()) {
-            ports.custody().clearUnmerged(state, place.order());
+            ports.stateStore().clearUnmerged(state, place.order());
         }
         LOG.info(
                 "stack={} unmerged={} {}",
@@ -88,7 +88,7 @@ public final class LateMerges {
         String baseRef = "refs/heads/" + spec.get().getSpec().baseBranch;
         Optional<String> base = repository.fetch().at(baseRef);
         History history = ports.ledgers().apply(spec.get()).read(LedgerHeads.of(state));
-        if (ports.court().settings(place.stack(), history::settings)
+        if (ports.settingsVerifier().settings(place.stack(), history::settings)
                 instanceof SettingsVerifier.Finding.Missing<SettingsInForce>(var why)) {
             return Optional.of(why);
         }

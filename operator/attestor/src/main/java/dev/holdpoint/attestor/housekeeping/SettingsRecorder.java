@@ -36,15 +36,18 @@ public final class SettingsRecorder {
     private final KubernetesClient client;
     private final Ports ports;
     private final Function<ChangeRepository, Ledger> ledgers;
-    private final PendingSettings docket;
+    private final PendingSettings pendingSettings;
     private final LedgerAlarm alarm;
 
     public SettingsRecorder(
-            KubernetesClient client, Ports ports, Function<ChangeRepository, Ledger> ledgers, PendingSettings docket) {
+            KubernetesClient client,
+            Ports ports,
+            Function<ChangeRepository, Ledger> ledgers,
+            PendingSettings pendingSettings) {
         this.client = client;
         this.ports = ports;
         this.ledgers = ledgers;
-        this.docket = docket;
+        this.pendingSettings = pendingSettings;
         this.alarm = new LedgerAlarm(ports.repositories(), new Alarms(client, ports.clock()));
     }
 
@@ -58,7 +61,7 @@ public final class SettingsRecorder {
                 client.resources(InfrastructureStack.class).list().getItems();
         List<ChangeRepository> repositories =
                 client.resources(ChangeRepository.class).list().getItems();
-        RosterElsewhere elsewhere = new RosterElsewhere(ledgers, ports.custody(), repositories, stacks);
+        RosterElsewhere elsewhere = new RosterElsewhere(ledgers, ports.stateStore(), repositories, stacks);
         for (ChangeRepository repository : repositories) {
             try {
                 record(rosters.getFirst(), repository, stacks, elsewhere);
@@ -81,13 +84,13 @@ public final class SettingsRecorder {
                 .filter(stack -> stack.getSpec().repository.equals(name))
                 .toList();
         Ledger ledger = ledgers.apply(repository);
-        Map<String, Sha256> seen = LedgerHeads.of(ports.custody(), here);
+        Map<String, Sha256> seen = LedgerHeads.of(ports.stateStore(), here);
         History history = alarm.read(repository, () -> LedgerHeads.read(ledger, seen));
         String people = roster.getMetadata().getName();
         RosterFloor elsewhere = history.settings(SignaturePolicy.ROSTER, people).isPresent()
                 ? RosterFloor.NONE
                 : others.floor(roster, repository);
-        for (SettingsRecorded due : docket.due(roster, repository, others(here), elsewhere, history)) {
+        for (SettingsRecorded due : pendingSettings.due(roster, repository, others(here), elsewhere, history)) {
             Optional<History> next = ledger.append(
                     history, Ledger.Draft.of(ports.clock().instant().truncatedTo(ChronoUnit.SECONDS), due));
             if (next.isEmpty()) {

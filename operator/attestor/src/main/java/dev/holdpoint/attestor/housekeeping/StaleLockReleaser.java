@@ -42,7 +42,7 @@ public final class StaleLockReleaser {
     private final KubernetesClient client;
     private final Ports ports;
     private final Changes changes;
-    private final ChangeContextLoader scenery;
+    private final ChangeContextLoader contextLoader;
     private final ApplyRuns applies;
     private final Throttle pace;
 
@@ -50,7 +50,7 @@ public final class StaleLockReleaser {
         this.client = client;
         this.ports = ports;
         this.changes = changes;
-        this.scenery = new ChangeContextLoader(ports);
+        this.contextLoader = new ChangeContextLoader(ports);
         this.applies = new ApplyRuns(ports.runs(), ports.clock(), ports.steady());
         this.pace = new Throttle(ports.steady(), EVERY);
     }
@@ -74,10 +74,10 @@ public final class StaleLockReleaser {
     /** One stack that cannot be looked at keeps no other. */
     private void look(String stack) {
         try {
-            switch (scenery.of(unnamed(stack))) {
+            switch (contextLoader.of(unnamed(stack))) {
                 case ChangeContextLoader.Found.Missing(var why, var next) ->
                     LOG.warn("stack={} lock=unknown why={}", stack, why);
-                case ChangeContextLoader.Found.Set(var scene) -> look(scene);
+                case ChangeContextLoader.Found.Set(var context) -> look(context);
             }
         } catch (Unavailable | Stalled | KubernetesClientException e) {
             LOG.warn("stack={} lock=unknown why={}", stack, e.getMessage());
@@ -85,25 +85,28 @@ public final class StaleLockReleaser {
     }
 
     /** The lock knows the name of its change alone, which another one may bear by now; the ledger knows its UID. */
-    private void look(ChangeContext scene) {
-        Optional<Long> order = new StateView(scene.state()).lock().map(lock -> lock.order);
+    private void look(ChangeContext context) {
+        Optional<Long> order = new StateView(context.state()).lock().map(lock -> lock.order);
         if (order.isEmpty()) {
             return;
         }
-        Optional<PlanApproved> approved = scene.history().approval(new PlanApproved.Place(scene.stack(), order.get()));
+        Optional<PlanApproved> approved =
+                context.history().approval(new PlanApproved.Place(context.stack(), order.get()));
         if (approved.isEmpty()) {
-            LOG.warn("stack={} lock=kept why=the ledger does not know order {}", scene.stack(), order.get());
+            LOG.warn("stack={} lock=kept why=the ledger does not know order {}", context.stack(), order.get());
         } else if (exists(approved.get())) {
             // Its passes see to it.
             return;
-        } else if (mayBeUnmerged(scene, approved.get().template().subject())) {
+        } else if (mayBeUnmerged(context, approved.get().template().subject())) {
             LOG.warn(
                     "stack={} lock=kept why=order {} wrote the state, the ledger holds no end of it, and the base branch lacks"
                             + " its edits: merge them or free the lock by hand (docs/two-people.md)",
-                    scene.stack(),
+                    context.stack(),
                     order.get());
         } else {
-            tidy(scene.with(gone(scene.stack(), approved.get())), approved.get().template());
+            tidy(
+                    context.with(gone(context.stack(), approved.get())),
+                    approved.get().template());
         }
     }
 
@@ -112,24 +115,24 @@ public final class StaleLockReleaser {
     }
 
     /** The next plan would destroy what was applied and is not in Git. An end in the ledger says that it was seen to. */
-    private static boolean mayBeUnmerged(ChangeContext scene, ApprovalStatement.Subject subject) {
-        StateView state = new StateView(scene.state());
+    private static boolean mayBeUnmerged(ChangeContext context, ApprovalStatement.Subject subject) {
+        StateView state = new StateView(context.state());
         boolean stored = state.current()
                 .map(version -> version.fence)
                 .equals(state.lock().map(lock -> lock.fence));
-        return stored && !scene.history().ended(subject.uid()) && !OnBase.holds(scene, subject.changeCommit());
+        return stored && !context.history().ended(subject.uid()) && !OnBase.holds(context, subject.changeCommit());
     }
 
-    private void tidy(ChangeContext scene, ApprovalStatement template) {
-        ApplyRun run = applies.of(scene, FlowPhase.FAILED, template.round());
+    private void tidy(ChangeContext context, ApprovalStatement template) {
+        ApplyRun run = applies.of(context, FlowPhase.FAILED, template.round());
         String done = "kept";
         if (run instanceof ApplyRun.Finished) {
-            ports.runs().removeFinishedPod(scene.uid(), template.round());
+            ports.runs().removeFinishedPod(context.uid(), template.round());
         } else if (run instanceof ApplyRun.Gone(var pod, var claim) && claim == ApplyRun.Gone.Claim.HELD) {
-            ports.custody().free(scene.state(), pod);
+            ports.stateStore().free(context.state(), pod);
             done = "freed";
         }
-        LOG.info("stack={} lock={} change={} is gone, run={}", scene.stack(), done, scene.uid(), run);
+        LOG.info("stack={} lock={} change={} is gone, run={}", context.stack(), done, context.uid(), run);
     }
 
     /** Enough to read what is known of the stack. */

@@ -71,7 +71,7 @@ public final class DoctorChecks {
         canary(all);
         release(all);
         deployments(all);
-        custody(all);
+        stateStore(all);
         KubeFailure.of("read the settings", () -> all.addAll(settings()));
         readers(all);
         return all;
@@ -179,7 +179,7 @@ public final class DoctorChecks {
                         .stream()
                         .filter(policy -> policy.getSpec().releases != null && isReady(policy.getStatus()))
                         .collect(Collectors.toMap(policy -> policy.getMetadata().getName(), policy -> policy));
-        ApplyPreconditions footing =
+        ApplyPreconditions preconditions =
                 new ApplyPreconditions(Optional.empty(), new KubeAdmissionHealth(client, clock).installed());
         for (InfrastructureStack stack : KubeFailure.of(
                 "read the stacks",
@@ -195,7 +195,8 @@ public final class DoctorChecks {
                                     "nobody signed for the Holdpoint that applies to " + name
                                             + ": whoever controls the installer's source can bring another",
                                     "docs/releases.md says how to sign for it")
-                            : footing.problem(own)
+                            : preconditions
+                                    .problem(own)
                                     .map(why -> Finding.ill(
                                             name + ": " + why,
                                             "look who upgraded Holdpoint, and sign for it if that was right"))
@@ -221,7 +222,7 @@ public final class DoctorChecks {
         }
     }
 
-    private void custody(List<Finding> all) {
+    private void stateStore(List<Finding> all) {
         Optional<RetentionLease.Said> said = new RetentionLease(client, clock).read();
         if (said.isEmpty()) {
             all.add(Finding.ill(

@@ -64,14 +64,14 @@ public final class OutputPublisher {
     private void publish(InfrastructureStack stack) {
         String name = stack.getMetadata().getName();
         Optional<StackState> state =
-                readers(stack).isEmpty() ? Optional.empty() : ports.custody().find(name);
+                readers(stack).isEmpty() ? Optional.empty() : ports.stateStore().find(name);
         Optional<StateVersion> current = state.flatMap(found -> new StateView(found).current());
         if (current.isEmpty() || new Published(current.get().digest, readers(stack)).equals(published.get(name))) {
             return;
         }
         // Anyone with RBAC can edit the object. Only the signed version names who may read secrets.
         signed(stack, state.get()).map(OutputPublisher::readers).ifPresent(readers -> {
-            readers.forEach(key -> ports.custody().publishOutputs(name, current.get(), key));
+            readers.forEach(key -> ports.stateStore().publishOutputs(name, current.get(), key));
             published.put(name, new Published(current.get().digest, readers));
         });
     }
@@ -84,7 +84,7 @@ public final class OutputPublisher {
         }
         ports.repositories().apply(repository.get()).fetch();
         History history = ports.ledgers().apply(repository.get()).read(LedgerHeads.of(state));
-        return ports.court().settings(stack.getMetadata().getName(), history::settings)
+        return ports.settingsVerifier().settings(stack.getMetadata().getName(), history::settings)
                         instanceof SettingsVerifier.Finding.InForce<SettingsInForce>(var settings)
                 ? Optional.of(settings.stack())
                 : Optional.empty();

@@ -128,7 +128,8 @@ public final class StaleRefCollector {
         List<InfrastructureStack> stacks = client.resources(InfrastructureStack.class).list().getItems().stream()
                 .filter(stack -> stack.getSpec().repository.equals(name))
                 .toList();
-        History history = LedgerHeads.read(ports.ledgers().apply(repository), LedgerHeads.of(ports.custody(), stacks));
+        History history =
+                LedgerHeads.read(ports.ledgers().apply(repository), LedgerHeads.of(ports.stateStore(), stacks));
         if (!isInForce(repository, history)) {
             LOG.info("repository={} left={} kept why=its settings are not in force", name, due.size());
             return;
@@ -148,8 +149,9 @@ public final class StaleRefCollector {
     }
 
     private boolean isInForce(ChangeRepository repository, History history) {
-        return ports.court().roster(history::settings) instanceof SettingsVerifier.Finding.InForce<Roster>(var roster)
-                && ports.court().standing(repository, roster, history::settings) instanceof Standing.InForce;
+        return ports.settingsVerifier().roster(history::settings)
+                        instanceof SettingsVerifier.Finding.InForce<Roster>(var roster)
+                && ports.settingsVerifier().standing(repository, roster, history::settings) instanceof Standing.InForce;
     }
 
     /** Whatever else people keep below our names is theirs. A vote is anybody's, and its name alone makes it one. */

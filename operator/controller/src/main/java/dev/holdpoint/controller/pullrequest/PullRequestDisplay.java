@@ -24,31 +24,31 @@ final class PullRequestDisplay {
      *
      * @param note a sentence for the comment; may be empty
      */
-    long show(ChangeContext scene, Forge forge, Forge.PullRequest pull, String note) {
-        PullRequestText text = new PullRequestText(scene.change());
-        long comment = comment(scene, forge, pull.number(), text, note);
-        forge.setLabel(pull, label(scene.change().getStatus()));
-        scene.refs().at(scene.branchRef()).ifPresent(head -> {
+    long show(ChangeContext context, Forge forge, Forge.PullRequest pull, String note) {
+        PullRequestText text = new PullRequestText(context.change());
+        long comment = comment(context, forge, pull.number(), text, note);
+        forge.setLabel(pull, label(context.change().getStatus()));
+        context.refs().at(context.branchRef()).ifPresent(head -> {
             Forge.CommitStatus status =
-                    new Forge.CommitStatus(state(scene.change().getStatus(), head), text.summary(), pull.url());
-            if (!statuses.get(scene.uid()).equals(Optional.of(List.of(head, status)))) {
+                    new Forge.CommitStatus(state(context.change().getStatus(), head), text.summary(), pull.url());
+            if (!statuses.get(context.uid()).equals(Optional.of(List.of(head, status)))) {
                 forge.setStatus(head, status);
-                statuses.put(scene.uid(), List.of(head, status));
+                statuses.put(context.uid(), List.of(head, status));
             }
         });
         return comment;
     }
 
     /** Anyone who can write to the repository can edit our comment, so it is compared with the forge's copy each time. */
-    private static long comment(ChangeContext scene, Forge forge, long number, PullRequestText text, String note) {
-        ChangeStatus status = scene.change().getStatus();
+    private static long comment(ChangeContext context, Forge forge, long number, PullRequestText text, String note) {
+        ChangeStatus status = context.change().getStatus();
         Optional<Forge.Comment> existing = Optional.ofNullable(status.pullRequest.comment)
                 .flatMap(id -> forge.comment(number, Optional.of(id), text.marker()))
                 .or(() -> forge.comment(number, Optional.empty(), text.marker()));
         Optional<PlanStatus> plan = plan(status);
-        String path = RoundDerivation.folder(scene.change()) + "REVIEW.md";
-        Optional<String> review = plan.filter(it -> scene.repository().contains(it.head, it.head))
-                .flatMap(it -> scene.repository().file(it.head, path))
+        String path = RoundDerivation.folder(context.change()) + "REVIEW.md";
+        Optional<String> review = plan.filter(it -> context.repository().contains(it.head, it.head))
+                .flatMap(it -> context.repository().file(it.head, path))
                 .map(bytes -> new String(bytes, StandardCharsets.UTF_8));
         if (review.isEmpty() && plan.isPresent() && Phases.stage(status.phase).isEnd()) {
             // No branch holds the preview any more, and the operator was restarted.

@@ -65,7 +65,7 @@ public final class PullRequestRole implements Role {
 
     /** Every update of the change's status wakes it, so there is nothing to poll for here. */
     @Override
-    public Duration pass(InfrastructureChange change) {
+    public Duration reconcile(InfrastructureChange change) {
         ChangeStatus status = change.getStatus();
         if (status == null || status.phase == null) {
             return RequeueIntervals.IDLE;
@@ -81,17 +81,17 @@ public final class PullRequestRole implements Role {
             writer.write(change, PullRequestRole::resolved);
             return ended ? RequeueIntervals.OVER : RequeueIntervals.IDLE;
         }
-        if (!(new ChangeContextLoader(ports).of(change) instanceof ChangeContextLoader.Found.Set(var scene))
-                || !scene.settings().hasForge()) {
+        if (!(new ChangeContextLoader(ports).of(change) instanceof ChangeContextLoader.Found.Set(var context))
+                || !context.settings().hasForge()) {
             return RequeueIntervals.IDLE;
         }
-        Forge forge = forges.of(scene.settings().repository());
+        Forge forge = forges.of(context.settings().repository());
         if (known.isEmpty()) {
-            return open(scene, forge);
+            return open(context, forge);
         }
         poller.watch(change, forge, known.get().number);
         Optional<Forge.PullRequest> pull = forge.get(known.get().number);
-        return ended ? finish(scene, forge, pull) : update(scene, forge, pull);
+        return ended ? finish(context, forge, pull) : update(context, forge, pull);
     }
 
     /** Spares installations without a forge the fetch of a full reconcile. */
@@ -103,8 +103,8 @@ public final class PullRequestRole implements Role {
                 .isPresent();
     }
 
-    private Duration open(ChangeContext scene, Forge forge) {
-        ChangeStatus status = scene.change().getStatus();
+    private Duration open(ChangeContext context, Forge forge) {
+        ChangeStatus status = context.change().getStatus();
         boolean refused = status.phase == Phase.Refused;
         if (status.phase == Phase.Pending
                 || (refused
@@ -112,15 +112,15 @@ public final class PullRequestRole implements Role {
                         && status.findings.stream().anyMatch(it -> NOT_A_REQUESTER.contains(it.rule)))) {
             return RequeueIntervals.IDLE;
         }
-        if (scene.refs().at(scene.branchRef()).isEmpty()) {
-            return refused && moveBranch(scene, PlaceholderCommit.write(scene, operator))
+        if (context.refs().at(context.branchRef()).isEmpty()) {
+            return refused && moveBranch(context, PlaceholderCommit.write(context, operator))
                     ? RequeueIntervals.AT_ONCE
                     : RequeueIntervals.QUEUED;
         }
-        PullRequestText text = new PullRequestText(scene.change());
+        PullRequestText text = new PullRequestText(context.change());
         Forge.PullRequest pull = forge.open(
-                RoundDerivation.branch(scene.change()),
-                scene.settings().repository().getSpec().baseBranch,
+                RoundDerivation.branch(context.change()),
+                context.settings().repository().getSpec().baseBranch,
                 text.title(),
                 text.description());
         if (!pull.own() || !pull.body().startsWith(text.marker().strip())) {
@@ -128,7 +128,7 @@ public final class PullRequestRole implements Role {
             forge.close(pull.number());
             return RequeueIntervals.AGAIN;
         }
-        writer.write(scene.change(), it -> {
+        writer.write(context.change(), it -> {
             resolved(it);
             it.number = pull.number();
             it.url = pull.url();
@@ -137,25 +137,25 @@ public final class PullRequestRole implements Role {
         return RequeueIntervals.AT_ONCE;
     }
 
-    private Duration update(ChangeContext scene, Forge forge, Optional<Forge.PullRequest> found) {
+    private Duration update(ChangeContext context, Forge forge, Optional<Forge.PullRequest> found) {
         Optional<Forge.PullRequest> open = found.filter(pull -> pull.state() == PullRequestState.Open);
         if (open.isEmpty()) {
-            String reason = found.flatMap(pull -> mergedByHand(scene, pull)).orElse("the pull request was closed");
+            String reason = found.flatMap(pull -> mergedByHand(context, pull)).orElse("the pull request was closed");
             // The apply pod checks for a withdrawal once more under the lock; a merge at that point is no reason to
             // stop it.
-            boolean goesOn = scene.change().getStatus().phase == Phase.Applying
+            boolean goesOn = context.change().getStatus().phase == Phase.Applying
                     && found.filter(pull -> pull.state() == PullRequestState.Merged)
                             .isPresent();
-            writer.write(scene.change(), it -> {
+            writer.write(context.change(), it -> {
                 resolved(it);
                 it.withdrawal = it.withdrawal != null || goesOn ? it.withdrawal : reason;
             });
             return RequeueIntervals.IDLE;
         }
-        long comment = display.show(scene, forge, open.get(), "");
+        long comment = display.show(context, forge, open.get(), "");
         Optional<Integer> requested =
-                ReviewerRequests.request(scene, forge, open.get().number());
-        writer.write(scene.change(), it -> {
+                ReviewerRequests.request(context, forge, open.get().number());
+        writer.write(context.change(), it -> {
             resolved(it);
             it.comment = comment;
             requested.ifPresent(round -> it.reviewersRound = round);
@@ -164,21 +164,21 @@ public final class PullRequestRole implements Role {
     }
 
     /** Raises the alarm, and returns the reason to withdraw, if the pull request was merged while its plan was not applied. */
-    private Optional<String> mergedByHand(ChangeContext scene, Forge.PullRequest pull) {
+    private Optional<String> mergedByHand(ChangeContext context, Forge.PullRequest pull) {
         if (pull.state() != PullRequestState.Merged) {
             return Optional.empty();
         }
-        Phase phase = scene.change().getStatus().phase;
-        String base = scene.settings().repository().getSpec().baseBranch;
-        String folder = RoundDerivation.folder(scene.change());
+        Phase phase = context.change().getStatus().phase;
+        String base = context.settings().repository().getSpec().baseBranch;
+        String folder = RoundDerivation.folder(context.change());
         String merged = "pull request " + pull.number() + " was merged by hand";
         if (phase == Phase.Applying || phase == Phase.Applied) {
-            if (scene.refs()
-                    .at(scene.baseRef())
-                    .flatMap(head -> scene.repository().file(head, folder + "REVIEW.md"))
+            if (context.refs()
+                    .at(context.baseRef())
+                    .flatMap(head -> context.repository().file(head, folder + "REVIEW.md"))
                     .isPresent()) {
                 alarms.raise(
-                        scene.change(),
+                        context.change(),
                         merged + " during the apply. Delete " + folder + " from " + base + REQUIRE_STATUS);
             }
             return Optional.empty();
@@ -186,50 +186,50 @@ public final class PullRequestRole implements Role {
         String reason = merged + " before the apply, so " + base + " has edits that are not applied. Revert "
                 + pull.mergeCommit().map(commit -> "commit " + commit).orElse("the merge") + " and open a new change"
                 + REQUIRE_STATUS;
-        alarms.raise(scene.change(), reason);
+        alarms.raise(context.change(), reason);
         return Optional.of(reason);
     }
 
-    private Duration finish(ChangeContext scene, Forge forge, Optional<Forge.PullRequest> found) {
+    private Duration finish(ChangeContext context, Forge forge, Optional<Forge.PullRequest> found) {
         if (found.isEmpty()) {
-            return finished(scene, PullRequestState.Closed, Optional.empty());
+            return finished(context, PullRequestState.Closed, Optional.empty());
         }
         Forge.PullRequest pull = found.get();
-        ChangeStatus status = scene.change().getStatus();
-        mergedByHand(scene, pull);
+        ChangeStatus status = context.change().getStatus();
+        mergedByHand(context, pull);
         if (pull.state() != PullRequestState.Open) {
-            return finished(scene, pull.state(), Optional.of(display.show(scene, forge, pull, "")));
+            return finished(context, pull.state(), Optional.of(display.show(context, forge, pull, "")));
         }
         String note = "";
         if (status.phase == Phase.Applied) {
             // The controller drops the preview when it merges. After a conflict, a person must merge without it too.
             String edits = status.branch.changeCommit;
-            Optional<String> merge = OnBase.since(scene, edits);
-            if (scene.refs()
-                    .at(scene.branchRef())
+            Optional<String> merge = OnBase.since(context, edits);
+            if (context.refs()
+                    .at(context.branchRef())
                     .filter(head -> !head.equals(edits))
                     .isPresent()) {
-                display.show(scene, forge, pull, "");
-                return moveBranch(scene, edits) ? RequeueIntervals.AT_ONCE : RequeueIntervals.AGAIN;
+                display.show(context, forge, pull, "");
+                return moveBranch(context, edits) ? RequeueIntervals.AT_ONCE : RequeueIntervals.AGAIN;
             }
-            long comment = display.show(scene, forge, pull, "");
+            long comment = display.show(context, forge, pull, "");
             if (merge.isEmpty()) {
                 return RequeueIntervals.IDLE;
             }
             Optional<String> refusal = forge.markMerged(pull.number(), merge.get());
             if (refusal.isEmpty()) {
-                return finished(scene, PullRequestState.Merged, Optional.of(comment));
+                return finished(context, PullRequestState.Merged, Optional.of(comment));
             }
             note = "The edits are merged as " + merge.get() + ". " + refusal.get();
         }
-        long comment = display.show(scene, forge, pull, note);
+        long comment = display.show(context, forge, pull, note);
         forge.close(pull.number());
-        return finished(scene, PullRequestState.Closed, Optional.of(comment));
+        return finished(context, PullRequestState.Closed, Optional.of(comment));
     }
 
-    private Duration finished(ChangeContext scene, PullRequestState state, Optional<Long> comment) {
-        poller.forget(scene.change());
-        writer.write(scene.change(), it -> {
+    private Duration finished(ChangeContext context, PullRequestState state, Optional<Long> comment) {
+        poller.forget(context.change());
+        writer.write(context.change(), it -> {
             resolved(it);
             it.state = state;
             comment.ifPresent(id -> it.comment = id);
@@ -238,9 +238,9 @@ public final class PullRequestRole implements Role {
     }
 
     /** Returns false if somebody else moved the branch first. */
-    private static boolean moveBranch(ChangeContext scene, String commit) {
-        RefMove move = new RefMove(scene.branchRef(), scene.refs().at(scene.branchRef()), Optional.of(commit));
-        return switch (scene.repository().push(List.of(move))) {
+    private static boolean moveBranch(ChangeContext context, String commit) {
+        RefMove move = new RefMove(context.branchRef(), context.refs().at(context.branchRef()), Optional.of(commit));
+        return switch (context.repository().push(List.of(move))) {
             case PushResult.Done done -> true;
             case PushResult.LeaseLost lost -> false;
             case PushResult.Denied denied ->

@@ -22,8 +22,8 @@ final class ReviewerRequests {
     private ReviewerRequests() {}
 
     /** Returns the round if reviews were requested for it now. */
-    static Optional<Integer> request(ChangeContext scene, Forge forge, long number) {
-        ChangeStatus status = scene.change().getStatus();
+    static Optional<Integer> request(ChangeContext context, Forge forge, long number) {
+        ChangeStatus status = context.change().getStatus();
         if (status.phase != Phase.AwaitingApproval || status.round.equals(status.pullRequest.reviewersRound)) {
             return Optional.empty();
         }
@@ -33,9 +33,9 @@ final class ReviewerRequests {
                 .map(ForgeReview::account)
                 .collect(Collectors.toSet());
         Tier tier = Tier.valueOf(status.plan.tier.name().toUpperCase(Locale.ROOT));
-        List<Long> accounts = scene.settings().roster().content().people().stream()
+        List<Long> accounts = context.settings().roster().content().people().stream()
                 .filter(person -> status.plan.required > 0 && !status.plan.barred.contains(person.name()))
-                .filter(person -> person.mayVoteOn(scene.stack()) && tier.compareTo(person.maxTier()) <= 0)
+                .filter(person -> person.mayVoteOn(context.stack()) && tier.compareTo(person.maxTier()) <= 0)
                 .map(Person::forgeAccounts)
                 .flatMap(Set::stream)
                 .filter(account -> account.forge().equals(forge.address()) && !done.contains(account))

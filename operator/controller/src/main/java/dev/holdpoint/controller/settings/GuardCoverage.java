@@ -82,10 +82,10 @@ final class GuardCoverage {
             Guard guard, GuardSpec spec, Set<String> managed, List<ChangePolicy> policies, List<String> lifted) {
         Catalog catalog = ports.rounds()
                 .catalog(policies.stream().map(ChangePolicy::getSpec).toList());
-        Map<String, TypeFacts> things = managed.stream()
+        Map<String, TypeFacts> resources = managed.stream()
                 .collect(
                         Collectors.toMap(address -> address, address -> catalog.facts(Address.type(address), address)));
-        Set<String> covered = covered(guard, things);
+        Set<String> covered = covered(guard, resources);
         return new Cover(
                 covered.size(),
                 lifted.stream()
@@ -93,12 +93,12 @@ final class GuardCoverage {
                         .sorted()
                         .limit(MOST_NAMED)
                         .toList(),
-                missing(guard, spec, things, covered));
+                missing(guard, spec, resources, covered));
     }
 
-    private static Set<String> covered(Guard guard, Map<String, TypeFacts> things) {
-        return things.entrySet().stream()
-                .filter(thing -> guard.covers(thing.getKey(), thing.getValue()))
+    private static Set<String> covered(Guard guard, Map<String, TypeFacts> resources) {
+        return resources.entrySet().stream()
+                .filter(resource -> guard.covers(resource.getKey(), resource.getValue()))
                 .map(Map.Entry::getKey)
                 .collect(Collectors.toSet());
     }
@@ -115,8 +115,8 @@ final class GuardCoverage {
 
     /** A lift that covers nothing is a typing error as well. */
     private static List<String> missing(
-            Guard guard, GuardSpec spec, Map<String, TypeFacts> things, Set<String> covered) {
-        Set<String> managed = things.keySet();
+            Guard guard, GuardSpec spec, Map<String, TypeFacts> resources, Set<String> covered) {
+        Set<String> managed = resources.keySet();
         Stream<String> addresses = guard.addresses().stream()
                 .filter(pattern -> managed.stream().noneMatch(address -> Guard.fitsAddress(pattern, address)));
         Stream<String> types = guard.types().stream()
@@ -124,8 +124,8 @@ final class GuardCoverage {
         Stream<String> holds = spec.holds == null
                 ? Stream.empty()
                 : spec.holds.stream()
-                        .filter(kind ->
-                                covered(EffectivePolicies.guard(kind), things).isEmpty())
+                        .filter(kind -> covered(EffectivePolicies.guard(kind), resources)
+                                .isEmpty())
                         .map(Enum::name);
         Stream<String> lifts = spec.lifts == null
                 ? Stream.empty()
@@ -138,14 +138,15 @@ final class GuardCoverage {
     }
 
     private Optional<Known> managed(String stack) {
-        Optional<StateVersion> current = ports.custody().find(stack).flatMap(state -> new StateView(state).current());
+        Optional<StateVersion> current =
+                ports.stateStore().find(stack).flatMap(state -> new StateView(state).current());
         if (current.isEmpty()) {
             return Optional.of(new Known("", Set.of()));
         }
         Known known = states.get(stack);
         if (known == null || !known.digest().equals(current.get().digest)) {
             Optional<Set<String>> managed =
-                    ports.rounds().managed(ports.custody().bytes(current.get()));
+                    ports.rounds().managed(ports.stateStore().bytes(current.get()));
             if (managed.isEmpty()) {
                 return Optional.empty();
             }

@@ -61,27 +61,28 @@ public final class SettingsReporter {
     public void report() {
         List<InfrastructureStack> stacks =
                 client.resources(InfrastructureStack.class).list().getItems();
-        ChangeConditions.Said custody = StorageReadable.of(ports.vigil());
-        ApplyPreconditions footing = ApplyPreconditions.seen(ports.vigil());
+        ChangeConditions.Said stateStore = StorageReadable.of(ports.admissionHealth());
+        ApplyPreconditions preconditions = ApplyPreconditions.seen(ports.admissionHealth());
         // Before any ledger is read: Git may be away while a rule is off, and whoever looks at a stack must see that.
-        stacks.forEach(stack -> footing.problem(policies(stack))
+        stacks.forEach(stack -> preconditions
+                .problem(policies(stack))
                 .ifPresent(why -> write(
                         stack,
                         SettingsStatus::new,
                         Word.notInForce(inForce(stack), "nothing is applied: " + why)
-                                .and(custody))));
+                                .and(stateStore))));
         Map<ChangeRepository, History> histories = histories();
         List<ApproverRoster> rosters = ports.settings().rosters();
         RosterFloor floor = rosters.size() == 1 ? floor(rosters.getFirst(), histories.values()) : RosterFloor.NONE;
         Optional<String> outdated = rosters.stream()
-                .flatMap(roster -> ports.court().problem(roster, floor).stream())
+                .flatMap(roster -> ports.settingsVerifier().problem(roster, floor).stream())
                 .findFirst();
         Optional<SettingsVerifier.Finding<Roster>> roster = Optional.empty();
         for (Map.Entry<ChangeRepository, History> ledger : histories.entrySet()) {
             SettingsVerifier.Finding<Roster> here = finding(ledger.getValue(), outdated);
             switch (here) {
                 case SettingsVerifier.Finding.InForce<Roster>(var judges) ->
-                    judge(ledger.getKey(), stacks, new Ground(judges, ledger.getValue(), custody, footing));
+                    judge(ledger.getKey(), stacks, new Ground(judges, ledger.getValue(), stateStore, preconditions));
                 case SettingsVerifier.Finding.Missing<Roster>(var why)
                 when isUnopened(ledger.getValue()) ->
                     write(
@@ -128,7 +129,7 @@ public final class SettingsReporter {
     private SettingsVerifier.Finding<Roster> finding(History history, Optional<String> outdated) {
         return outdated.filter(why -> isUnopened(history))
                 .<SettingsVerifier.Finding<Roster>>map(SettingsVerifier.Finding.Missing::new)
-                .orElseGet(() -> ports.court().roster(history::settings));
+                .orElseGet(() -> ports.settingsVerifier().roster(history::settings));
     }
 
     private boolean isUnopened(History history) {
@@ -172,10 +173,11 @@ public final class SettingsReporter {
     /**
      * What all objects of one repository are judged on.
      *
-     * @param custody who reads Secrets; said on each stack
-     * @param footing where it is bad, stacks have been told
+     * @param stateStore who reads Secrets; said on each stack
+     * @param preconditions where it is bad, stacks have been told
      */
-    private record Ground(Roster roster, History history, ChangeConditions.Said custody, ApplyPreconditions footing) {}
+    private record Ground(
+            Roster roster, History history, ChangeConditions.Said stateStore, ApplyPreconditions preconditions) {}
 
     private List<ChangePolicy> policies(InfrastructureStack stack) {
         return stack.getSpec().policies.stream()
@@ -189,7 +191,7 @@ public final class SettingsReporter {
         for (InfrastructureStack stack : stacks) {
             if (stack.getSpec().repository.equals(repository.getMetadata().getName())) {
                 List<ChangePolicy> policies = policies(stack);
-                if (ground.footing().problem(policies).isEmpty()) {
+                if (ground.preconditions().problem(policies).isEmpty()) {
                     unreadable
                             .problem(policies)
                             .ifPresentOrElse(
@@ -206,7 +208,7 @@ public final class SettingsReporter {
     }
 
     private void judge(HasMetadata object, Ground ground) {
-        switch (ports.court().standing(object, ground.roster(), ground.history()::settings)) {
+        switch (ports.settingsVerifier().standing(object, ground.roster(), ground.history()::settings)) {
             case Standing.InForce in -> write(object, inForce(object, ground), ground);
             case Standing.NotInForce not ->
                 write(
@@ -277,7 +279,7 @@ public final class SettingsReporter {
     private void write(HasMetadata object, Word word, Ground ground) {
         switch (object) {
             case ChangeRepository repository -> write(repository, SettingsStatus::new, word);
-            case InfrastructureStack stack -> write(stack, SettingsStatus::new, word.and(ground.custody()));
+            case InfrastructureStack stack -> write(stack, SettingsStatus::new, word.and(ground.stateStore()));
             case ChangePolicy policy -> write(policy, SettingsStatus::new, word);
             case DeletionGuard guard ->
                 write(guard, GuardStatus::new, word, status -> covers(guard, status, ground.history()));

@@ -10,8 +10,8 @@ final class StorageReadable {
 
     private StorageReadable() {}
 
-    static ChangeConditions.Said of(AdmissionHealth vigil) {
-        Optional<String> readers = vigil.readers();
+    static ChangeConditions.Said of(AdmissionHealth admissionHealth) {
+        Optional<String> readers = admissionHealth.readers();
         if (readers.isEmpty()) {
             return new ChangeConditions.Said(
                     TYPE, "Unknown", "NotLookedAt", "the canary has not said yet who can read Secrets");

@@ -42,7 +42,7 @@ public record Plan(
     public static final String PROVIDER = "provider";
 
     /** First words of references to something else than a managed thing. */
-    private static final Pattern NO_THING =
+    private static final Pattern NO_RESOURCE =
             Pattern.compile("|(var|local|data|module|each|count|path|self|terraform|tofu)\\..*");
 
     public Plan {
@@ -122,7 +122,7 @@ public record Plan(
         actions.stream()
                 .filter(PlannedAction::importing)
                 .forEach(action -> ResourceIdentity.of(action.type(), action.before())
-                        .ifPresent(thing -> found.put(action.address(), thing)));
+                        .ifPresent(resource -> found.put(action.address(), resource)));
         return found;
     }
 
@@ -154,21 +154,22 @@ public record Plan(
         String address = Address.configured(action.address());
         Set<String> words = configured.getOrDefault(address, Map.of()).getOrDefault(attribute, Set.of());
         String module = Address.module(address);
-        Set<String> things = words.stream()
+        Set<String> resources = words.stream()
                 .map(word -> Address.configured(word).split("\\.", 3))
                 .map(parts -> parts.length < 2 ? "" : parts[0] + "." + parts[1])
                 .collect(Collectors.toSet());
-        return things.size() == 1 && !NO_THING.matcher(things.iterator().next()).matches()
+        return resources.size() == 1
+                        && !NO_RESOURCE.matcher(resources.iterator().next()).matches()
                 ? Optional.of((module.isEmpty() ? "" : module + ".")
-                        + things.iterator().next())
+                        + resources.iterator().next())
                 : Optional.empty();
     }
 
     /** The attributes of that thing which the expression names; what it makes of them no plan says. */
-    public Set<String> attributesOf(String thing, PlannedAction action, String attribute) {
+    public Set<String> attributesOf(String resource, PlannedAction action, String attribute) {
         String address = Address.configured(action.address());
         String module = Address.module(address);
-        String start = (module.isEmpty() ? thing : thing.substring(module.length() + 1)) + ".";
+        String start = (module.isEmpty() ? resource : resource.substring(module.length() + 1)) + ".";
         return configured.getOrDefault(address, Map.of()).getOrDefault(attribute, Set.of()).stream()
                 .map(Address::configured)
                 .filter(word -> word.startsWith(start))

@@ -10,7 +10,7 @@ import java.util.Set;
  * @param lineage the state's own name for its history
  * @param serial rises with every version
  * @param managed addresses of the managed things it holds
- * @param things what stands at these addresses, where its id is known
+ * @param resources what stands at these addresses, where its id is known
  * @param held the same things and deposed ones, with a digest of what they are; see {@link PlanContents#held}
  * @param secrets strings that it marks as sensitive; never shown
  */
@@ -18,12 +18,12 @@ public record RegisteredState(
         String lineage,
         long serial,
         Set<String> managed,
-        Map<String, ResourceIdentity> things,
+        Map<String, ResourceIdentity> resources,
         Map<String, StateResource> held,
         Set<String> secrets) {
     public RegisteredState {
         managed = Frozen.set(managed);
-        things = Frozen.map(things);
+        resources = Frozen.map(resources);
         held = Frozen.map(held);
         secrets = Frozen.set(secrets);
     }

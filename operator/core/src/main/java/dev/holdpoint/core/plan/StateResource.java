@@ -9,11 +9,11 @@ import java.util.Optional;
  *
  * @param provider the provider's configuration that manages it, as {@code provider["registry/ns/name"].alias}
  * @param schema version of the form in which its attributes are stored
- * @param thing what it is; empty where its id is not known
+ * @param resource what it is; empty where its id is not known
  * @param attributes name → what it holds in {@link Canonical} form; what is empty is left out
  */
 public record StateResource(
-        String provider, long schema, Optional<ResourceIdentity> thing, Map<String, LeafDigests> attributes) {
+        String provider, long schema, Optional<ResourceIdentity> resource, Map<String, LeafDigests> attributes) {
     public StateResource {
         attributes = Frozen.map(attributes);
     }

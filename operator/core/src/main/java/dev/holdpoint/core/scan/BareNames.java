@@ -27,7 +27,8 @@ final class BareNames {
     /** Local values that use one another twice each have no end. */
     private static final int MOST_STEPS = 500;
 
-    private static final Set<String> NO_THINGS = Set.of("data", "each", "count", "path", "self", "terraform", "tofu");
+    private static final Set<String> NO_RESOURCES =
+            Set.of("data", "each", "count", "path", "self", "terraform", "tofu");
 
     private static final Set<List<String>> STEADY = Set.of(List.of("each", "key"), List.of("count", "index"));
 
@@ -45,13 +46,13 @@ final class BareNames {
         BareNames names = new BareNames(tree);
         for (ModuleCall module : tree.calls()) {
             for (Block resource : module.body().blocks("resource")) {
-                all.put(module.path() + resource.label(0) + "." + resource.label(1), names.thing(resource, module));
+                all.put(module.path() + resource.label(0) + "." + resource.label(1), names.declared(resource, module));
             }
         }
         return all;
     }
 
-    private DeclaredResource thing(Block resource, ModuleCall in) {
+    private DeclaredResource declared(Block resource, ModuleCall in) {
         Set<String> set = new HashSet<>();
         Map<String, Set<Named>> names = new HashMap<>();
         for (Attribute one : resource.body().attributes()) {
@@ -221,7 +222,7 @@ final class BareNames {
     }
 
     private Optional<Set<Named>> reference(List<String> names, ModuleCall in) {
-        if (names.size() < 2 || NO_THINGS.contains(names.getFirst())) {
+        if (names.size() < 2 || NO_RESOURCES.contains(names.getFirst())) {
             return Optional.empty();
         }
         String name = names.get(1);

@@ -11,16 +11,16 @@ import java.util.stream.Collectors;
  *
  * @param files the whole tree
  * @param sources the configuration files in it that were understood, by path
- * @param law what the stack allows
+ * @param policy what the stack allows
  * @param folders those that hold configuration
  */
 record Configuration(
-        SortedMap<RepoPath, byte[]> files, List<ConfigurationFile> sources, ScanPolicy law, Set<String> folders) {
-    Configuration(SortedMap<RepoPath, byte[]> files, List<ConfigurationFile> sources, ScanPolicy law) {
+        SortedMap<RepoPath, byte[]> files, List<ConfigurationFile> sources, ScanPolicy policy, Set<String> folders) {
+    Configuration(SortedMap<RepoPath, byte[]> files, List<ConfigurationFile> sources, ScanPolicy policy) {
         this(
                 files,
                 List.copyOf(sources),
-                law,
+                policy,
                 files.keySet().stream()
                         .filter(path -> ConfigurationFile.ending(path).isPresent())
                         .map(ConfigurationFile::folder)

@@ -43,22 +43,22 @@ public final class ConfigurationScan {
      *
      * @param json reads the JSON form; core has no JSON reader
      */
-    public static ScanReport of(Tree tree, ScanPolicy law, SensitiveLiterals.JsonForm json) {
+    public static ScanReport of(Tree tree, ScanPolicy policy, SensitiveLiterals.JsonForm json) {
         Notes notes = new Notes();
         List<ConfigurationFile> sources = new ArrayList<>();
-        List<RepoPath> variables = law.variables().paths(law.root());
+        List<RepoPath> variables = policy.variables().paths(policy.root());
         for (Map.Entry<RepoPath, byte[]> file : tree.files().entrySet()) {
             RepoPath path = file.getKey();
             if (ConfigurationFile.ending(path).isPresent() || isVariables(path.text()) || variables.contains(path)) {
                 read(path, file.getValue(), json, sources, notes);
             }
         }
-        Configuration all = new Configuration(tree.files(), sources, law);
+        Configuration all = new Configuration(tree.files(), sources, policy);
         RULES.forEach(rule -> rule.judge(all, notes));
         ScanReport report = notes.report();
         return new ScanReport(
                 report.refused().stream()
-                        .map(finding -> told(finding, law.modules()))
+                        .map(finding -> told(finding, policy.modules()))
                         .toList(),
                 report.permitted(),
                 report.recorded());

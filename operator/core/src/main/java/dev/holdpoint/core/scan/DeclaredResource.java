@@ -23,16 +23,16 @@ public record DeclaredResource(Set<String> set, Map<String, Set<Named>> names) {
     /**
      * An attribute of a resource, as it is.
      *
-     * @param thing address in the configuration, without instance keys
+     * @param resource address in the configuration, without instance keys
      * @param picked whether it is that of one instance, and which one is known before the apply
      */
-    public record Named(String thing, String attribute, boolean picked) {
+    public record Named(String resource, String attribute, boolean picked) {
         /** Of a certificate: the name of a record that proves its domain. */
         public static final String PROOF = "resource_record_name";
 
         /** As one of several that a value may be. */
         Named amongOthers() {
-            return new Named(thing, attribute, false);
+            return new Named(resource, attribute, false);
         }
     }
 }

@@ -17,7 +17,7 @@ public final class ExternalPrograms implements ScanRule {
         for (ConfigurationFile source : all.sources()) {
             for (Block block : source.objects()) {
                 if (starts(block)) {
-                    note(all.law(), source.at(block.line()), block, notes);
+                    note(all.policy(), source.at(block.line()), block, notes);
                 }
             }
         }
@@ -38,9 +38,9 @@ public final class ExternalPrograms implements ScanRule {
                                 .anyMatch(one -> one.label(0).equals(POST_RENDERER)));
     }
 
-    private static void note(ScanPolicy law, Place place, Block block, Notes notes) {
+    private static void note(ScanPolicy policy, Place place, Block block, Notes notes) {
         String what = Place.quoted(block.type() + " " + block.label(0)) + " starts a program.";
-        switch (law.external()) {
+        switch (policy.external()) {
             case REFUSE ->
                 notes.refuse(
                         RULE,

@@ -78,7 +78,7 @@ final class FileFunctions implements ScanRule {
     private static Optional<String> path(Caller caller, Expr.Call call) {
         return call.spread() || call.arguments().isEmpty()
                 ? Optional.empty()
-                : TreeFile.of(call.arguments().getFirst(), caller.all().law().root(), caller.module());
+                : TreeFile.of(call.arguments().getFirst(), caller.all().policy().root(), caller.module());
     }
 
     private static boolean isPattern(Expr.Call call) {

@@ -49,7 +49,7 @@ final class FileReads implements ScanRule {
 
     private static boolean isOfTree(Configuration all, ConfigurationFile source, Block reader, Expr path) {
         return (isArchive(path) && (reader.type().equals("resource") || isWrittenInside(all, source, path)))
-                || TreeFile.of(path, all.law().root(), Optional.of(source.folder()))
+                || TreeFile.of(path, all.policy().root(), Optional.of(source.folder()))
                         .isPresent();
     }
 
@@ -65,7 +65,7 @@ final class FileReads implements ScanRule {
         return meant.stream()
                 .allMatch(block -> block.body()
                         .attribute("output_path")
-                        .flatMap(path -> TreeFile.of(path.value(), all.law().root(), Optional.of(source.folder())))
+                        .flatMap(path -> TreeFile.of(path.value(), all.policy().root(), Optional.of(source.folder())))
                         .isPresent());
     }
 

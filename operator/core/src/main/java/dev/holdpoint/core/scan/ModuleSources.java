@@ -41,7 +41,7 @@ final class ModuleSources implements ScanRule {
         }
         Place place = source.at(from.get().line());
         Optional<String> literal = from.get().value().literal();
-        SharedModules shared = all.law().modules();
+        SharedModules shared = all.policy().modules();
         Optional<String> folder = shared.folder(source.folder(), module);
         if (literal.isEmpty()) {
             notes.refuse(RULE, place, "the source of a module is computed.", REMEDY);

@@ -74,13 +74,13 @@ final class ProofNames {
         }
         return behind(options, "." + OPTIONS)
                 .flatMap(instance -> behind(instance, "[]"))
-                .flatMap(thing ->
-                        thing instanceof Expr.Reference reference ? name(reference.names()) : Optional.empty());
+                .flatMap(instance ->
+                        instance instanceof Expr.Reference reference ? name(reference.names()) : Optional.empty());
     }
 
-    private static Optional<String> name(List<String> thing) {
-        return thing.size() == 2 && thing.getFirst().equals(CERTIFICATE)
-                ? Optional.of(thing.getLast())
+    private static Optional<String> name(List<String> instance) {
+        return instance.size() == 2 && instance.getFirst().equals(CERTIFICATE)
+                ? Optional.of(instance.getLast())
                 : Optional.empty();
     }
 

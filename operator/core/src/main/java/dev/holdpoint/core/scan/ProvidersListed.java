@@ -71,7 +71,7 @@ final class ProvidersListed implements ScanRule {
     }
 
     private static void judge(Configuration all, Place place, String source, Notes notes) {
-        if (!all.law().allowsProvider(source)) {
+        if (!all.policy().allowsProvider(source)) {
             notes.refuse(RULE, place, "the stack does not list the provider " + Place.quoted(source) + ".", REMEDY);
         }
     }
@@ -79,6 +79,6 @@ final class ProvidersListed implements ScanRule {
     /** Whether a function's provider is one that the module may use. */
     static Optional<String> unlisted(Configuration all, ProviderNames names, String folder, String local) {
         String source = names.source(folder, local);
-        return all.law().allowsProvider(source) ? Optional.empty() : Optional.of(source);
+        return all.policy().allowsProvider(source) ? Optional.empty() : Optional.of(source);
     }
 }

@@ -20,7 +20,7 @@ final class Provisioners implements ScanRule {
             }
             for (Block block : source.blocks(Provisioners::runs)) {
                 boolean inPlan = !unseen.contains(block);
-                note(all.law(), source.at(block.line()), what(block), inPlan, notes);
+                note(all.policy(), source.at(block.line()), what(block), inPlan, notes);
             }
         }
     }
@@ -49,8 +49,8 @@ final class Provisioners implements ScanRule {
         };
     }
 
-    private static void note(ScanPolicy law, Place place, String what, boolean inPlan, Notes notes) {
-        switch (law.provisioners()) {
+    private static void note(ScanPolicy policy, Place place, String what, boolean inPlan, Notes notes) {
+        switch (policy.provisioners()) {
             case REFUSE ->
                 notes.refuse(
                         RULE,

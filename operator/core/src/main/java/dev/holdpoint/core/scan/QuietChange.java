@@ -15,9 +15,9 @@ public sealed interface QuietChange {
      * @param provider its local name and alias, as {@code aws.west}, below the module that configures it
      * @param setting attribute that differs
      * @param sure whether both values stand written; else something that they are made from differs
-     * @param things how many resources of the configuration are managed through it; 0 when data alone is read through it
+     * @param resources how many resources of the configuration are managed through it; 0 when data alone is read through it
      */
-    record Retargeted(String provider, String setting, boolean sure, int things) implements QuietChange {}
+    record Retargeted(String provider, String setting, boolean sure, int resources) implements QuietChange {}
 
     /**
      * A thing that stays would be managed through another configuration of its provider.

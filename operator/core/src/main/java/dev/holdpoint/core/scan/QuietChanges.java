@@ -16,15 +16,15 @@ import java.util.TreeMap;
  * {@code prevent_destroy}. Things that go are deleted through their old provider, as the new configuration has it.
  */
 public final class QuietChanges {
-    private final SortedMap<String, Thing> things = new TreeMap<>();
-    private final SortedMap<String, Thing> data = new TreeMap<>();
+    private final SortedMap<String, Declared> resources = new TreeMap<>();
+    private final SortedMap<String, Declared> data = new TreeMap<>();
     private final Moves moves;
     private final WrittenValues values;
     private final ProviderBindings providers;
     private final LoadedTree tree;
 
     /** A resource or data source where it stands. */
-    private record Thing(Block resource, ModuleCall module) {}
+    private record Declared(Block resource, ModuleCall module) {}
 
     private QuietChanges(LoadedTree tree) {
         this.tree = tree;
@@ -32,14 +32,14 @@ public final class QuietChanges {
         providers = new ProviderBindings(values);
         moves = new Moves(tree.calls());
         for (ModuleCall module : tree.calls()) {
-            collect("resource", module, things);
+            collect("resource", module, resources);
             collect("data", module, data);
         }
     }
 
-    private static void collect(String type, ModuleCall module, SortedMap<String, Thing> into) {
+    private static void collect(String type, ModuleCall module, SortedMap<String, Declared> into) {
         for (Block block : module.body().blocks(type)) {
-            into.put(module.path() + block.label(0) + "." + block.label(1), new Thing(block, module));
+            into.put(module.path() + block.label(0) + "." + block.label(1), new Declared(block, module));
         }
     }
 
@@ -54,21 +54,21 @@ public final class QuietChanges {
         List<QuietChange> found = new ArrayList<>();
         SortedMap<String, Map.Entry<Binding, Binding>> pairs = new TreeMap<>();
         Map<String, Integer> managed = new TreeMap<>();
-        old.things.forEach((address, was) -> {
+        old.resources.forEach((address, was) -> {
             String moved = now.moves.after(address);
             // A block may say that some instance moved which nobody has: what stands here is still this.
-            String there = now.things.containsKey(address) ? address : moved;
-            Optional<Thing> is = Optional.ofNullable(now.things.get(there));
+            String there = now.resources.containsKey(address) ? address : moved;
+            Optional<Declared> is = Optional.ofNullable(now.resources.get(there));
             if (old.isProtected(was)) {
                 if (is.filter(now::isProtected).isEmpty()) {
                     found.add(new QuietChange.Unprotected(there));
-                } else if (now.things.containsKey(moved) && !now.isProtected(now.things.get(moved))) {
+                } else if (now.resources.containsKey(moved) && !now.isProtected(now.resources.get(moved))) {
                     // Some of its instances may stand there from now on.
                     found.add(new QuietChange.Unprotected(moved));
                 }
             }
             Binding through = old.providers.of(was.resource(), was.module());
-            Optional<Binding> instead = is.map(thing -> now.providers.of(thing.resource(), thing.module()))
+            Optional<Binding> instead = is.map(declared -> now.providers.of(declared.resource(), declared.module()))
                     .or(() -> now.tree.call(through.module().path()).map(call -> new Binding(call, through.name())));
             if (instead.isEmpty()) {
                 return;
@@ -106,7 +106,7 @@ public final class QuietChanges {
             SortedMap<String, Written> before,
             SortedMap<String, Written> after,
             String provider,
-            int things,
+            int resources,
             List<QuietChange> into) {
         for (String setting : ProviderBindings.settings(before, after)) {
             Optional<Written> was = Optional.ofNullable(before.get(setting));
@@ -118,15 +118,15 @@ public final class QuietChanges {
                 into.add(
                         ProviderBindings.isCare(setting)
                                 ? new QuietChange.Loosened(provider, setting)
-                                : new QuietChange.Retargeted(provider, setting, sure, things));
+                                : new QuietChange.Retargeted(provider, setting, sure, resources));
             }
         }
     }
 
-    private boolean isProtected(Thing thing) {
-        return thing.resource().body().blocks("lifecycle").stream()
+    private boolean isProtected(Declared declared) {
+        return declared.resource().body().blocks("lifecycle").stream()
                 .flatMap(lifecycle -> lifecycle.body().attribute("prevent_destroy").stream())
-                .map(one -> values.of(one.value(), thing.module()))
+                .map(one -> values.of(one.value(), declared.module()))
                 .anyMatch(value -> value.settled() && value.text().equals("true"));
     }
 }

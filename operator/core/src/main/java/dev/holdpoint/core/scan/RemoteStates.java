@@ -33,13 +33,13 @@ final class RemoteStates implements ScanRule {
         for (ConfigurationFile source : all.sources()) {
             for (Block block : source.objects()) {
                 if (block.label(0).equals("terraform_remote_state")) {
-                    judge(all.law(), source.at(block.line()), block, notes);
+                    judge(all.policy(), source.at(block.line()), block, notes);
                 }
             }
         }
     }
 
-    private static void judge(ScanPolicy law, Place place, Block block, Notes notes) {
+    private static void judge(ScanPolicy policy, Place place, Block block, Notes notes) {
         Optional<String> name = name(block);
         if (name.isEmpty()) {
             notes.refuse(
@@ -47,7 +47,7 @@ final class RemoteStates implements ScanRule {
                     place,
                     "a remote state whose backend and address are not plainly written out.",
                     "Write backend and config as literals, with no other settings than the address. " + REMEDY);
-        } else if (!law.remoteStates().contains(name.get())) {
+        } else if (!policy.remoteStates().contains(name.get())) {
             notes.refuse(
                     RULE, place, "the stack does not list the remote state " + Place.quoted(name.get()) + ".", REMEDY);
         } else {

@@ -17,13 +17,13 @@ import java.util.TreeMap;
  *
  * @param files by module call
  * @param variables of the root module; without secrets and those that have no value
- * @param things address in the configuration → what stands written there
+ * @param resources address in the configuration → what stands written there
  */
 public record StackSource(
-        ConfigurationSnapshot files, Map<String, GivenVariable> variables, Map<String, DeclaredResource> things) {
+        ConfigurationSnapshot files, Map<String, GivenVariable> variables, Map<String, DeclaredResource> resources) {
     public StackSource {
         variables = Frozen.map(variables);
-        things = Frozen.map(things);
+        resources = Frozen.map(resources);
     }
 
     /**
@@ -33,7 +33,7 @@ public record StackSource(
     public StackSource ofElsewhere() {
         SortedMap<String, ConfigurationSnapshot.Module> own = new TreeMap<>(files.modules());
         own.values().removeIf(module -> SharedModules.isShared(module.folder()));
-        return new StackSource(new ConfigurationSnapshot(own), Map.of(), things);
+        return new StackSource(new ConfigurationSnapshot(own), Map.of(), resources);
     }
 
     /** Reads a tree that the static scan did not refuse. */

@@ -14,7 +14,7 @@ final class VariableSettings implements ScanRule {
 
     @Override
     public void judge(Configuration all, Notes notes) {
-        VariableSources variables = all.law().variables();
+        VariableSources variables = all.policy().variables();
         variables.files().forEach(file -> file(all, file, notes));
         variables.values().forEach((name, value) -> value(all, name, value, notes));
         variables.secrets().forEach(name -> secret(all, name, notes));
@@ -49,7 +49,7 @@ final class VariableSettings implements ScanRule {
 
     private static List<ConfigurationFile> rootFiles(Configuration all) {
         return all.sources().stream()
-                .filter(source -> source.folder().equals(all.law().root()))
+                .filter(source -> source.folder().equals(all.policy().root()))
                 .toList();
     }
 
@@ -60,7 +60,7 @@ final class VariableSettings implements ScanRule {
     }
 
     private static void file(Configuration all, String file, Notes notes) {
-        Optional<RepoPath> path = VariableSources.path(all.law().root(), file);
+        Optional<RepoPath> path = VariableSources.path(all.policy().root(), file);
         if (path.isEmpty()) {
             notes.refuse(
                     FILE,

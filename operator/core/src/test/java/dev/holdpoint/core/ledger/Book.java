@@ -55,17 +55,17 @@ final class Book {
         Map<String, Sha256> digests = new TreeMap<>();
         fact.attachments().forEach((name, content) -> digests.put(name, Sha256.of(content)));
         Entry entry = Entry.after(last, time, fact.kind(), fact.fields(), digests);
-        entries.add(LedgerFolder.entry(entry, seal(entry.bytes()), fact.attachments()));
+        entries.add(LedgerFolder.entry(entry, cipher(entry.bytes()), fact.attachments()));
         last = Optional.of(entry);
         return this;
     }
 
-    static String seal(byte[] bytes) {
+    static String cipher(byte[] bytes) {
         return "by attestor over " + Sha256.of(bytes).hex();
     }
 
     static boolean sealed(byte[] bytes, String signature) {
-        return signature.equals(seal(bytes));
+        return signature.equals(cipher(bytes));
     }
 
     History history() {

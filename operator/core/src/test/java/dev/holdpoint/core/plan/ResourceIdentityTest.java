@@ -17,9 +17,9 @@ class ResourceIdentityTest {
     void one_id_under_two_addresses_is_one_thing() {
         Value database = Value.Fields.of(Map.of("id", new Value.Text("payments")));
 
-        ResourceIdentity thing =
+        ResourceIdentity resource =
                 ResourceIdentity.of("aws_db_instance", database).orElseThrow();
-        assertThat(thing.is(ResourceIdentity.of("aws_db_instance", database).orElseThrow()))
+        assertThat(resource.is(ResourceIdentity.of("aws_db_instance", database).orElseThrow()))
                 .isTrue();
     }
 }

@@ -1,6 +1,6 @@
 package dev.holdpoint.core.scan;
 
-import static dev.holdpoint.core.scan.Scans.LAW;
+import static dev.holdpoint.core.scan.Scans.POLICY;
 import static dev.holdpoint.core.scan.Scans.allows;
 import static dev.holdpoint.core.scan.Scans.refuses;
 import static dev.holdpoint.core.scan.Scans.scan;
@@ -29,7 +29,7 @@ final class AttackCorpusTest {
 
     @Test
     void a_lock_file_alone_may_stay_and_is_recorded() {
-        assertThat(scan(LAW, "main.tf", EMPTY, ".terraform.lock.hcl", "").recorded())
+        assertThat(scan(POLICY, "main.tf", EMPTY, ".terraform.lock.hcl", "").recorded())
                 .extracting(ScanFinding::rule)
                 .containsExactly("scan-lock-file");
     }
@@ -154,7 +154,7 @@ final class AttackCorpusTest {
 
     @Test
     void a_listed_remote_state_may_be_read_and_is_recorded() {
-        ScanReport report = scan(LAW, "main.tf", """
+        ScanReport report = scan(POLICY, "main.tf", """
                 data "terraform_remote_state" "x" {
                   backend = "s3"
                   config  = { bucket = "team-states", key = "network.tfstate", region = var.r }
@@ -257,7 +257,7 @@ final class AttackCorpusTest {
 
     @Test
     void a_plain_backend_may_stay_and_is_recorded() {
-        ScanReport report = scan(LAW, "main.tf", "terraform {\n backend \"s3\" {\n bucket = \"x\"\n }\n}\n");
+        ScanReport report = scan(POLICY, "main.tf", "terraform {\n backend \"s3\" {\n bucket = \"x\"\n }\n}\n");
         assertThat(report.refused()).isEmpty();
         assertThat(Scans.rules(report.recorded())).containsExactly("scan-backend");
     }
@@ -307,7 +307,12 @@ final class AttackCorpusTest {
     void programs_that_run_at_apply_need_permission(String main) {
         refuses("scan-provisioner", "main.tf", main);
         ScanPolicy asks = new ScanPolicy(
-                "", LAW.providers(), ScanPolicy.Permit.ASK, ScanPolicy.Permit.REFUSE, Set.of(), SharedModules.none(""));
+                "",
+                POLICY.providers(),
+                ScanPolicy.Permit.ASK,
+                ScanPolicy.Permit.REFUSE,
+                Set.of(),
+                SharedModules.none(""));
         ScanReport report = scan(asks, "main.tf", main);
         assertThat(report.refused()).isEmpty();
         assertThat(Scans.rules(report.permitted())).containsExactly("scan-provisioner");
@@ -316,7 +321,12 @@ final class AttackCorpusTest {
     @Test
     void a_permitted_program_that_no_plan_shows_is_asked_about_and_one_that_a_plan_shows_is_left_to_it() {
         ScanPolicy asks = new ScanPolicy(
-                "", LAW.providers(), ScanPolicy.Permit.ASK, ScanPolicy.Permit.REFUSE, Set.of(), SharedModules.none(""));
+                "",
+                POLICY.providers(),
+                ScanPolicy.Permit.ASK,
+                ScanPolicy.Permit.REFUSE,
+                Set.of(),
+                SharedModules.none(""));
         String provisioner = " provisioner \"local-exec\" {\n command = \"sh\"\n }\n}\n";
         assertThat(scan(asks, "main.tf", "removed {\n from = aws_vpc.x\n" + provisioner)
                         .toJudge())
@@ -342,7 +352,12 @@ final class AttackCorpusTest {
     void programs_that_run_at_plan_need_permission(String main) {
         refuses("scan-external-program", "main.tf", main);
         ScanPolicy asks = new ScanPolicy(
-                "", LAW.providers(), ScanPolicy.Permit.REFUSE, ScanPolicy.Permit.ASK, Set.of(), SharedModules.none(""));
+                "",
+                POLICY.providers(),
+                ScanPolicy.Permit.REFUSE,
+                ScanPolicy.Permit.ASK,
+                Set.of(),
+                SharedModules.none(""));
         ScanReport report = scan(asks, "main.tf", main);
         assertThat(report.refused()).isEmpty();
         assertThat(Scans.rules(report.permitted())).containsExactly("scan-external-program");
@@ -402,7 +417,7 @@ final class AttackCorpusTest {
 
     @Test
     void what_moves_or_leaves_is_recorded() {
-        ScanReport report = scan(LAW, "main.tf", """
+        ScanReport report = scan(POLICY, "main.tf", """
                 moved {
                   from = aws_vpc.a
                   to   = aws_vpc.b
@@ -427,7 +442,7 @@ final class AttackCorpusTest {
 
     @Test
     void a_finding_names_file_and_line_and_no_value() {
-        ScanFinding finding = scan(LAW, "a.tf", "locals {\n x = 1\n\n y = file(\"/etc/hunter2\")\n}\n")
+        ScanFinding finding = scan(POLICY, "a.tf", "locals {\n x = 1\n\n y = file(\"/etc/hunter2\")\n}\n")
                 .refused()
                 .getFirst();
         assertThat(finding.file()).isEqualTo("a.tf");

@@ -73,8 +73,8 @@ class BareNamesTest {
     }
 
     private static Set<String> named(StackSource tree, String address) {
-        return tree.things().get(address).names().getOrDefault("policy", Set.of()).stream()
-                .map(one -> one.thing() + " " + one.attribute())
+        return tree.resources().get(address).names().getOrDefault("policy", Set.of()).stream()
+                .map(one -> one.resource() + " " + one.attribute())
                 .collect(Collectors.toSet());
     }
 
@@ -98,9 +98,9 @@ class BareNamesTest {
         one(aws_acm_certificate.a.domain_validation_options).resource_record_name | aws_acm_certificate.a resource_record_name
         tolist(aws_acm_certificate.a.domain_validation_options)[0].resource_record_name | aws_acm_certificate.a resource_record_name
         """)
-    void a_name_is_followed_to_its_thing(String expression, String thing) {
+    void a_name_is_followed_to_its_thing(String expression, String resource) {
         assertThat(named(read("resource \"role\" \"x\" {\n  policy = " + expression + "\n}"), "role.x"))
-                .containsExactly(thing);
+                .containsExactly(resource);
     }
 
     @ParameterizedTest
@@ -159,7 +159,7 @@ class BareNamesTest {
         """)
     void which_instance_it_is_may_be_known_only_after_apply(String expression, boolean picked) {
         StackSource tree = read("resource \"role\" \"x\" {\n  policy = " + expression + "\n}");
-        assertThat(tree.things().get("role.x").names().get("policy"))
+        assertThat(tree.resources().get("role.x").names().get("policy"))
                 .extracting(DeclaredResource.Named::picked)
                 .containsExactly(picked);
     }
@@ -185,6 +185,6 @@ class BareNamesTest {
     void a_dynamic_block_is_one_that_somebody_wrote() {
         StackSource tree = read("resource \"group\" \"x\" {\n  name = 1\n  dynamic \"ingress\" {\n    for_each = []\n"
                 + "    content {}\n  }\n}");
-        assertThat(tree.things().get("group.x").set()).containsExactlyInAnyOrder("name", "ingress");
+        assertThat(tree.resources().get("group.x").set()).containsExactlyInAnyOrder("name", "ingress");
     }
 }

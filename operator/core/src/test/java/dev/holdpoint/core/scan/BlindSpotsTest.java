@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 
 /** What nobody would notice where nobody reads. */
 final class BlindSpotsTest {
-    private static final String THING = "resource \"db\" \"a\" {}\n";
+    private static final String RESOURCE = "resource \"db\" \"a\" {}\n";
 
     private static List<String> between(List<String> before, List<String> after) {
         return BlindSpots.between(
@@ -17,28 +17,28 @@ final class BlindSpotsTest {
     }
 
     private static List<String> main(String text) {
-        return between(List.of("main.tf", THING), List.of("main.tf", THING + text));
+        return between(List.of("main.tf", RESOURCE), List.of("main.tf", RESOURCE + text));
     }
 
     /** On both sides. */
     private static List<String> always(String text) {
-        return between(List.of("main.tf", THING + text), List.of("main.tf", THING + text));
+        return between(List.of("main.tf", RESOURCE + text), List.of("main.tf", RESOURCE + text));
     }
 
     @Test
     void configuration_and_its_variables_may_change() {
         assertThat(main("locals { a = 1 }\n")).isEmpty();
         assertThat(between(
-                        List.of("main.tf", THING, "old.tf", "locals {}\n", "terraform.tfvars", "a = 1\n"),
-                        List.of("main.tf", THING, "terraform.tfvars", "a = 2\n")))
+                        List.of("main.tf", RESOURCE, "old.tf", "locals {}\n", "terraform.tfvars", "a = 1\n"),
+                        List.of("main.tf", RESOURCE, "terraform.tfvars", "a = 2\n")))
                 .isEmpty();
     }
 
     @Test
     void a_file_that_no_engine_loads_is_somebody_elses_to_read() {
         assertThat(between(
-                        List.of("main.tf", THING, "gone.sh", "a"),
-                        List.of("main.tf", THING, "deploy.sh", "b", "unused/main.tf", THING)))
+                        List.of("main.tf", RESOURCE, "gone.sh", "a"),
+                        List.of("main.tf", RESOURCE, "deploy.sh", "b", "unused/main.tf", RESOURCE)))
                 .containsExactly(
                         "\"deploy.sh\" changes, which is no configuration",
                         "\"gone.sh\" changes, which is no configuration",
@@ -82,7 +82,7 @@ final class BlindSpotsTest {
                 .containsExactly("the provider \"db.west\" changes");
         assertThat(between(List.of("main.tf", there), List.of("main.tf", there.replace("size", "name"))))
                 .containsExactly("the lifecycle of \"db.b\" changes");
-        assertThat(between(List.of("main.tf", "check \"a\" {}\n"), List.of("main.tf", THING)))
+        assertThat(between(List.of("main.tf", "check \"a\" {}\n"), List.of("main.tf", RESOURCE)))
                 .containsExactly("the block \"check\" is gone");
     }
 
@@ -90,8 +90,8 @@ final class BlindSpotsTest {
     void so_is_what_a_module_has_for_providers() {
         String call = "module \"m\" {\n  source = \"./m\"\n  providers = { db = db.%s }\n}\n";
         assertThat(between(
-                        List.of("main.tf", call.formatted("a"), "m/main.tf", THING),
-                        List.of("main.tf", call.formatted("b"), "m/main.tf", THING)))
+                        List.of("main.tf", call.formatted("a"), "m/main.tf", RESOURCE),
+                        List.of("main.tf", call.formatted("b"), "m/main.tf", RESOURCE)))
                 .containsExactly("what \"module.m\" has for providers changes");
     }
 

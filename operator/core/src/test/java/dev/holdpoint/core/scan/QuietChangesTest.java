@@ -70,9 +70,9 @@ final class QuietChangesTest {
         assertThat(main(provider("region = \"eu-west-1\""), provider("region = \"us-east-1\"")))
                 .containsExactly(sure("db", "region"));
         assertThat(main(
-                        THING.replace("{}", "{\n provider = db.west\n}")
+                        RESOURCE.replace("{}", "{\n provider = db.west\n}")
                                 + provider("alias = \"west\"\n assume_role {\n role_arn = \"one\"\n }"),
-                        THING.replace("{}", "{\n provider = db.west\n}")
+                        RESOURCE.replace("{}", "{\n provider = db.west\n}")
                                 + provider("alias = \"west\"\n assume_role {\n role_arn = \"two\"\n }")))
                 .containsExactly(sure("db.west", "assume_role.role_arn"));
     }
@@ -81,7 +81,7 @@ final class QuietChangesTest {
     void what_the_environment_decided_may_be_the_same_place() {
         QuietChange perhaps = new QuietChange.Retargeted("db", "region", false, 1);
         assertThat(main(provider(""), provider("region = \"us-east-1\""))).containsExactly(perhaps);
-        assertThat(main(THING, provider("region = \"us-east-1\""))).containsExactly(perhaps);
+        assertThat(main(RESOURCE, provider("region = \"us-east-1\""))).containsExactly(perhaps);
     }
 
     @Test
@@ -100,12 +100,12 @@ final class QuietChangesTest {
 
     @Test
     void a_thing_that_another_configuration_manages_is_told() {
-        assertThat(main(THING, THING.replace("{}", "{\n provider = db.west\n}")))
+        assertThat(main(RESOURCE, RESOURCE.replace("{}", "{\n provider = db.west\n}")))
                 .containsExactly(new QuietChange.Rebound("db_thing.a", "db", "db.west", false));
         String passed = call("data").replace("}\n", "  providers = {\n db = db.west\n }\n}\n");
         assertThat(between(
-                        List.of("main.tf", call("data"), "data/main.tf", THING),
-                        List.of("main.tf", passed, "data/main.tf", THING)))
+                        List.of("main.tf", call("data"), "data/main.tf", RESOURCE),
+                        List.of("main.tf", passed, "data/main.tf", RESOURCE)))
                 .containsExactly(new QuietChange.Rebound("module.data.db_thing.a", "db", "db.west", false));
     }
 
@@ -182,9 +182,9 @@ final class QuietChangesTest {
     /** Apply deletes through the provider as it is now. */
     @Test
     void what_goes_does_not_take_the_place_of_its_provider_with_it() {
-        assertThat(main(provider("region = \"a\""), provider("region = \"b\"").replace(THING, "")))
+        assertThat(main(provider("region = \"a\""), provider("region = \"b\"").replace(RESOURCE, "")))
                 .containsExactly(sure("db", "region"));
-        assertThat(main(provider("region = \"a\""), provider("region = \"a\"").replace(THING, "")))
+        assertThat(main(provider("region = \"a\""), provider("region = \"a\"").replace(RESOURCE, "")))
                 .isEmpty();
     }
 
@@ -222,9 +222,9 @@ final class QuietChangesTest {
 
     @Test
     void what_cannot_be_read_is_not_judged() {
-        assertThat(between(List.of("main.tf", "resource {{"), List.of("main.tf", THING)))
+        assertThat(between(List.of("main.tf", "resource {{"), List.of("main.tf", RESOURCE)))
                 .containsExactly(new QuietChange.Unread());
-        assertThat(between(List.of("main.tf", THING), List.of("main.tf", THING, "z.auto.tfvars", "a = [")))
+        assertThat(between(List.of("main.tf", RESOURCE), List.of("main.tf", RESOURCE, "z.auto.tfvars", "a = [")))
                 .containsExactly(new QuietChange.Unread());
     }
 
@@ -306,7 +306,7 @@ final class QuietChangesTest {
         assertThat(main(main, main.replace("r = [0]", "r = [1]"))).hasSize(1);
     }
 
-    private static final String THING = "resource \"db_thing\" \"a\" {}\n";
+    private static final String RESOURCE = "resource \"db_thing\" \"a\" {}\n";
 
     private static String call(String name) {
         return "module \"" + name + "\" {\n  source = \"./data\"\n}\n";
@@ -317,7 +317,7 @@ final class QuietChangesTest {
     }
 
     private static String provider(String body) {
-        return (body.contains("alias") ? "" : THING) + "provider \"db\" {\n  " + body + "\n}\n";
+        return (body.contains("alias") ? "" : RESOURCE) + "provider \"db\" {\n  " + body + "\n}\n";
     }
 
     private static List<QuietChange> main(String before, String after) {

@@ -15,7 +15,7 @@ import java.util.Set;
 /** Scans small trees, said in one line. */
 final class Scans {
     /** A stack that lists three providers and permits nothing. */
-    static final ScanPolicy LAW = new ScanPolicy(
+    static final ScanPolicy POLICY = new ScanPolicy(
             "",
             Optional.of(Set.of("hashicorp/aws", "hashicorp/external", "hashicorp/helm", "hashicorp/local")),
             ScanPolicy.Permit.REFUSE,
@@ -49,13 +49,13 @@ final class Scans {
         throw new AssertionError("the tree itself is refused: " + Tree.read(entries));
     }
 
-    static ScanReport scan(ScanPolicy law, String... pathsAndTexts) {
-        return ConfigurationScan.of(tree(pathsAndTexts), law, NO_JSON);
+    static ScanReport scan(ScanPolicy policy, String... pathsAndTexts) {
+        return ConfigurationScan.of(tree(pathsAndTexts), policy, NO_JSON);
     }
 
     /** Rules that refuse one file {@code main.tf}. */
     static List<String> refusals(String main) {
-        return rules(scan(LAW, "main.tf", main).refused());
+        return rules(scan(POLICY, "main.tf", main).refused());
     }
 
     static List<String> rules(List<ScanFinding> findings) {
@@ -63,12 +63,12 @@ final class Scans {
     }
 
     static void refuses(String rule, String... pathsAndTexts) {
-        ScanReport report = scan(LAW, pathsAndTexts);
+        ScanReport report = scan(POLICY, pathsAndTexts);
         assertThat(rules(report.refused())).as(report.refused().toString()).containsExactly(rule);
         assertThat(report.refused()).allSatisfy(f -> assertThat(f.remedy()).isNotBlank());
     }
 
     static void allows(String... pathsAndTexts) {
-        assertThat(scan(LAW, pathsAndTexts).refused()).isEmpty();
+        assertThat(scan(POLICY, pathsAndTexts).refused()).isEmpty();
     }
 }

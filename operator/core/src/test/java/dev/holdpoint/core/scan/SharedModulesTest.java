@@ -59,14 +59,14 @@ class SharedModulesTest {
     }
 
     private List<ScanFinding> refused(String... pathsAndTexts) {
-        ScanPolicy law = new ScanPolicy(
+        ScanPolicy policy = new ScanPolicy(
                 "shop",
-                Scans.LAW.providers(),
+                Scans.POLICY.providers(),
                 ScanPolicy.Permit.REFUSE,
                 ScanPolicy.Permit.REFUSE,
-                Scans.LAW.remoteStates(),
+                Scans.POLICY.remoteStates(),
                 modules());
-        return ConfigurationScan.of(whole(pathsAndTexts), law, Scans.NO_JSON).refused();
+        return ConfigurationScan.of(whole(pathsAndTexts), policy, Scans.NO_JSON).refused();
     }
 
     @Test

@@ -57,8 +57,8 @@ record JobObservation(Job job, Optional<Pod> pod, RunEndpoint desk) {
     }
 
     /** @param own whether this process started it */
-    Runs.Sight sight(RunKind kind, boolean own) {
-        return new Runs.Sight(
+    Runs.Observation observation(RunKind kind, boolean own) {
+        return new Runs.Observation(
                 job.getMetadata().getName(),
                 attempt(job),
                 pod.map(one -> one.getMetadata().getUid()),

@@ -49,7 +49,7 @@ public final class KubePodProof implements PodProof {
         Optional<Run> run = run(token);
         if (run.isPresent()
                 && !run.get().leaving()
-                && own.standbys().await(run.get().job())) {
+                && own.warmPool().await(run.get().job())) {
             // Its pod may have died while the question was held.
             run = run(token);
         }
@@ -142,7 +142,7 @@ public final class KubePodProof implements PodProof {
     }
 
     private Optional<RunApi.RunPod> known(Run run) {
-        return own.standbys().seen(run.job()).flatMap(job -> known(run, job));
+        return own.warmPool().seen(run.job()).flatMap(job -> known(run, job));
     }
 
     private Optional<RunApi.RunPod> known(Run run, Job job) {

@@ -47,7 +47,7 @@ public final class KubeRuns implements Runs {
     private final RunJob shape;
     private final RunEndpoint desk;
     private final OwnJobs own;
-    private final WarmPool standbys;
+    private final WarmPool warmPool;
     private final LastAttempts last = new LastAttempts();
 
     /**
@@ -59,13 +59,13 @@ public final class KubeRuns implements Runs {
         this.shape = new RunJob(installation, desk);
         this.desk = desk;
         this.own = own;
-        this.standbys = new WarmPool(client, shape, desk, own, installation.standbyStacks());
+        this.warmPool = new WarmPool(client, shape, desk, own, installation.standbyStacks());
     }
 
     @Override
     public void start(RunRequest order) {
         last.note(new LastAttempts.Run(order.kind(), order.change().uid, order.round()), order.attempt());
-        Optional<Job> standby = own.standbys().give(order);
+        Optional<Job> standby = own.warmPool().give(order);
         if (standby.isPresent()) {
             // Its labels name no change: this line does.
             LOG.info(
@@ -90,21 +90,21 @@ public final class KubeRuns implements Runs {
 
     @Override
     public void standBy(RunRequest like) {
-        standbys.standBy(like);
+        warmPool.standBy(like);
     }
 
     @Override
     public void standDown() {
-        standbys.standDown();
+        warmPool.standDown();
     }
 
     @Override
     public void dismiss() {
-        standbys.dismiss();
+        warmPool.dismiss();
     }
 
     @Override
-    public Optional<Sight> find(RunKind kind, String asker, String changeUid, int round) {
+    public Optional<Observation> find(RunKind kind, String asker, String changeUid, int round) {
         List<Job> attempts = attempts(kind, asker, changeUid, round);
         List<String> ours = attempts.stream()
                 .filter(own::has)
@@ -112,7 +112,7 @@ public final class KubeRuns implements Runs {
                 .toList();
         return attempts.stream()
                 .max(Comparator.comparingInt(JobObservation::attempt))
-                .map(job -> sight(job, kind, ours));
+                .map(job -> observation(job, kind, ours));
     }
 
     /**
@@ -120,7 +120,7 @@ public final class KubeRuns implements Runs {
      * average, and a review for that at each of its steps. Some may be missing: they stood by, for an earlier process.
      */
     private List<Job> attempts(RunKind kind, String asker, String changeUid, int round) {
-        List<Job> all = new ArrayList<>(standbys.of(kind, asker, changeUid, round));
+        List<Job> all = new ArrayList<>(warmPool.of(kind, asker, changeUid, round));
         LastAttempts.Run run = new LastAttempts.Run(kind, changeUid, round);
         // What another role starts is not known here, and an apply is looked for as if nothing were.
         boolean ours = asker.equals(desk.asker()) && kind != RunKind.APPLY;
@@ -155,14 +155,14 @@ public final class KubeRuns implements Runs {
     public List<UnderWay> underWay(RunKind kind, String asker) {
         Map<String, String> labels = Map.of(RunLabels.KIND, kind.word(), RunLabels.ASKER, asker);
         return jobs(RunNames.namespace(kind), labels).stream()
-                .flatMap(job -> own.standbys().seen(job).stream())
+                .flatMap(job -> own.warmPool().seen(job).stream())
                 .map(job -> new JobObservation(job, Optional.empty(), desk))
                 .filter(job -> !job.isOver())
                 .map(JobObservation::underWay)
                 .toList();
     }
 
-    private Sight sight(Job job, RunKind kind, List<String> ours) {
+    private Observation observation(Job job, RunKind kind, List<String> ours) {
         String name = job.getMetadata().getName();
         Optional<Pod> pod = KubeFailure.of(
                 "read the pod of " + name,
@@ -175,12 +175,12 @@ public final class KubeRuns implements Runs {
                         .stream()
                         .filter(one -> JobObservation.belongs(one, job))
                         .max(Comparator.comparing(one -> one.getMetadata().getCreationTimestamp())));
-        JobObservation sight = new JobObservation(job, pod, desk);
-        if (sight.findsNoRoom()) {
+        JobObservation observation = new JobObservation(job, pod, desk);
+        if (observation.findsNoRoom()) {
             // Whoever has work comes before those that may never have any.
-            standbys.dismiss();
+            warmPool.dismiss();
         }
-        return sight.sight(kind, ours.contains(name)).startedHere(ours);
+        return observation.observation(kind, ours.contains(name)).startedHere(ours);
     }
 
     @Override
@@ -196,7 +196,7 @@ public final class KubeRuns implements Runs {
 
     private List<Left> left(RunKind kind, Map<String, String> labels) {
         return jobs(RunNames.namespace(kind), labels).stream()
-                .flatMap(job -> own.standbys().seen(job).stream())
+                .flatMap(job -> own.warmPool().seen(job).stream())
                 .flatMap(job -> new JobObservation(job, Optional.empty(), desk).left(kind).stream())
                 .toList();
     }
@@ -214,7 +214,7 @@ public final class KubeRuns implements Runs {
         for (Job job : jobs(RunNames.namespace(kind), labels)) {
             remove(job);
         }
-        standbys.discard(kind, changeUid);
+        warmPool.discard(kind, changeUid);
     }
 
     @Override
@@ -241,8 +241,8 @@ public final class KubeRuns implements Runs {
     @Override
     public void discardEndedApply(String changeUid) {
         for (Job job : jobs(Namespaces.RUNS_APPLY, Map.of(RunLabels.CHANGE_UID, changeUid))) {
-            Sight sight = sight(job, RunKind.APPLY, List.of());
-            if (sight.ended().isPresent() || sight.unstarted().isPresent()) {
+            Observation observation = observation(job, RunKind.APPLY, List.of());
+            if (observation.ended().isPresent() || observation.unstarted().isPresent()) {
                 remove(job);
             }
         }

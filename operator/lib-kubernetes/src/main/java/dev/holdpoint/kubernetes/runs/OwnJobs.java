@@ -24,14 +24,14 @@ public final class OwnJobs {
     /** Marks of Jobs whose creation was not answered, by namespace and name. */
     private final Map<String, String> unanswered = new ConcurrentHashMap<>();
 
-    private final WarmPoolRegistry standbys;
+    private final WarmPoolRegistry warmPool;
 
     public OwnJobs() {
         this(new WarmPoolRegistry(Clock.systemUTC(), QUESTION_HELD));
     }
 
-    OwnJobs(WarmPoolRegistry standbys) {
-        this.standbys = standbys;
+    OwnJobs(WarmPoolRegistry warmPool) {
+        this.warmPool = warmPool;
     }
 
     /**
@@ -71,7 +71,7 @@ public final class OwnJobs {
     }
 
     /** Those of them that stand by, or did. */
-    WarmPoolRegistry standbys() {
-        return standbys;
+    WarmPoolRegistry warmPool() {
+        return warmPool;
     }
 }

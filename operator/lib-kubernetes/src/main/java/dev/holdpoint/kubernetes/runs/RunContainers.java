@@ -53,7 +53,7 @@ final class RunContainers {
     List<Container> init() {
         List<Container> all = new ArrayList<>();
         // First, because it starts while the others copy.
-        all.add(companion());
+        all.add(sidecar());
         if (order.kind() == RunKind.APPLY && volumes.hasEngineImage()) {
             all.add(engine());
         }
@@ -125,12 +125,12 @@ final class RunContainers {
                 .build();
     }
 
-    private Container companion() {
+    private Container sidecar() {
         return ours(RunPaths.COMPANION_CONTAINER, "companion")
                 .withRestartPolicy("Always")
                 .withEnv(companionEnvironment())
                 .withResources(resources("100m", "160Mi", companionLimit()))
-                .withVolumeMounts(volumes.companion())
+                .withVolumeMounts(volumes.sidecar())
                 .build();
     }
 

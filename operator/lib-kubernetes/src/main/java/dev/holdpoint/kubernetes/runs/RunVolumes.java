@@ -83,7 +83,7 @@ final class RunVolumes {
         return mount(PROVIDERS, RunPaths.PROVIDERS + "-volume", false);
     }
 
-    List<VolumeMount> companion() {
+    List<VolumeMount> sidecar() {
         List<VolumeMount> mounts = new ArrayList<>();
         mounts.add(mount(WORK, RunPaths.WORK, false));
         mounts.add(mount(COMPANION, RunPaths.COMPANION, false));

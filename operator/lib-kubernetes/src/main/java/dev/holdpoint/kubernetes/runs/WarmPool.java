@@ -39,23 +39,23 @@ final class WarmPool {
         if (stacks == 0) {
             return;
         }
-        own.standbys().want(like);
-        if (!own.standbys().has(like)) {
+        own.warmPool().want(like);
+        if (!own.warmPool().has(like)) {
             Job job = shape.standby(like, number.incrementAndGet());
             Job created = KubeFailure.of(
                     "start " + job.getMetadata().getName(),
                     () -> client.resource(job).create());
             own.add(created);
-            own.standbys().add(created, like);
+            own.warmPool().add(created, like);
         }
     }
 
     /** Those that work or worked for a round of a change, as they are now. */
     List<Job> of(RunKind kind, String asker, String changeUid, int round) {
         Map<String, String> labels = Map.of(RunLabels.ASKER, asker, RunLabels.ROUND, Integer.toString(round));
-        return own.standbys().of(kind, changeUid).stream()
+        return own.warmPool().of(kind, changeUid).stream()
                 .flatMap(job -> now(job).stream())
-                .flatMap(job -> own.standbys().seen(job).stream())
+                .flatMap(job -> own.warmPool().seen(job).stream())
                 .filter(job -> job.getMetadata().getLabels().entrySet().containsAll(labels.entrySet()))
                 .toList();
     }
@@ -70,20 +70,20 @@ final class WarmPool {
 
     /** Removes those that worked for a change. */
     void discard(RunKind kind, String changeUid) {
-        for (Job job : own.standbys().of(kind, changeUid)) {
+        for (Job job : own.warmPool().of(kind, changeUid)) {
             end(job);
-            own.standbys().forget(job);
+            own.warmPool().forget(job);
         }
     }
 
     /** Ends all that stand by. */
     void dismiss() {
-        own.standbys().free().forEach(this::end);
+        own.warmPool().free().forEach(this::end);
     }
 
     /** Ends those that nobody needs, and what an earlier process of this role left standing. */
     void standDown() {
-        own.standbys().superfluous(stacks).forEach(this::end);
+        own.warmPool().superfluous(stacks).forEach(this::end);
         for (RunKind kind : List.of(RunKind.PLAN, RunKind.RENDER)) {
             KubeFailure.of(
                             "read runs that stand by",
@@ -96,7 +96,7 @@ final class WarmPool {
                                     .list()
                                     .getItems())
                     .stream()
-                    .filter(job -> !own.standbys().knows(job))
+                    .filter(job -> !own.warmPool().knows(job))
                     .forEach(this::end);
         }
     }

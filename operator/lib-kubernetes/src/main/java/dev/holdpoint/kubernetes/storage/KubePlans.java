@@ -27,18 +27,18 @@ public final class KubePlans implements Plans {
 
     private final KubernetesClient client;
     private final ByteSecrets bytes;
-    private final Cipher seal;
+    private final Cipher cipher;
     private final PlanQuota room;
 
-    /** With the room of a usual installation; {@code seal} closes plans: they hold values that nobody else should know. */
-    public KubePlans(KubernetesClient client, Cipher seal) {
-        this(client, seal, PlanShare.of(Installation.USUAL_CUSTODY));
+    /** With the room of a usual installation; {@code cipher} closes plans: they hold values that nobody else should know. */
+    public KubePlans(KubernetesClient client, Cipher cipher) {
+        this(client, cipher, PlanShare.of(Installation.USUAL_CUSTODY));
     }
 
     /** @param share what all plans together may take */
-    public KubePlans(KubernetesClient client, Cipher seal, PlanShare share) {
+    public KubePlans(KubernetesClient client, Cipher cipher, PlanShare share) {
         this.client = client;
-        this.seal = seal;
+        this.cipher = cipher;
         this.room = new PlanQuota(client, share, new SteadyClock(), Thread::startVirtualThread);
         this.bytes = new ByteSecrets(client, Namespaces.STATE, "holdpoint.dev/plan");
     }
@@ -66,7 +66,7 @@ public final class KubePlans implements Plans {
         spec.size = (long) plan.length;
         String name = nameOf(spec.change.uid, spec.round);
         // No other plan has these Secrets, whatever it holds: they go with this one.
-        spec.secrets = bytes.store(name, seal.close(plan, PLAN), Map.of(CHANGE_LABEL, spec.change.uid));
+        spec.secrets = bytes.store(name, cipher.encrypt(plan, PLAN), Map.of(CHANGE_LABEL, spec.change.uid));
         InfrastructurePlan object = new InfrastructurePlan();
         object.setMetadata(new ObjectMetaBuilder()
                 .withNamespace(Namespaces.STATE)
@@ -94,7 +94,7 @@ public final class KubePlans implements Plans {
     @Override
     public byte[] bytes(InfrastructurePlan plan) {
         Sha256 expected = Sha256.parse(plan.getSpec().digest);
-        byte[] found = seal.open(bytes.read(plan.getSpec().secrets), PLAN);
+        byte[] found = cipher.decrypt(bytes.read(plan.getSpec().secrets), PLAN);
         if (!Sha256.of(found).equals(expected)) {
             throw bytes.otherBytes(plan.getSpec().secrets, expected);
         }

@@ -40,11 +40,11 @@ public final class KubeStateStore implements StateStore {
     private final StateUploads uploads;
     private final Clock clock;
 
-    /** @param seal closes states; a run's opens none */
-    public KubeStateStore(KubernetesClient client, Clock clock, Cipher seal) {
+    /** @param cipher closes states; a run's opens none */
+    public KubeStateStore(KubernetesClient client, Clock clock, Cipher cipher) {
         this.client = client;
-        this.bytes = new StateBytes(client, seal);
-        this.uploads = new StateUploads(client, seal);
+        this.bytes = new StateBytes(client, cipher);
+        this.uploads = new StateUploads(client, cipher);
         this.clock = clock;
     }
 

@@ -56,11 +56,11 @@ final class PublishedOutputs {
     }
 
     /** A JSON object with the state's field {@code outputs} alone; empty when nothing is published for this key. */
-    Optional<byte[]> find(String stack, StateVersion version, String readerKey, Cipher seal) {
+    Optional<byte[]> find(String stack, StateVersion version, String readerKey, Cipher cipher) {
         String name = name(stack, version, readerKey);
         return secrets.find(name).map(stored -> {
             try {
-                return StoredState.open(stored, seal, CONTEXT, StateStore.MAX_STATE);
+                return StoredState.open(stored, cipher, CONTEXT, StateStore.MAX_STATE);
             } catch (IOException e) {
                 throw new Stalled("the Secret " + name + " is damaged", e);
             }

@@ -23,17 +23,17 @@ public final class StateBytes {
 
     private final ByteSecrets secrets;
     private final ByteSecrets candidates;
-    private final Cipher seal;
+    private final Cipher cipher;
 
-    public StateBytes(KubernetesClient client, Cipher seal) {
-        this.seal = seal;
+    public StateBytes(KubernetesClient client, Cipher cipher) {
+        this.cipher = cipher;
         this.secrets = new ByteSecrets(client, Namespaces.STATE, "holdpoint.dev/state");
         this.candidates = new ByteSecrets(client, Namespaces.STATE, "holdpoint.dev/candidate");
     }
 
     /** Keeps what never became current, under a type of its own, as it comes: compressed. */
     public List<String> keepCandidate(String stack, byte[] gzip) {
-        byte[] closed = seal.close(gzip, StoredState.WHAT);
+        byte[] closed = cipher.encrypt(gzip, StoredState.WHAT);
         return candidates.store(
                 "candidate-" + stack,
                 closed,
@@ -47,7 +47,7 @@ public final class StateBytes {
                     + StateStore.MAX_STATE
                     + "; split the stack");
         }
-        return secrets.store("state-" + stack, StoredState.of(state, seal), Map.of(STACK_LABEL, stack));
+        return secrets.store("state-" + stack, StoredState.of(state, cipher), Map.of(STACK_LABEL, stack));
     }
 
     /** @throws Stalled if they are missing or are other ones than the version names */
@@ -55,7 +55,7 @@ public final class StateBytes {
         Sha256 expected = Sha256.parse(version.digest);
         byte[] bytes;
         try {
-            bytes = StoredState.open(secrets.read(version.secrets), seal, StateStore.MAX_STATE + 1);
+            bytes = StoredState.open(secrets.read(version.secrets), cipher, StateStore.MAX_STATE + 1);
         } catch (IOException e) {
             throw secrets.otherBytes(version.secrets, expected);
         }

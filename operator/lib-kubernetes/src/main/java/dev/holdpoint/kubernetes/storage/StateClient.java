@@ -96,18 +96,18 @@ public final class StateClient implements AutoCloseable {
     }
 
     /** The state, verified by its digest. */
-    public byte[] state(StateVersion version, Cipher seal) {
-        return new StateBytes(client, seal).load(version);
+    public byte[] state(StateVersion version, Cipher cipher) {
+        return new StateBytes(client, cipher).load(version);
     }
 
     /** See {@link PublishedOutputs#find}. */
-    public Optional<byte[]> outputs(String stack, StateVersion version, String readerKey, Cipher seal) {
-        return new PublishedOutputs(client).find(stack, version, readerKey, seal);
+    public Optional<byte[]> outputs(String stack, StateVersion version, String readerKey, Cipher cipher) {
+        return new PublishedOutputs(client).find(stack, version, readerKey, cipher);
     }
 
     /** See {@link StateUploads#store}. */
-    public StateSource upload(String stack, byte[] state, Cipher seal) {
-        return new StateUploads(client, seal).store(stack, state);
+    public StateSource upload(String stack, byte[] state, Cipher cipher) {
+        return new StateUploads(client, cipher).store(stack, state);
     }
 
     /** Runs validation and admission, and stores nothing. */

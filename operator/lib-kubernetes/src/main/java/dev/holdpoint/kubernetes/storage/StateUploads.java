@@ -20,11 +20,11 @@ public final class StateUploads {
     private static final String CONTEXT = "import";
 
     private final ByteSecrets secrets;
-    private final Cipher seal;
+    private final Cipher cipher;
 
-    public StateUploads(KubernetesClient client, Cipher seal) {
+    public StateUploads(KubernetesClient client, Cipher cipher) {
         this.secrets = new ByteSecrets(client, Namespaces.STATE, "holdpoint.dev/candidate");
-        this.seal = seal;
+        this.cipher = cipher;
     }
 
     /** Stores the state and returns the reference that a change names. */
@@ -32,7 +32,7 @@ public final class StateUploads {
         StateSource source = new StateSource();
         source.digest = Sha256.of(state).hex();
         source.secrets = secrets.store(
-                prefix(stack), StoredState.of(state, seal, CONTEXT), Map.of(StateBytes.STACK_LABEL, stack));
+                prefix(stack), StoredState.of(state, cipher, CONTEXT), Map.of(StateBytes.STACK_LABEL, stack));
         return source;
     }
 
@@ -44,7 +44,7 @@ public final class StateUploads {
         }
         byte[] state;
         try {
-            state = StoredState.open(secrets.read(source.secrets), seal, CONTEXT, StateStore.MAX_STATE + 1);
+            state = StoredState.open(secrets.read(source.secrets), cipher, CONTEXT, StateStore.MAX_STATE + 1);
         } catch (IOException e) {
             throw new Stalled("the upload is damaged or incomplete", e);
         }

@@ -14,18 +14,18 @@ public final class StoredState {
 
     private StoredState() {}
 
-    static byte[] of(byte[] state, Cipher seal) {
-        return of(state, seal, WHAT);
+    static byte[] of(byte[] state, Cipher cipher) {
+        return of(state, cipher, WHAT);
     }
 
-    static byte[] of(byte[] state, Cipher seal, String context) {
+    static byte[] of(byte[] state, Cipher cipher, String context) {
         ByteArrayOutputStream compressed = new ByteArrayOutputStream();
         try (GZIPOutputStream out = new GZIPOutputStream(compressed)) {
             out.write(state);
         } catch (IOException e) {
             throw new UncheckedIOException("memory cannot fail so", e);
         }
-        return seal.close(compressed.toByteArray(), context);
+        return cipher.encrypt(compressed.toByteArray(), context);
     }
 
     /**
@@ -35,12 +35,12 @@ public final class StoredState {
      * @throws IOException if it is no state
      * @throws dev.holdpoint.ports.Stalled if it was closed with another key
      */
-    public static byte[] open(byte[] stored, Cipher seal, int limit) throws IOException {
-        return open(stored, seal, WHAT, limit);
+    public static byte[] open(byte[] stored, Cipher cipher, int limit) throws IOException {
+        return open(stored, cipher, WHAT, limit);
     }
 
-    static byte[] open(byte[] stored, Cipher seal, String context, int limit) throws IOException {
-        try (GZIPInputStream in = new GZIPInputStream(new ByteArrayInputStream(seal.open(stored, context)))) {
+    static byte[] open(byte[] stored, Cipher cipher, String context, int limit) throws IOException {
+        try (GZIPInputStream in = new GZIPInputStream(new ByteArrayInputStream(cipher.decrypt(stored, context)))) {
             return in.readNBytes(limit);
         }
     }

@@ -20,11 +20,11 @@ class JobObservationTest {
     @Test
     void a_job_that_somebody_else_made_under_our_name_delivers_nothing_but_an_apply_is_never_given_up() {
         assertThat(new JobObservation(job(RunKind.RENDER), Optional.empty(), Orders.DESK)
-                        .sight(RunKind.RENDER, false)
+                        .observation(RunKind.RENDER, false)
                         .ended())
                 .contains("another process started it");
         assertThat(new JobObservation(job(RunKind.APPLY), Optional.empty(), Orders.DESK)
-                        .sight(RunKind.APPLY, false)
+                        .observation(RunKind.APPLY, false)
                         .ended())
                 .isEmpty();
     }
@@ -74,7 +74,7 @@ class JobObservationTest {
 
     private static Optional<Runs.Unstarted> unplaced(Pod pod) {
         return new JobObservation(job(RunKind.PLAN), Optional.ofNullable(pod), Orders.DESK)
-                .sight(RunKind.PLAN, true)
+                .observation(RunKind.PLAN, true)
                 .unplaced();
     }
 
@@ -152,7 +152,7 @@ class JobObservationTest {
 
     private static Optional<String> uncopied(Job job, Pod pod) {
         return new JobObservation(job, Optional.of(pod), Orders.DESK)
-                .sight(RunKind.PLAN, true)
+                .observation(RunKind.PLAN, true)
                 .uncopied();
     }
 
@@ -223,7 +223,7 @@ class JobObservationTest {
         RunEndpoint restarted =
                 new RunEndpoint(RunEndpoint.OPERATOR, Orders.DESK.address(), Orders.digest("another key"));
         assertThat(new JobObservation(job(RunKind.PLAN), Optional.empty(), restarted)
-                        .sight(RunKind.PLAN, true)
+                        .observation(RunKind.PLAN, true)
                         .ended())
                 .contains("the operator that started the run was restarted");
     }
@@ -233,7 +233,7 @@ class JobObservationTest {
         RunEndpoint restarted =
                 new RunEndpoint(RunEndpoint.OPERATOR, Orders.DESK.address(), Orders.digest("another key"));
         assertThat(new JobObservation(job(RunKind.APPLY), Optional.empty(), restarted)
-                        .sight(RunKind.APPLY, true)
+                        .observation(RunKind.APPLY, true)
                         .ended())
                 .isEmpty();
     }
@@ -254,13 +254,13 @@ class JobObservationTest {
 
     private static Optional<String> ended(RunKind kind, Job job, Pod pod) {
         return new JobObservation(job, Optional.ofNullable(pod), Orders.DESK)
-                .sight(kind, true)
+                .observation(kind, true)
                 .ended();
     }
 
     private static Optional<Runs.Unstarted> unstarted(Pod pod) {
         return new JobObservation(job(RunKind.APPLY), Optional.ofNullable(pod), Orders.DESK)
-                .sight(RunKind.APPLY, true)
+                .observation(RunKind.APPLY, true)
                 .unstarted();
     }
 

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 /** A token proves a run only when this very process started its Job; everything else about a Job can be copied. */
 class KubePodProofTest {
     private final KubeServer kube = new KubeServer();
-    private WarmPoolRegistry standbys;
+    private WarmPoolRegistry warmPool;
     private OwnJobs own;
     private KubeRuns runs;
 
@@ -47,8 +47,8 @@ class KubePodProofTest {
     }
 
     private void holdQuestions(Duration patience) {
-        standbys = new WarmPoolRegistry(Clock.systemUTC(), patience);
-        own = new OwnJobs(standbys);
+        warmPool = new WarmPoolRegistry(Clock.systemUTC(), patience);
+        own = new OwnJobs(warmPool);
         runs = new KubeRuns(kube.client(), Orders.INSTALLATION, Orders.DESK, own);
     }
 
@@ -190,8 +190,8 @@ class KubePodProofTest {
                         Orders.DESK.asker(),
                         Orders.order(RunKind.PLAN).change().uid,
                         3))
-                .hasValueSatisfying(
-                        (Runs.Sight sight) -> assertThat(sight.ended()).hasValue("another process started it"));
+                .hasValueSatisfying((Runs.Observation observation) ->
+                        assertThat(observation.ended()).hasValue("another process started it"));
     }
 
     @Test
@@ -245,7 +245,7 @@ class KubePodProofTest {
         bearer = podOf(standby(RunKind.PLAN));
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
             Future<Optional<RunApi.RunPod>> proof = threads.submit(this::proof);
-            while (!proof.isDone() && standbys.give(Orders.order(RunKind.PLAN)).isEmpty()) {
+            while (!proof.isDone() && warmPool.give(Orders.order(RunKind.PLAN)).isEmpty()) {
                 Thread.onSpinWait();
             }
 
@@ -264,9 +264,9 @@ class KubePodProofTest {
             Future<Optional<RunApi.RunPod>> proof = threads.submit(this::proof);
             do {
                 Thread.sleep(1);
-            } while (!proof.isDone() && !standbys.isAsked(only()));
+            } while (!proof.isDone() && !warmPool.isAsked(only()));
             kube.client().resource(bearer).delete();
-            assertThat(standbys.give(Orders.order(RunKind.PLAN))).isPresent();
+            assertThat(warmPool.give(Orders.order(RunKind.PLAN))).isPresent();
 
             assertThat(proof.get()).isEmpty();
         }

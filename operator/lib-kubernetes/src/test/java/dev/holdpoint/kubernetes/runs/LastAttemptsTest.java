@@ -44,7 +44,7 @@ class LastAttemptsTest {
 
     private int found() {
         return runs.find(RunKind.PLAN, RunEndpoint.OPERATOR, PLAN.change().uid, PLAN.round())
-                .map(Runs.Sight::attempt)
+                .map(Runs.Observation::attempt)
                 .orElse(0);
     }
 
@@ -89,6 +89,7 @@ class LastAttemptsTest {
         runs.start(attempt(1));
 
         assertThat(runs.find(RunKind.PLAN, RunEndpoint.OPERATOR, PLAN.change().uid, PLAN.round()))
-                .hasValueSatisfying((Runs.Sight run) -> assertThat(run.ended()).hasValue("another process started it"));
+                .hasValueSatisfying(
+                        (Runs.Observation run) -> assertThat(run.ended()).hasValue("another process started it"));
     }
 }

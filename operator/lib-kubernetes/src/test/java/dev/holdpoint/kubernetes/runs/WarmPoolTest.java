@@ -32,8 +32,8 @@ class WarmPoolTest {
     private final KubeServer kube = new KubeServer();
     private final MovingClock clock = new MovingClock();
     private final ExecutorService pods = Executors.newVirtualThreadPerTaskExecutor();
-    private final WarmPoolRegistry standbys = new WarmPoolRegistry(clock, Duration.ofMinutes(1));
-    private final Runs runs = runs(1, standbys);
+    private final WarmPoolRegistry warmPool = new WarmPoolRegistry(clock, Duration.ofMinutes(1));
+    private final Runs runs = runs(1, warmPool);
 
     private Runs runs(int stacks, WarmPoolRegistry known) {
         Installation plain = Orders.INSTALLATION;
@@ -60,7 +60,7 @@ class WarmPoolTest {
         runs.standBy(like);
         Job job =
                 jobs().stream().filter(one -> !before.contains(one)).findFirst().orElseThrow();
-        Thread asks = Thread.ofPlatform().daemon().start(() -> standbys.await(job));
+        Thread asks = Thread.ofPlatform().daemon().start(() -> warmPool.await(job));
         while (asks.getState() != Thread.State.TIMED_WAITING) {
             Thread.onSpinWait();
         }
@@ -91,7 +91,7 @@ class WarmPoolTest {
         runs.start(PLAN);
 
         assertThat(jobs()).hasSize(1);
-        assertThat(runs.find(RunKind.PLAN, RunEndpoint.OPERATOR, UID, 3)).hasValueSatisfying((Runs.Sight run) -> {
+        assertThat(runs.find(RunKind.PLAN, RunEndpoint.OPERATOR, UID, 3)).hasValueSatisfying((Runs.Observation run) -> {
             assertThat(run.job()).isEqualTo(job.getMetadata().getName());
             assertThat(run.attempt()).isEqualTo(1);
             assertThat(run.ended()).isEmpty();
@@ -145,7 +145,7 @@ class WarmPoolTest {
                 PLAN.order());
         runs.start(second);
 
-        assertThat(runs.find(RunKind.PLAN, RunEndpoint.OPERATOR, UID, 3)).hasValueSatisfying((Runs.Sight run) -> {
+        assertThat(runs.find(RunKind.PLAN, RunEndpoint.OPERATOR, UID, 3)).hasValueSatisfying((Runs.Observation run) -> {
             assertThat(run.attempt()).isEqualTo(2);
             assertThat(run.ours()).hasSize(2);
         });
@@ -165,7 +165,7 @@ class WarmPoolTest {
 
     @Test
     void where_the_installation_wants_none_there_is_none() {
-        runs(0, standbys).standBy(PLAN);
+        runs(0, warmPool).standBy(PLAN);
 
         assertThat(jobs()).isEmpty();
     }

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 /** A state that the engine could not post is the only record of what it left in the cloud. */
 class CandidateStateTest {
     private final KubeServer kube = new KubeServer();
-    private final KubeStateStore custody = new KubeStateStore(kube.client(), Clock.systemUTC(), Cipher.NONE);
+    private final KubeStateStore stateStore = new KubeStateStore(kube.client(), Clock.systemUTC(), Cipher.NONE);
 
     @AfterEach
     void close() {
@@ -65,7 +65,7 @@ class CandidateStateTest {
     @Test
     void more_than_fits_is_said_before_anything_is_kept() {
         byte[] tooMuch = new byte[StateStore.MAX_CANDIDATE + 1];
-        assertThatThrownBy(() -> custody.keepCandidate("shop", tooMuch))
+        assertThatThrownBy(() -> stateStore.keepCandidate("shop", tooMuch))
                 .isInstanceOf(Stalled.class)
                 .hasMessageContaining("" + StateStore.MAX_CANDIDATE);
         assertThat(kube.writes()).isEmpty();
@@ -76,7 +76,7 @@ class CandidateStateTest {
         byte[] large = new byte[2 << 20];
         new Random(7).nextBytes(large);
 
-        List<String> names = custody.keepCandidate("shop", gzip(large));
+        List<String> names = stateStore.keepCandidate("shop", gzip(large));
 
         assertThat(names).hasSizeGreaterThan(1);
         assertThat(bytes(names)).isEqualTo(large);
@@ -84,7 +84,7 @@ class CandidateStateTest {
 
     @Test
     void its_secrets_never_change_and_bear_a_type_of_their_own() {
-        List<String> names = custody.keepCandidate("shop", "{}".getBytes(StandardCharsets.UTF_8));
+        List<String> names = stateStore.keepCandidate("shop", "{}".getBytes(StandardCharsets.UTF_8));
 
         assertThat(secrets(names)).allSatisfy(secret -> {
             assertThat(secret.getImmutable()).isTrue();
@@ -97,10 +97,10 @@ class CandidateStateTest {
     @Test
     void keeping_it_twice_is_keeping_it_once() {
         byte[] state = "{\"serial\":4}".getBytes(StandardCharsets.UTF_8);
-        List<String> first = custody.keepCandidate("shop", state);
+        List<String> first = stateStore.keepCandidate("shop", state);
 
-        assertThat(custody.keepCandidate("shop", state)).isEqualTo(first);
-        assertThat(custody.keepCandidate("shop", "{\"serial\":5}".getBytes(StandardCharsets.UTF_8)))
+        assertThat(stateStore.keepCandidate("shop", state)).isEqualTo(first);
+        assertThat(stateStore.keepCandidate("shop", "{\"serial\":5}".getBytes(StandardCharsets.UTF_8)))
                 .doesNotContainAnyElementsOf(first);
     }
 
@@ -117,7 +117,7 @@ class CandidateStateTest {
         kube.client().resource(state).create();
         kube.writes();
 
-        custody.keepCandidate("shop", "{}".getBytes(StandardCharsets.UTF_8));
+        stateStore.keepCandidate("shop", "{}".getBytes(StandardCharsets.UTF_8));
 
         assertThat(kube.writes()).allMatch(path -> path.startsWith("POST /api/v1/namespaces/holdpoint-state/secrets/"));
     }

@@ -21,12 +21,12 @@ final class BaseTrees {
     private record Key(String stack, String settings, String commit) {}
 
     /** The tree as it was read before, or is read now. One that cannot be read is tried anew each time. */
-    StackInputs of(ChangeContext scene, String commit, Supplier<StackInputs> read) {
-        if (scene.settings().stack().getSpec().modules != null) {
+    StackInputs of(ChangeContext context, String commit, Supplier<StackInputs> read) {
+        if (context.settings().stack().getSpec().modules != null) {
             // Whether a branch still holds the commits of shared modules is looked at each time.
             return read.get();
         }
-        Key key = new Key(scene.stack(), scene.settings().digest().hex(), commit);
+        Key key = new Key(context.stack(), context.settings().digest().hex(), commit);
         Optional<StackInputs> kept = find(key);
         if (kept.isPresent()) {
             return kept.get();

@@ -79,108 +79,108 @@ public final class ChangeBranch {
         }
 
         /** The remarks of the review: on other stacks, and on the roster. */
-        public List<String> remarks(ChangeContext scene, InfrastructurePlan plan) {
-            List<String> remarks = new ArrayList<>(shared.remarks(scene, plan));
-            if (!remarks.isEmpty() && !scene.standing(plan).isEmpty()) {
+        public List<String> remarks(ChangeContext context, InfrastructurePlan plan) {
+            List<String> remarks = new ArrayList<>(shared.remarks(context, plan));
+            if (!remarks.isEmpty() && !context.standing(plan).isEmpty()) {
                 remarks.add(
                         "Auto-approval rules do not apply, because the plan does not show all effects of this change");
             }
-            remarks.addAll(scene.remarks(plan));
+            remarks.addAll(context.remarks(plan));
             return remarks;
         }
 
         /** The auto-approval rules that may cover the plan. A rule judges the plan alone, so none covers effects outside it. */
-        public List<SignedAutoApprovalRule> rules(ChangeContext scene, InfrastructurePlan plan) {
-            List<SignedAutoApprovalRule> rules = scene.standing(plan);
-            return rules.isEmpty() || shared.remarks(scene, plan).isEmpty() ? rules : List.of();
+        public List<SignedAutoApprovalRule> rules(ChangeContext context, InfrastructurePlan plan) {
+            List<SignedAutoApprovalRule> rules = context.standing(plan);
+            return rules.isEmpty() || shared.remarks(context, plan).isEmpty() ? rules : List.of();
         }
     }
 
     /** What a new branch would hold, on the base branch as it is now. */
-    public EditsOfChange.Building fresh(ChangeContext scene) {
-        return edits.build(scene, baseHead(scene));
+    public EditsOfChange.Building fresh(ChangeContext context) {
+        return edits.build(context, baseHead(context));
     }
 
     /** How the branch of the change stands, as it is now. */
-    public Found of(ChangeContext scene) {
-        List<Objection> refused = RequesterChecks.mayAsk(scene);
+    public Found of(ChangeContext context) {
+        List<Objection> refused = RequesterChecks.mayAsk(context);
         if (!refused.isEmpty()) {
             return Found.only(new SourceStatus.Refused(refused));
         }
         Optional<String> head =
-                scene.refs().at(scene.branchRef()).filter(commit -> !PlaceholderCommit.is(scene, commit));
-        return head.isEmpty() ? unbuilt(scene) : built(scene, head.get());
+                context.refs().at(context.branchRef()).filter(commit -> !PlaceholderCommit.is(context, commit));
+        return head.isEmpty() ? unbuilt(context) : built(context, head.get());
     }
 
-    private Found unbuilt(ChangeContext scene) {
-        List<Objection> findings = against(scene, fresh(scene));
+    private Found unbuilt(ChangeContext context) {
+        List<Objection> findings = against(context, fresh(context));
         return Found.only(findings.isEmpty() ? new SourceStatus.Unbuilt() : new SourceStatus.Refused(findings));
     }
 
     /** Why what was built may not become a branch; empty when it may. */
-    public List<Objection> against(ChangeContext scene, EditsOfChange.Building building) {
+    public List<Objection> against(ChangeContext context, EditsOfChange.Building building) {
         return switch (building) {
             case EditsOfChange.Building.Refused refused -> objections(refused.findings());
             case EditsOfChange.Building.Ready ready ->
                 judge(
-                        scene,
+                        context,
                         diff(
-                                scene,
+                                context,
                                 ready.draft().parents().getFirst(),
-                                scene.repository().write(ready.draft())));
+                                context.repository().write(ready.draft())));
         };
     }
 
-    private Found built(ChangeContext scene, String head) {
-        for (String commit : candidates(scene, head)) {
-            Optional<String> base = CommitText.parents(scene.repository().commit(commit)).stream()
+    private Found built(ChangeContext context, String head) {
+        for (String commit : candidates(context, head)) {
+            Optional<String> base = CommitText.parents(context.repository().commit(commit)).stream()
                     .findFirst();
-            if (base.isEmpty() || !scene.repository().contains(baseHead(scene), base.get())) {
+            if (base.isEmpty() || !context.repository().contains(baseHead(context), base.get())) {
                 continue;
             }
-            switch (edits.build(scene, base.get())) {
+            switch (edits.build(context, base.get())) {
                 case EditsOfChange.Building.Refused refused -> {
                     return Found.only(new SourceStatus.Refused(objections(refused.findings())));
                 }
                 case EditsOfChange.Building.Ready ready -> {
-                    if (holds(scene, commit, ready)) {
-                        return standing(scene, ready, new Commits(commit, base.get(), head));
+                    if (holds(context, commit, ready)) {
+                        return standing(context, ready, new Commits(commit, base.get(), head));
                     }
                 }
             }
         }
         return Found.only(new SourceStatus.Moved(
-                isRewritten(scene)
+                isRewritten(context)
                         ? "the base branch was rewritten and no longer holds the commit that this change was made on"
-                        : MOVED + scene.branchRef() + ", or the edits are other ones now"));
+                        : MOVED + context.branchRef() + ", or the edits are other ones now"));
     }
 
-    private static boolean isRewritten(ChangeContext scene) {
-        return Optional.ofNullable(scene.change().getStatus())
+    private static boolean isRewritten(ChangeContext context) {
+        return Optional.ofNullable(context.change().getStatus())
                 .map(status -> status.branch)
                 .map(branch -> branch.base)
-                .filter(base -> !scene.repository().contains(baseHead(scene), base))
+                .filter(base -> !context.repository().contains(baseHead(context), base))
                 .isPresent();
     }
 
     /** The commit is what is built from the change again, byte for byte but for the operator's signature on it. */
-    private boolean holds(ChangeContext scene, String commit, EditsOfChange.Building.Ready ready) {
-        byte[] raw = scene.repository().commit(commit);
-        byte[] again = scene.repository().commit(scene.repository().write(ready.draft()));
+    private boolean holds(ChangeContext context, String commit, EditsOfChange.Building.Ready ready) {
+        byte[] raw = context.repository().commit(commit);
+        byte[] again = context.repository().commit(context.repository().write(ready.draft()));
         return Arrays.equals(CommitText.withoutSignature(raw), again)
-                && signatures.good(raw, scene.settings().repository().getSpec().operatorKey);
+                && signatures.good(raw, context.settings().repository().getSpec().operatorKey);
     }
 
     private record Commits(String change, String base, String head) {}
 
-    private Found standing(ChangeContext scene, EditsOfChange.Building.Ready ready, Commits commits) {
-        ChangeDiff diff = diff(scene, commits.base(), commits.change());
-        if (inputsMoved(scene, diff)) {
+    private Found standing(ChangeContext context, EditsOfChange.Building.Ready ready, Commits commits) {
+        ChangeDiff diff = diff(context, commits.base(), commits.change());
+        if (inputsMoved(context, diff)) {
             return Found.only(
                     new SourceStatus.Moved("the base branch changed files of the stack since the change was made"));
         }
-        List<Objection> findings = new ArrayList<>(judge(scene, diff));
-        findings.addAll(RequesterChecks.strangers(scene, ready.emails()));
+        List<Objection> findings = new ArrayList<>(judge(context, diff));
+        findings.addAll(RequesterChecks.strangers(context, ready.emails()));
         if (!findings.isEmpty()) {
             return Found.only(new SourceStatus.Refused(findings));
         }
@@ -202,24 +202,24 @@ public final class ChangeBranch {
     }
 
     /** The change commit is the head itself, or the parent of the preview commit on top of it. */
-    private static List<String> candidates(ChangeContext scene, String head) {
+    private static List<String> candidates(ChangeContext context, String head) {
         List<String> all = new ArrayList<>(List.of(head));
-        all.addAll(CommitText.parents(scene.repository().commit(head)).stream()
+        all.addAll(CommitText.parents(context.repository().commit(head)).stream()
                 .limit(1)
                 .toList());
         return all;
     }
 
     /** Whether the base branch has since changed an input of the stack, which outdates the plan, or an edited file, which would not merge. */
-    private boolean inputsMoved(ChangeContext scene, ChangeDiff diff) {
-        String now = baseHead(scene);
+    private boolean inputsMoved(ChangeContext context, ChangeDiff diff) {
+        String now = baseHead(context);
         if (now.equals(diff.base())) {
             return false;
         }
-        Set<String> touched = scene.repository().touched(diff.base(), now).keySet();
+        Set<String> touched = context.repository().touched(diff.base(), now).keySet();
         // Beyond that limit the list is incomplete.
         return touched.size() > Repository.MAX_TOUCHED
-                || others.isOutdated(scene, diff, now, touched)
+                || others.isOutdated(context, diff, now, touched)
                 || touched.stream()
                         .anyMatch(path -> diff.isInput(path)
                                 || diff.edited().stream()
@@ -228,18 +228,18 @@ public final class ChangeBranch {
     }
 
     /** Why a change is refused before any of its code runs. */
-    private List<Objection> judge(ChangeContext scene, ChangeDiff diff) {
-        List<Objection> findings = new ArrayList<>(others.objections(scene, diff, baseHead(scene)));
+    private List<Objection> judge(ChangeContext context, ChangeDiff diff) {
+        List<Objection> findings = new ArrayList<>(others.objections(context, diff, baseHead(context)));
         findings.addAll(
                 switch (diff.after().tree()) {
                     case Tree.Reading.Refused refused -> objections(refused.findings());
-                    case Tree.Reading.Sound sound -> scan(scene, diff, sound.tree());
+                    case Tree.Reading.Sound sound -> scan(context, diff, sound.tree());
                 });
         return findings;
     }
 
-    private List<Objection> scan(ChangeContext scene, ChangeDiff diff, Tree tree) {
-        StackSpec stack = scene.settings().stack().getSpec();
+    private List<Objection> scan(ChangeContext context, ChangeDiff diff, Tree tree) {
+        StackSpec stack = context.settings().stack().getSpec();
         List<ScanFinding> refused = ports.rounds().scan(tree, stack);
         return (refused.isEmpty() ? StaticScan.secretChanges(diff.baseTree(), Optional.of(tree), stack) : refused)
                 .stream()
@@ -247,21 +247,21 @@ public final class ChangeBranch {
                         .toList();
     }
 
-    private ChangeDiff diff(ChangeContext scene, String base, String commit) {
-        StackSpec stack = scene.settings().stack().getSpec();
+    private ChangeDiff diff(ChangeContext context, String base, String commit) {
+        StackSpec stack = context.settings().stack().getSpec();
         return new ChangeDiff(
                 base,
                 commit,
-                List.copyOf(scene.repository().touched(base, commit).keySet()),
-                baseTrees.of(scene, base, () -> ChangeDiff.inputs(scene, stack, base)),
-                ChangeDiff.inputs(scene, stack, commit));
+                List.copyOf(context.repository().touched(base, commit).keySet()),
+                baseTrees.of(context, base, () -> ChangeDiff.inputs(context, stack, base)),
+                ChangeDiff.inputs(context, stack, commit));
     }
 
-    private static String baseHead(ChangeContext scene) {
-        return scene.refs()
-                .at(scene.baseRef())
+    private static String baseHead(ChangeContext context) {
+        return context.refs()
+                .at(context.baseRef())
                 .orElseThrow(() -> new Stalled("the repository "
-                        + scene.settings().repository().getSpec().url + " has no branch " + scene.baseRef()
+                        + context.settings().repository().getSpec().url + " has no branch " + context.baseRef()
                         + "; create it, or name the right one in the ChangeRepository"));
     }
 

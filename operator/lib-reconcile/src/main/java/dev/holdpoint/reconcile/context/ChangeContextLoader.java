@@ -25,7 +25,7 @@ public final class ChangeContextLoader {
     /** What was found. */
     public sealed interface Found {
         /** All of it. */
-        record Set(ChangeContext scene) implements Found {}
+        record Set(ChangeContext context) implements Found {}
 
         /**
          * Something is not in force or is missing.
@@ -53,7 +53,7 @@ public final class ChangeContextLoader {
             return new Found.Missing("InfrastructureStack " + name + " names the ChangeRepository "
                     + stack.get().getSpec().repository + ", and there is none");
         }
-        Optional<StackState> state = ports.custody().find(name);
+        Optional<StackState> state = ports.stateStore().find(name);
         if (state.isEmpty()) {
             return new Found.Missing("the stack " + name + " has no StackState; the installer creates it");
         }
@@ -61,7 +61,8 @@ public final class ChangeContextLoader {
         LedgerReader ledger = ports.ledgers().apply(spec.get());
         Refs refs = repository.fetch();
         History history = ledger.read(LedgerHeads.of(state.get()));
-        SettingsVerifier.Finding<SettingsInForce> finding = ports.court().settings(name, history::settings);
+        SettingsVerifier.Finding<SettingsInForce> finding =
+                ports.settingsVerifier().settings(name, history::settings);
         return switch (finding) {
             case SettingsVerifier.Finding.Missing<SettingsInForce>(var why) -> new Found.Missing(why);
             case SettingsVerifier.Finding.InForce<SettingsInForce>(var settings) -> {
@@ -89,6 +90,6 @@ public final class ChangeContextLoader {
     private StackState atLeast(History history, String stack, StackState seen) {
         return StateFloor.problem(stack, history, seen).isEmpty()
                 ? seen
-                : ports.custody().find(stack).orElse(seen);
+                : ports.stateStore().find(stack).orElse(seen);
     }
 }

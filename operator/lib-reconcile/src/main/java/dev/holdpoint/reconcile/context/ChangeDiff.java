@@ -29,11 +29,11 @@ record ChangeDiff(String base, String commit, List<String> edited, StackInputs b
     }
 
     /** A stack's inputs at a commit, with the modules of other repositories that it lists. */
-    static StackInputs inputs(ChangeContext scene, StackSpec stack, String commit) {
-        StackInputs own = StaticScan.inputs(path -> scene.repository().tree(commit, path), stack);
+    static StackInputs inputs(ChangeContext context, StackSpec stack, String commit) {
+        StackInputs own = StaticScan.inputs(path -> context.repository().tree(commit, path), stack);
         return files(own)
                 .map(tree -> new StackInputs(
-                        StaticScan.whole(tree, stack, module -> ModuleCommits.files(scene, module)),
+                        StaticScan.whole(tree, stack, module -> ModuleCommits.files(context, module)),
                         own.paths(),
                         own.used()))
                 .orElse(own);

@@ -10,7 +10,7 @@ import java.util.Set;
 @FunctionalInterface
 public interface EditsOfChange {
     /** Builds the unsigned commit of the scene's change on this base commit. */
-    Building build(ChangeContext scene, String base);
+    Building build(ChangeContext context, String base);
 
     /** What came of it. */
     sealed interface Building {

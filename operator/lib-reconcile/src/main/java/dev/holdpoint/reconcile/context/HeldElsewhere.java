@@ -35,16 +35,16 @@ public final class HeldElsewhere {
      *
      * @throws Stalled when another stack's state cannot be read, since it may contain the resource
      */
-    public List<Objection> of(ChangeContext scene, Preview preview) {
+    public List<Objection> of(ChangeContext context, Preview preview) {
         Map<String, ResourceIdentity> imported = preview.derived().imported();
         if (imported.isEmpty()) {
             return List.of();
         }
-        Optional<String> lineage = StateImports.source(scene)
-                .flatMap(upload -> StateHead.read(ports.custody().uploaded(scene.stack(), upload)))
+        Optional<String> lineage = StateImports.source(context)
+                .flatMap(upload -> StateHead.read(ports.stateStore().uploaded(context.stack(), upload)))
                 .map(StateHead::lineage);
-        return ports.custody().all().stream()
-                .filter(other -> !other.getSpec().stack.equals(scene.stack()))
+        return ports.stateStore().all().stream()
+                .filter(other -> !other.getSpec().stack.equals(context.stack()))
                 .flatMap(other -> in(other, imported, lineage))
                 .toList();
     }
@@ -57,7 +57,7 @@ public final class HeldElsewhere {
         }
         String stack = other.getSpec().stack;
         Map<String, ResourceIdentity> theirs = ports.rounds()
-                .things(ports.custody().bytes(version.get()))
+                .resources(ports.stateStore().bytes(version.get()))
                 .orElseThrow(
                         () -> new Stalled(
                                 "the state of the stack " + stack

@@ -10,10 +10,10 @@ import java.util.Objects;
 /** The change commit as the intake builds it, without a signature: every role can build it again and compare. */
 public final class IntakeEdits implements EditsOfChange {
     @Override
-    public Building build(ChangeContext scene, String base) {
-        BaseBranch target = new BaseBranch(scene.settings().repository().getSpec().baseBranch, base, scope(scene));
-        BuildResult built = new ChangeBuilder(scene.repository(), PreviewCommit.OPERATOR)
-                .build(scene.change(), target, scene.refs());
+    public Building build(ChangeContext context, String base) {
+        BaseBranch target = new BaseBranch(context.settings().repository().getSpec().baseBranch, base, scope(context));
+        BuildResult built = new ChangeBuilder(context.repository(), PreviewCommit.OPERATOR)
+                .build(context.change(), target, context.refs());
         return switch (built) {
             case BuildResult.Refused refused -> new Building.Refused(refused.findings());
             case BuildResult.Ready ready -> new Building.Ready(ready.draft(), ready.source(), ready.emails());
@@ -21,9 +21,9 @@ public final class IntakeEdits implements EditsOfChange {
     }
 
     /** The folders that the scene's change may edit. */
-    static EditScope scope(ChangeContext scene) {
+    static EditScope scope(ChangeContext context) {
         return new EditScope(
-                scene.stackPath(),
-                Objects.requireNonNullElse(scene.settings().stack().getSpec().sharedPaths, List.of()));
+                context.stackPath(),
+                Objects.requireNonNullElse(context.settings().stack().getSpec().sharedPaths, List.of()));
     }
 }

@@ -28,11 +28,11 @@ public final class LedgerHeads {
     }
 
     /** What each of some stacks, all of one repository, has seen last, by stack; without those that have seen nothing. */
-    public static SortedMap<String, Sha256> of(StateStore custody, List<InfrastructureStack> stacks) {
+    public static SortedMap<String, Sha256> of(StateStore stateStore, List<InfrastructureStack> stacks) {
         SortedMap<String, Sha256> seen = new TreeMap<>();
         for (InfrastructureStack stack : stacks) {
             String name = stack.getMetadata().getName();
-            custody.find(name).flatMap(LedgerHeads::of).ifPresent(head -> seen.put(name, head));
+            stateStore.find(name).flatMap(LedgerHeads::of).ifPresent(head -> seen.put(name, head));
         }
         return seen;
     }

@@ -18,15 +18,16 @@ final class ModuleCommits {
     private ModuleCommits() {}
 
     /** @throws Stalled when no branch holds the commit: a role that starts tomorrow would not find it */
-    static List<TreeEntry> files(ChangeContext scene, ModuleSpec module) {
-        Repository repository = scene.repository();
-        Set<String> heads = Stream.concat(Stream.of(scene.baseRef()), scene.refs().below(Repository.MODULES).stream())
-                .flatMap(ref -> scene.refs().at(ref).stream())
+    static List<TreeEntry> files(ChangeContext context, ModuleSpec module) {
+        Repository repository = context.repository();
+        Set<String> heads = Stream.concat(
+                        Stream.of(context.baseRef()), context.refs().below(Repository.MODULES).stream())
+                .flatMap(ref -> context.refs().at(ref).stream())
                 .collect(Collectors.toSet());
         boolean held = heads.contains(module.commit)
                 || heads.stream().anyMatch(head -> repository.contains(head, module.commit));
         if (!held) {
-            throw new Stalled("the stack " + scene.stack() + " lists the module " + module.name + " at the commit "
+            throw new Stalled("the stack " + context.stack() + " lists the module " + module.name + " at the commit "
                     + module.commit + ", which neither the base branch nor one below modules/ holds; push it:"
                     + " git push REPOSITORY " + module.commit + ":" + Repository.MODULES + module.name);
         }

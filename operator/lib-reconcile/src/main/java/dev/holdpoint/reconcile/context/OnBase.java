@@ -17,40 +17,40 @@ public final class OnBase {
     private OnBase() {}
 
     /** @param changeCommit that is in no fetched history is on no branch */
-    public static boolean holds(ChangeContext scene, String changeCommit) {
-        return since(scene, changeCommit, false).isPresent();
+    public static boolean holds(ChangeContext context, String changeCommit) {
+        return since(context, changeCommit, false).isPresent();
     }
 
     /** Where they reached it: of the base branch's own line of commits the first that holds them; empty when none does. */
-    public static Optional<String> since(ChangeContext scene, String changeCommit) {
-        return since(scene, changeCommit, true);
+    public static Optional<String> since(ChangeContext context, String changeCommit) {
+        return since(context, changeCommit, true);
     }
 
     /** The commits with edits that were approved in this round, in the ledger's words. */
-    public static Stream<String> approved(ChangeContext scene, int round) {
-        return scene.history().proven().stream()
+    public static Stream<String> approved(ChangeContext context, int round) {
+        return context.history().proven().stream()
                 .map(Proven::fact)
                 .filter(PlanApproved.class::isInstance)
                 .map(PlanApproved.class::cast)
                 .map(PlanApproved::template)
-                .filter(t -> t.subject().uid().equals(scene.uid()) && t.round() == round)
+                .filter(t -> t.subject().uid().equals(context.uid()) && t.round() == round)
                 .map(t -> t.subject().changeCommit());
     }
 
     /** Where the edits of a change reached the base branch, in the ledger's words. */
-    public static Optional<String> mergedAs(ChangeContext scene) {
-        return scene.history().proven().stream()
+    public static Optional<String> mergedAs(ChangeContext context) {
+        return context.history().proven().stream()
                 .map(Proven::fact)
                 .filter(ChangeEnded.class::isInstance)
                 .map(ChangeEnded.class::cast)
-                .filter(end -> end.subject().uid().equals(scene.uid()))
+                .filter(end -> end.subject().uid().equals(context.uid()))
                 .findFirst()
                 .flatMap(ChangeEnded::mergeCommit);
     }
 
-    private static Optional<String> since(ChangeContext scene, String changeCommit, boolean toTheFirst) {
-        Repository repository = scene.repository();
-        Optional<String> head = scene.refs().at(scene.baseRef());
+    private static Optional<String> since(ChangeContext context, String changeCommit, boolean toTheFirst) {
+        Repository repository = context.repository();
+        Optional<String> head = context.refs().at(context.baseRef());
         Predicate<String> holds =
                 head.filter(it -> repository.contains(it, changeCommit)).isPresent()
                         ? commit -> repository.contains(commit, changeCommit)

@@ -28,17 +28,17 @@ final class OtherStacks {
     }
 
     /** Those of the edited files that a stack uses at a commit. */
-    List<String> usedBy(ChangeContext scene, RecordedStack stack, String commit, Collection<String> edited) {
+    List<String> usedBy(ChangeContext context, RecordedStack stack, String commit, Collection<String> edited) {
         if (edited.isEmpty()) {
             return List.of();
         }
-        return edited.stream().filter(paths(scene, stack, commit)::contains).toList();
+        return edited.stream().filter(paths(context, stack, commit)::contains).toList();
     }
 
-    private InputPaths paths(ChangeContext scene, RecordedStack stack, String commit) {
+    private InputPaths paths(ChangeContext context, RecordedStack stack, String commit) {
         String key = key(stack, commit);
         InputPaths paths = used.get(key)
-                .orElseGet(() -> StaticScan.inputs(path -> scene.repository().tree(commit, path), stack.spec())
+                .orElseGet(() -> StaticScan.inputs(path -> context.repository().tree(commit, path), stack.spec())
                         .used());
         used.put(key, paths);
         return paths;
@@ -48,24 +48,24 @@ final class OtherStacks {
      * Whether the base branch has outdated what was found on the change's base: another stack began to use an edited file, or a stack
      * with secrets that uses one changed.
      */
-    boolean isOutdated(ChangeContext scene, ChangeDiff diff, String baseHead, Set<String> touched) {
-        return RecordedStack.besides(scene.stack(), scene.history().proven()).stream()
+    boolean isOutdated(ChangeContext context, ChangeDiff diff, String baseHead, Set<String> touched) {
+        return RecordedStack.besides(context.stack(), context.history().proven()).stream()
                 .anyMatch(other -> {
-                    List<String> now = usedBy(scene, other, baseHead, diff.edited());
+                    List<String> now = usedBy(context, other, baseHead, diff.edited());
                     return !now.isEmpty()
-                            && (!usedBy(scene, other, diff.base(), diff.edited())
+                            && (!usedBy(context, other, diff.base(), diff.edited())
                                             .containsAll(now)
                                     || (other.spec().secrets != null
-                                            && touched.stream().anyMatch(paths(scene, other, baseHead)::contains)));
+                                            && touched.stream().anyMatch(paths(context, other, baseHead)::contains)));
                 });
     }
 
     /** Why the edits are not allowed, judged by today's stacks on today's base branch. Deleted stacks do not count. */
-    List<Objection> objections(ChangeContext scene, ChangeDiff diff, String baseHead) {
+    List<Objection> objections(ChangeContext context, ChangeDiff diff, String baseHead) {
         List<Objection> all = new ArrayList<>();
         for (RecordedStack other :
-                RecordedStack.besides(scene.stack(), scene.history().proven())) {
-            List<Objection> found = objections(scene, diff, baseHead, other);
+                RecordedStack.besides(context.stack(), context.history().proven())) {
+            List<Objection> found = objections(context, diff, baseHead, other);
             if (!found.isEmpty() && isInstalled(other)) {
                 all.addAll(found);
             }
@@ -79,8 +79,8 @@ final class OtherStacks {
                 .isPresent();
     }
 
-    private List<Objection> objections(ChangeContext scene, ChangeDiff diff, String baseHead, RecordedStack other) {
-        EditScope scope = IntakeEdits.scope(scene);
+    private List<Objection> objections(ChangeContext context, ChangeDiff diff, String baseHead, RecordedStack other) {
+        EditScope scope = IntakeEdits.scope(context);
         String root = Objects.requireNonNullElse(other.spec().path, "");
         List<Objection> foreign = diff.edited().stream()
                 .filter(file -> scope.belongsTo(root, file))
@@ -90,17 +90,18 @@ final class OtherStacks {
                         "it is in the root module of the stack " + other.name() + ".",
                         "Open a separate change for that stack."))
                 .toList();
-        String requester = scene.change().getSpec().requester;
+        String requester = context.change().getSpec().requester;
         if (!foreign.isEmpty()) {
             return foreign;
         }
         if (allows(other.spec(), requester)) {
             return other.spec().secrets == null
-                            || usedBy(scene, other, diff.base(), diff.edited()).isEmpty()
+                            || usedBy(context, other, diff.base(), diff.edited())
+                                    .isEmpty()
                     ? List.of()
-                    : secrets(scene, diff, other);
+                    : secrets(context, diff, other);
         }
-        return usedBy(scene, other, baseHead, diff.edited()).stream()
+        return usedBy(context, other, baseHead, diff.edited()).stream()
                 .limit(1)
                 .map(file -> new Objection(
                         "requester-not-allowed",
@@ -112,16 +113,16 @@ final class OtherStacks {
     }
 
     /** Once merged, an edit is part of the other stack's base, and its next plan runs it with its secrets. */
-    private List<Objection> secrets(ChangeContext scene, ChangeDiff diff, RecordedStack other) {
+    private List<Objection> secrets(ChangeContext context, ChangeDiff diff, RecordedStack other) {
         String key = key(other, diff.commit());
-        List<Objection> found = secretChanges.get(key).orElseGet(() -> compare(scene, diff, other));
+        List<Objection> found = secretChanges.get(key).orElseGet(() -> compare(context, diff, other));
         secretChanges.put(key, found);
         return found;
     }
 
-    private static List<Objection> compare(ChangeContext scene, ChangeDiff diff, RecordedStack other) {
-        Optional<Tree> after = ChangeDiff.files(ChangeDiff.inputs(scene, other.spec(), diff.commit()));
-        Optional<Tree> before = ChangeDiff.files(ChangeDiff.inputs(scene, other.spec(), diff.base()));
+    private static List<Objection> compare(ChangeContext context, ChangeDiff diff, RecordedStack other) {
+        Optional<Tree> after = ChangeDiff.files(ChangeDiff.inputs(context, other.spec(), diff.commit()));
+        Optional<Tree> before = ChangeDiff.files(ChangeDiff.inputs(context, other.spec(), diff.base()));
         return StaticScan.secretChanges(before, after, other.spec()).stream()
                 .map(it -> new Objection(
                         it.rule(), it.place(), "in the stack " + other.name() + ", " + it.saw(), it.remedy()))

@@ -19,25 +19,25 @@ public final class PlaceholderCommit {
     private PlaceholderCommit() {}
 
     /** Writes the commit to the local object database. */
-    public static String write(ChangeContext scene, SshSigner operator) {
-        String base = scene.refs()
-                .at(scene.baseRef())
-                .orElseThrow(() -> new Stalled("the repository has no branch " + scene.baseRef()
+    public static String write(ChangeContext context, SshSigner operator) {
+        String base = context.refs()
+                .at(context.baseRef())
+                .orElseThrow(() -> new Stalled("the repository has no branch " + context.baseRef()
                         + "; create it, or name the right one in the ChangeRepository"));
-        return scene.repository()
+        return context.repository()
                 .write(new CommitDraft(
                         List.of(base),
                         Optional.of(base),
                         new TreeMap<>(),
                         PreviewCommit.OPERATOR,
                         PreviewCommit.OPERATOR,
-                        Instant.parse(scene.change().getMetadata().getCreationTimestamp()),
-                        "Refused before planning; the edits were not pushed\n" + TRAILER + scene.uid() + "\n",
+                        Instant.parse(context.change().getMetadata().getCreationTimestamp()),
+                        "Refused before planning; the edits were not pushed\n" + TRAILER + context.uid() + "\n",
                         Optional.of(operator)));
     }
 
     /** Whether this commit stands for "no branch". The requester's words in our other commits are quoted, so none matches. */
-    static boolean is(ChangeContext scene, String commit) {
-        return new String(scene.repository().commit(commit), StandardCharsets.ISO_8859_1).contains(TRAILER);
+    static boolean is(ChangeContext context, String commit) {
+        return new String(context.repository().commit(commit), StandardCharsets.ISO_8859_1).contains(TRAILER);
     }
 }

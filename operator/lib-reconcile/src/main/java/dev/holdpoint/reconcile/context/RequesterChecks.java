@@ -19,26 +19,26 @@ final class RequesterChecks {
     private RequesterChecks() {}
 
     /** Who may ask at all: listed for the stack, and answered for by somebody on the roster. */
-    static List<Objection> mayAsk(ChangeContext scene) {
-        ChangeSpec spec = scene.change().getSpec();
-        List<Objection> findings = new ArrayList<>(StateImports.objections(scene));
-        if (!OtherStacks.allows(scene.settings().stack().getSpec(), spec.requester)) {
+    static List<Objection> mayAsk(ChangeContext context) {
+        ChangeSpec spec = context.change().getSpec();
+        List<Objection> findings = new ArrayList<>(StateImports.objections(context));
+        if (!OtherStacks.allows(context.settings().stack().getSpec(), spec.requester)) {
             findings.add(new Objection(
                     "requester-not-allowed",
                     "",
-                    spec.requester + " may not ask for changes of the stack " + scene.stack() + ".",
+                    spec.requester + " may not ask for changes of the stack " + context.stack() + ".",
                     "Ask the platform team to list it in the InfrastructureStack."));
         }
         if (spec.baseBranch != null
-                && !spec.baseBranch.equals(scene.settings().repository().getSpec().baseBranch)) {
+                && !spec.baseBranch.equals(context.settings().repository().getSpec().baseBranch)) {
             findings.add(new Objection(
                     "base-branch-unknown",
                     "spec.baseBranch",
                     "it is " + spec.baseBranch + ", the repository's is "
-                            + scene.settings().repository().getSpec().baseBranch + ".",
+                            + context.settings().repository().getSpec().baseBranch + ".",
                     "Leave it out."));
         }
-        if (scene.settings().roster().barred(new Origin(spec.requester, Set.of()))
+        if (context.settings().roster().barred(new Origin(spec.requester, Set.of()))
                 instanceof Parsed.Bad<Set<String>>(var reason)) {
             findings.add(new Objection(
                     "requester-unanswered", "", reason + ".", "Ask the platform team to put it on the roster."));
@@ -47,13 +47,13 @@ final class RequesterChecks {
     }
 
     /** Nobody could be barred from voting for what an unknown author wrote, so such commits are refused. */
-    static List<Objection> strangers(ChangeContext scene, Set<String> emails) {
+    static List<Objection> strangers(ChangeContext context, Set<String> emails) {
         if (emails.size() >= MAX_AUTHORS) {
             return List.of(new Objection(
                     AUTHOR_UNKNOWN, "", "the pushed commits have more authors than can be looked up.", "Squash them."));
         }
         return emails.stream()
-                .filter(email -> !scene.settings().roster().answersFor(email))
+                .filter(email -> !context.settings().roster().answersFor(email))
                 .sorted()
                 .map(email -> new Objection(
                         AUTHOR_UNKNOWN,

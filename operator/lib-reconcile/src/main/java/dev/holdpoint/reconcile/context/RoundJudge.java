@@ -45,33 +45,33 @@ public final class RoundJudge {
 
     /** Whether the branch shows the reviewers exactly what follows from the sources. */
     public PreviewCheck compare(
-            ChangeContext scene, ChangeBranch.Standing standing, InfrastructurePlan plan, Preview preview) {
+            ChangeContext context, ChangeBranch.Standing standing, InfrastructurePlan plan, Preview preview) {
         if (preview.derived().verdict() instanceof Verdict.Refused refused) {
             return new PreviewCheck.Differs("the verdict refuses this plan ("
                     + refused.findings().getFirst().rule() + "), and it was put before the reviewers all the same");
         }
         Optional<String> lock = StackLock.problem(
-                scene.stack(),
-                scene.settings().stack().getSpec(),
+                context.stack(),
+                context.settings().stack().getSpec(),
                 Objects.requireNonNullElse(plan.getSpec().lockFile, ""));
         if (lock.isPresent()) {
             return new PreviewCheck.Differs(lock.get());
         }
-        byte[] raw = scene.repository().commit(standing.head());
+        byte[] raw = context.repository().commit(standing.head());
         if (!CommitText.parents(raw).equals(List.of(standing.changeCommit()))) {
             return new PreviewCheck.Differs("the branch's head is no preview of the change commit");
         }
-        if (!signatures.good(raw, scene.settings().repository().getSpec().operatorKey)) {
+        if (!signatures.good(raw, context.settings().repository().getSpec().operatorKey)) {
             return new PreviewCheck.Differs("the preview commit is not signed by the operator");
         }
-        var touched = scene.repository()
+        var touched = context.repository()
                 .touched(standing.changeCommit(), standing.head())
                 .keySet();
         if (!touched.equals(preview.files().keySet())) {
             return new PreviewCheck.Differs("the preview commit touches other files than review, plan and template");
         }
         for (Map.Entry<String, byte[]> file : preview.files().entrySet()) {
-            Optional<byte[]> published = scene.repository().file(standing.head(), file.getKey());
+            Optional<byte[]> published = context.repository().file(standing.head(), file.getKey());
             if (published.isEmpty() || !Arrays.equals(published.get(), file.getValue())) {
                 return new PreviewCheck.Differs(file.getKey() + " is not what follows from the plan");
             }
@@ -108,13 +108,13 @@ public final class RoundJudge {
 
     /** Verifies and counts all tags of the round, and the forge reviews that the ledger records. */
     public Counted count(
-            ChangeContext scene, ChangeBranch.Standing standing, RoundSources sources, Preview preview, Instant now) {
-        return count(scene, standing, sources, preview, RoundReviews.recorded(scene, sources.plan()), now);
+            ChangeContext context, ChangeBranch.Standing standing, RoundSources sources, Preview preview, Instant now) {
+        return count(context, standing, sources, preview, RoundReviews.recorded(context, sources.plan()), now);
     }
 
     /** Verifies and counts all tags of the round, and these forge reviews. */
     public Counted count(
-            ChangeContext scene,
+            ChangeContext context,
             ChangeBranch.Standing standing,
             RoundSources sources,
             Preview preview,
@@ -124,86 +124,87 @@ public final class RoundJudge {
         VoteContext poll = new VoteContext(
                 preview.template(),
                 standing.head(),
-                scene.stack(),
-                new Origin(scene.change().getSpec().requester, standing.emails()));
+                context.stack(),
+                new Origin(context.change().getSpec().requester, standing.emails()));
         String prefix = preview.template().tagPrefix();
-        demandAllRead(scene.refs(), prefix);
-        List<SignedTag> tags = scene.repository().tags(scene.refs(), prefix);
+        demandAllRead(context.refs(), prefix);
+        List<SignedTag> tags = context.repository().tags(context.refs(), prefix);
         RoundFacts facts = new RoundFacts(
-                scene.change().getStatus().round,
+                context.change().getStatus().round,
                 Sha256.of(sources.planFile()),
-                RoundReader.inputs(scene, standing, plan),
-                scene.settings().digest(),
-                new StateView(scene.state()).templateState());
+                RoundReader.inputs(context, standing, plan),
+                context.settings().digest(),
+                new StateView(context.state()).templateState());
         return counted(
-                scene,
+                context,
                 poll,
                 tags,
                 reviews,
                 new VoteCount.Standing(
                         facts,
-                        scene.history().recorded(scene.uid(), plan.getSpec().round),
+                        context.history().recorded(context.uid(), plan.getSpec().round),
                         preview.derived().quorum(),
-                        cover(scene, preview, facts, now)),
+                        cover(context, preview, facts, now)),
                 now);
     }
 
     private static Counted counted(
-            ChangeContext scene,
+            ChangeContext context,
             VoteContext poll,
             List<SignedTag> tags,
             RoundReviews reviews,
             VoteCount.Standing standing,
             Instant now) {
-        List<ReviewVerifier.Result> verified = reviews.verify(scene, poll, standing.facts(), now);
-        VoteCount votes = VoteCount.of(poll, scene.settings().roster(), tags, verified, standing, now);
-        return new Counted(poll, tags, votes, reviews.unrecorded(scene, poll, verified));
+        List<ReviewVerifier.Result> verified = reviews.verify(context, poll, standing.facts(), now);
+        VoteCount votes = VoteCount.of(poll, context.settings().roster(), tags, verified, standing, now);
+        return new Counted(poll, tags, votes, reviews.unrecorded(context, poll, verified));
     }
 
     /**
      * Votes that came after the approval, by what was approved. A reject that was seen once holds even when its tag is
      * deleted, and an order may wait long behind others: so it has to come into the ledger before its pod looks.
      */
-    public Counted late(ChangeContext scene, PlanApproved approved, RoundReviews reviews, Instant now) {
+    public Counted late(ChangeContext context, PlanApproved approved, RoundReviews reviews, Instant now) {
         ApprovalStatement template = approved.template();
-        VoteContext poll = new VoteContext(template, approved.previewCommit(), scene.stack(), origin(scene, template));
-        List<SignedTag> tags = scene.repository().tags(scene.refs(), template.tagPrefix());
+        VoteContext poll =
+                new VoteContext(template, approved.previewCommit(), context.stack(), origin(context, template));
+        List<SignedTag> tags = context.repository().tags(context.refs(), template.tagPrefix());
         ApprovalStatement.Pins pins = template.pins();
         return counted(
-                scene,
+                context,
                 poll,
                 tags,
                 reviews,
                 new VoteCount.Standing(
                         new RoundFacts(template.round(), pins.plan(), pins.inputs(), pins.settings(), template.state()),
-                        scene.history().recorded(scene.uid(), template.round()),
+                        context.history().recorded(context.uid(), template.round()),
                         approved.ballot().quorum(),
                         Optional.empty()),
                 now);
     }
 
     /** From the votes before: the branch may be unreadable by now, and an order has to come to its end all the same. */
-    private static Origin origin(ChangeContext scene, ApprovalStatement template) {
-        return scene.history().proven().stream()
+    private static Origin origin(ChangeContext context, ApprovalStatement template) {
+        return context.history().proven().stream()
                 .flatMap(entry -> entry.fact() instanceof VoteRecorded vote
                         ? Stream.of(vote.poll())
                         : entry.fact() instanceof ReviewWitnessed review ? Stream.of(review.poll()) : Stream.empty())
                 .filter(poll -> poll.template().equals(template))
                 .map(VoteContext::origin)
                 .findFirst()
-                .orElseGet(() -> new Origin(scene.change().getSpec().requester, Set.of()));
+                .orElseGet(() -> new Origin(context.change().getSpec().requester, Set.of()));
     }
 
     /**
      * The standing rule that covers the plan, if it holds now: as a vote is, it is judged on each look, by the ledger and our
      * own clock. No vote tells whether the round still stands, so that is asked here.
      */
-    private static Optional<AutoApproval> cover(ChangeContext scene, Preview preview, RoundFacts facts, Instant now) {
+    private static Optional<AutoApproval> cover(ChangeContext context, Preview preview, RoundFacts facts, Instant now) {
         ApprovalStatement template = preview.template();
         return preview.derived()
                 .cover()
                 .filter(cover -> facts.fit(template) && now.isBefore(template.expires()))
-                .filter(cover -> scene.standing(template).stream()
+                .filter(cover -> context.standing(template).stream()
                         .anyMatch(rule ->
                                 rule.cover().equals(cover) && rule.problem(now).isEmpty()));
     }

@@ -29,7 +29,7 @@ public final class RoundReader {
 
     private final Ports ports;
     private final RenderCache renders;
-    private final MemoryBudget headroom = new MemoryBudget();
+    private final MemoryBudget memoryBudget = new MemoryBudget();
     private final Map<String, Preview> previews = new LinkedHashMap<>();
 
     public RoundReader(Ports ports, RenderCache renders) {
@@ -38,32 +38,32 @@ public final class RoundReader {
     }
 
     /** What passes hold of sources; each gives it back at its end. */
-    public MemoryBudget headroom() {
-        return headroom;
+    public MemoryBudget memoryBudget() {
+        return memoryBudget;
     }
 
     /** A round's sources, when its plan is rendered and its state is still the registered one. */
     public Optional<RoundSources> sources(
-            ChangeContext scene, ChangeBranch.Standing standing, InfrastructurePlan plan) {
-        Optional<Integer> length = renders.length(scene.uid(), plan.getSpec().round, plan.getSpec().digest);
+            ChangeContext context, ChangeBranch.Standing standing, InfrastructurePlan plan) {
+        Optional<Integer> length = renders.length(context.uid(), plan.getSpec().round, plan.getSpec().digest);
         if (length.isEmpty()) {
             return Optional.empty();
         }
-        StateView state = new StateView(scene.state());
+        StateView state = new StateView(context.state());
         Optional<StateVersion> current = state.current();
-        headroom.enter(length.get()
+        memoryBudget.enter(length.get()
                 + PACKED * Objects.requireNonNullElse(plan.getSpec().size, 0L)
                 + current.map(version -> version.size).orElse(0L));
-        Optional<byte[]> json = renders.find(scene.uid(), plan.getSpec().round, plan.getSpec().digest);
+        Optional<byte[]> json = renders.find(context.uid(), plan.getSpec().round, plan.getSpec().digest);
         if (json.isEmpty()) {
             return Optional.empty();
         }
         return Optional.of(new RoundSources(
-                scene.change(),
-                scene.settings(),
-                scene.lifts(plan),
-                standing.rules(scene, plan),
-                standing.remarks(scene, plan),
+                context.change(),
+                context.settings(),
+                context.lifts(plan),
+                standing.rules(context, plan),
+                standing.remarks(context, plan),
                 plan,
                 ports.plans().bytes(plan),
                 json.get(),
@@ -71,15 +71,15 @@ public final class RoundReader {
                 standing.baseTree(),
                 standing.base(),
                 standing.changeCommit(),
-                StateImports.plannedState(scene, ports.custody()),
+                StateImports.plannedState(context, ports.stateStore()),
                 state.established()));
     }
 
     /** What is put before the reviewers, derived from these sources. */
-    public Preview preview(ChangeContext scene, RoundSources sources) {
+    public Preview preview(ChangeContext context, RoundSources sources) {
         String key = sources.plan().getMetadata().getUid() + "/"
                 + Sha256.of(sources.planJson()).hex() + "/"
-                + scene.settings().digest().hex()
+                + context.settings().digest().hex()
                 + new TreeMap<>(sources.lifts().byGuard()) + "/" + sources.standing() + "/"
                 + sources.tree().digest().hex() + "/" + sources.base() + "/"
                 + sources.state().map(Sha256::of).map(Sha256::hex).orElse("none") + sources.established();
@@ -107,8 +107,8 @@ public final class RoundReader {
     }
 
     /** Digest of what the plan of this round is made from, as this role reads it. */
-    public static Sha256 inputs(ChangeContext scene, ChangeBranch.Standing standing, InfrastructurePlan plan) {
+    public static Sha256 inputs(ChangeContext context, ChangeBranch.Standing standing, InfrastructurePlan plan) {
         String lock = plan.getSpec().lockFile;
-        return RoundDerivation.inputs(scene.change(), scene.settings(), standing.tree(), lock == null ? "" : lock);
+        return RoundDerivation.inputs(context.change(), context.settings(), standing.tree(), lock == null ? "" : lock);
     }
 }

@@ -30,9 +30,9 @@ public record RoundReviews(List<ForgeReview> latest, Instant published) {
     }
 
     /** From the ledger. */
-    public static RoundReviews recorded(ChangeContext scene, InfrastructurePlan plan) {
+    public static RoundReviews recorded(ChangeContext context, InfrastructurePlan plan) {
         return live(
-                scene.history().reviews(scene.uid(), plan.getSpec().round).stream()
+                context.history().reviews(context.uid(), plan.getSpec().round).stream()
                         .map(ReviewWitnessed::review)
                         .toList(),
                 plan);
@@ -43,11 +43,11 @@ public record RoundReviews(List<ForgeReview> latest, Instant published) {
     }
 
     /** Verifies each review; there are none unless the signed stack opts in. */
-    List<ReviewVerifier.Result> verify(ChangeContext scene, VoteContext poll, RoundFacts facts, Instant now) {
-        if (!scene.settings().countsReviews()) {
+    List<ReviewVerifier.Result> verify(ChangeContext context, VoteContext poll, RoundFacts facts, Instant now) {
+        if (!context.settings().countsReviews()) {
             return List.of();
         }
-        ReviewVerifier verifier = new ReviewVerifier(poll, scene.settings().roster(), published);
+        ReviewVerifier verifier = new ReviewVerifier(poll, context.settings().roster(), published);
         return latest.stream()
                 .map(review -> verifier.verify(review, facts, now))
                 .toList();
@@ -57,9 +57,9 @@ public record RoundReviews(List<ForgeReview> latest, Instant published) {
      * The ledger entries that are missing. New reviews come before dismissals, so that a person who approves twice is never
      * without an approval in the ledger.
      */
-    List<ReviewWitnessed> unrecorded(ChangeContext scene, VoteContext poll, List<ReviewVerifier.Result> verified) {
+    List<ReviewWitnessed> unrecorded(ChangeContext context, VoteContext poll, List<ReviewVerifier.Result> verified) {
         List<ReviewWitnessed> recorded =
-                scene.history().reviews(scene.uid(), poll.template().round());
+                context.history().reviews(context.uid(), poll.template().round());
         Set<Sha256> known =
                 recorded.stream().map(seen -> seen.review().digest()).collect(Collectors.toSet());
         Set<Sha256> valid = latest.stream()

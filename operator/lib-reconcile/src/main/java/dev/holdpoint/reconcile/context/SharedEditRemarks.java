@@ -34,13 +34,13 @@ record SharedEditRemarks(OtherStacks others, String base, List<String> edited, L
     }
 
     @Override
-    public List<String> remarks(ChangeContext scene, InfrastructurePlan plan) {
+    public List<String> remarks(ChangeContext context, InfrastructurePlan plan) {
         List<Proven> ledger = AutoApprovalHistory.upTo(
-                scene.history().proven(),
+                context.history().proven(),
                 Optional.ofNullable(plan.getSpec().ledger).flatMap(Sha256::tryParse));
         Map<List<String>, List<String>> stacksByFiles = new LinkedHashMap<>();
-        for (RecordedStack other : RecordedStack.besides(scene.stack(), ledger)) {
-            List<String> files = others.usedBy(scene, other, base, edited);
+        for (RecordedStack other : RecordedStack.besides(context.stack(), ledger)) {
+            List<String> files = others.usedBy(context, other, base, edited);
             if (!files.isEmpty()) {
                 stacksByFiles.computeIfAbsent(files, any -> new ArrayList<>()).add(other.name());
             }

@@ -7,11 +7,11 @@ import java.util.List;
 @FunctionalInterface
 public interface SharedEdits {
     /** Of a change that affects its own stack only. */
-    SharedEdits NONE = (scene, plan) -> List.of();
+    SharedEdits NONE = (context, plan) -> List.of();
 
     /**
      * Sentences for the review. They depend only on the change's commits and on the ledger as it was when the plan was made, so every role
      * derives the same ones, whatever happens to other stacks during the round.
      */
-    List<String> remarks(ChangeContext scene, InfrastructurePlan plan);
+    List<String> remarks(ChangeContext context, InfrastructurePlan plan);
 }

@@ -16,41 +16,41 @@ public final class StateImports {
     private StateImports() {}
 
     /** The upload that the change asks to import; empty for an ordinary change. */
-    public static Optional<StateSource> source(ChangeContext scene) {
-        return Optional.ofNullable(scene.change().getSpec().source.state);
+    public static Optional<StateSource> source(ChangeContext context) {
+        return Optional.ofNullable(context.change().getSpec().source.state);
     }
 
     /** The state that the change is planned against: the upload of an import, otherwise the stack's current state. */
-    public static Optional<byte[]> plannedState(ChangeContext scene, StateStore custody) {
-        return source(scene)
-                .map(upload -> custody.uploaded(scene.stack(), upload))
-                .or(() -> new StateView(scene.state()).current().map(custody::bytes));
+    public static Optional<byte[]> plannedState(ChangeContext context, StateStore stateStore) {
+        return source(context)
+                .map(upload -> stateStore.uploaded(context.stack(), upload))
+                .or(() -> new StateView(context.state()).current().map(stateStore::bytes));
     }
 
     /** The digest of {@link #plannedState}, for a role that cannot read Secrets. */
-    public static Optional<String> plannedDigest(ChangeContext scene) {
-        return source(scene)
+    public static Optional<String> plannedDigest(ChangeContext context) {
+        return source(context)
                 .map(upload -> upload.digest)
-                .or(() -> new StateView(scene.state()).current().map(version -> version.digest));
+                .or(() -> new StateView(context.state()).current().map(version -> version.digest));
     }
 
     /** Why this requester may not import into this stack now; empty for an ordinary change. */
-    public static List<Objection> objections(ChangeContext scene) {
-        if (source(scene).isEmpty()) {
+    public static List<Objection> objections(ChangeContext context) {
+        if (source(context).isEmpty()) {
             return List.of();
         }
         List<Objection> found = new ArrayList<>();
-        String requester = scene.change().getSpec().requester;
-        if (scene.settings().roster().content().agents().stream()
+        String requester = context.change().getSpec().requester;
+        if (context.settings().roster().content().agents().stream()
                 .anyMatch(agent -> agent.account().equals(requester))) {
             found.add(objection(
                     requester + " is an agent, and agents may not import state.",
                     "Ask a person on the roster to run `holdpoint state import`."));
         }
-        new StateView(scene.state())
+        new StateView(context.state())
                 .current()
                 .ifPresent(current -> found.add(objection(
-                        "the stack " + scene.stack() + " already has state (serial " + current.serial + ").",
+                        "the stack " + context.stack() + " already has state (serial " + current.serial + ").",
                         "Import into a new stack, or add single resources to this one with `import` blocks.")));
         return found;
     }

@@ -8,34 +8,34 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** What a role does besides its passes, in this order. One that fails comes again in the next round and keeps no other back. */
-public record Housekeeping(List<Chore> all) implements Runnable {
+public record Housekeeping(List<Task> all) implements Runnable {
     private static final Logger LOG = LoggerFactory.getLogger(Housekeeping.class);
 
     /** @param name for the log */
-    public record Chore(String name, Runnable work) {}
+    public record Task(String name, Runnable work) {}
 
     /** In the order in which they are done. */
-    public static Housekeeping of(Chore... chores) {
-        return new Housekeeping(List.of(chores));
+    public static Housekeeping of(Task... housekeeping) {
+        return new Housekeeping(List.of(housekeeping));
     }
 
     @Override
     public void run() {
-        for (Chore chore : all) {
+        for (Task task : all) {
             if (Thread.currentThread().isInterrupted()) {
                 return;
             }
-            run(chore);
+            run(task);
         }
     }
 
-    private static void run(Chore chore) {
+    private static void run(Task task) {
         try {
-            chore.work().run();
+            task.work().run();
         } catch (Unavailable | Stalled | KubernetesClientException e) {
-            LOG.warn("chore={} not done: {}", chore.name(), e.getMessage());
+            LOG.warn("chore={} not done: {}", task.name(), e.getMessage());
         } catch (RuntimeException e) {
-            LOG.error("chore={} bug", chore.name(), e);
+            LOG.error("chore={} bug", task.name(), e);
         }
     }
 }

@@ -28,13 +28,13 @@ public final class OrphanedRunCollector {
 
     private final Ports ports;
     private final Changes changes;
-    private final RunReports book;
+    private final RunReports reports;
     private final Throttle pace;
 
-    public OrphanedRunCollector(Ports ports, Changes changes, RunReports book) {
+    public OrphanedRunCollector(Ports ports, Changes changes, RunReports reports) {
         this.ports = ports;
         this.changes = changes;
-        this.book = book;
+        this.reports = reports;
         this.pace = new Throttle(ports.steady(), EVERY);
     }
 
@@ -66,7 +66,7 @@ public final class OrphanedRunCollector {
     }
 
     private void removeRuns() {
-        ports.runs().discardSpent(book::isSpent);
+        ports.runs().discardSpent(reports::isSpent);
         List<Runs.Left> left = ports.runs().left();
         Set<String> all = new TreeSet<>();
         left.forEach(run -> all.add(run.changeUid()));
@@ -99,7 +99,7 @@ public final class OrphanedRunCollector {
 
     /** Whoever has to find out what became of a held lock needs all that is left of the run. */
     private boolean mayHoldTheLock(Runs.Left run) {
-        return ports.custody()
+        return ports.stateStore()
                 .find(run.stack())
                 .flatMap(state -> new StateView(state).lock())
                 .filter(lock -> run.change().equals(lock.change))

@@ -44,29 +44,31 @@ public final class ApplyRuns {
     }
 
     /** How the apply of this round stands. */
-    public ApplyRun of(ChangeContext scene, FlowPhase stage, int round) {
-        StackTimes times = StackTimes.of(scene.settings().stack().getSpec());
-        Optional<Runs.Sight> sight = runs.find(RunKind.APPLY, RunRoles.OPERATOR, scene.uid(), round);
-        Optional<LockStatus> lock = lock(scene);
-        Optional<Long> order = scene.history().order(scene.uid(), round, planDigest(scene));
-        Optional<String> intent = order.flatMap(o -> scene.history().intent(scene.stack(), o));
-        Claim claim = claim(scene, lock, order, intent.isPresent() && sight.isEmpty());
-        Optional<String> pod = lock.map(l -> l.holder).or(() -> intent).or(() -> sight.flatMap(Runs.Sight::podUid));
+    public ApplyRun of(ChangeContext context, FlowPhase stage, int round) {
+        StackTimes times = StackTimes.of(context.settings().stack().getSpec());
+        Optional<Runs.Observation> observation = runs.find(RunKind.APPLY, RunRoles.OPERATOR, context.uid(), round);
+        Optional<LockStatus> lock = lock(context);
+        Optional<Long> order = context.history().order(context.uid(), round, planDigest(context));
+        Optional<String> intent = order.flatMap(o -> context.history().intent(context.stack(), o));
+        Claim claim = claim(context, lock, order, intent.isPresent() && observation.isEmpty());
+        Optional<String> pod =
+                lock.map(l -> l.holder).or(() -> intent).or(() -> observation.flatMap(Runs.Observation::podUid));
         if (pod.isEmpty()) {
-            return withoutPod(sight, stage, claim, times);
+            return withoutPod(observation, stage, claim, times);
         }
         if (!runs.podExists(pod.get())) {
             return absent(pod.get(), claim, times);
         }
         absentSince.remove(pod.get());
-        if (sight.isEmpty() || sight.get().ended().isPresent()) {
+        if (observation.isEmpty() || observation.get().ended().isPresent()) {
             return new ApplyRun.Finished(pod.get());
         }
-        return sight.get()
+        return observation
+                .get()
                 .unstarted()
                 .filter(unstarted -> lock.isEmpty())
-                .map(unstarted -> starting(pod.get(), sight.get(), times))
-                .orElseGet(() -> working(pod.get(), sight.get(), lock, times));
+                .map(unstarted -> starting(pod.get(), observation.get(), times))
+                .orElseGet(() -> working(pod.get(), observation.get(), lock, times));
     }
 
     /**
@@ -75,40 +77,43 @@ public final class ApplyRuns {
      * @param vanished whether the ledger names a pod for it and its Job, which stays until the change has ended, is not there:
      *     this cluster was put back to a time before
      */
-    private static Claim claim(ChangeContext scene, Optional<LockStatus> lock, Optional<Long> order, boolean vanished) {
+    private static Claim claim(
+            ChangeContext context, Optional<LockStatus> lock, Optional<Long> order, boolean vanished) {
         if (lock.isPresent()) {
             return Claim.HELD;
         }
-        long last = new StateView(scene.state()).lastOrder();
+        long last = new StateView(context.state()).lastOrder();
         if (order.filter(number -> number > last).isEmpty()) {
             return Claim.ENDED;
         }
         return vanished ? Claim.FORGOTTEN : Claim.NONE;
     }
 
-    private ApplyRun withoutPod(Optional<Runs.Sight> sight, FlowPhase stage, Claim claim, StackTimes times) {
-        if (sight.isEmpty()) {
+    private ApplyRun withoutPod(
+            Optional<Runs.Observation> observation, FlowPhase stage, Claim claim, StackTimes times) {
+        if (observation.isEmpty()) {
             return stage == FlowPhase.APPLYING ? new ApplyRun.Gone("", claim) : new ApplyRun.NotStarted();
         }
-        if (sight.get().ended().isPresent()) {
+        if (observation.get().ended().isPresent()) {
             return new ApplyRun.Gone("", claim);
         }
-        return sight.get()
+        return observation
+                .get()
                 .unstarted()
-                .map(unstarted -> starting("", sight.get(), times))
+                .map(unstarted -> starting("", observation.get(), times))
                 .orElseGet(() -> new ApplyRun.Started("", Optional.empty()));
     }
 
-    private ApplyRun starting(String pod, Runs.Sight sight, StackTimes times) {
-        Instant until = sight.made().plus(times.start());
-        String why = sight.unstarted().map(Runs.Unstarted::why).orElse("");
+    private ApplyRun starting(String pod, Runs.Observation observation, StackTimes times) {
+        Instant until = observation.made().plus(times.start());
+        String why = observation.unstarted().map(Runs.Unstarted::why).orElse("");
         return clock.instant().isBefore(until) ? new ApplyRun.Starting(pod, why, until) : new ApplyRun.Stuck(pod, why);
     }
 
-    private ApplyRun working(String pod, Runs.Sight sight, Optional<LockStatus> lock, StackTimes times) {
+    private ApplyRun working(String pod, Runs.Observation observation, Optional<LockStatus> lock, StackTimes times) {
         if (lock.isEmpty()
-                && sight.made().plus(times.start()).plus(CLAIMED_WITHIN).isBefore(clock.instant())) {
-            return new ApplyRun.Idle(pod, sight.made());
+                && observation.made().plus(times.start()).plus(CLAIMED_WITHIN).isBefore(clock.instant())) {
+            return new ApplyRun.Idle(pod, observation.made());
         }
         Optional<Instant> since = lock.map(l -> l.since).map(Instant::parse);
         return since.filter(at -> at.plus(times.apply()).isBefore(clock.instant()))
@@ -127,13 +132,13 @@ public final class ApplyRuns {
     }
 
     /** The stack's lock, if it is held for this change. */
-    private static Optional<LockStatus> lock(ChangeContext scene) {
-        String name = scene.change().getMetadata().getNamespace() + "/"
-                + scene.change().getMetadata().getName();
-        return new StateView(scene.state()).lock().filter(l -> name.equals(l.change));
+    private static Optional<LockStatus> lock(ChangeContext context) {
+        String name = context.change().getMetadata().getNamespace() + "/"
+                + context.change().getMetadata().getName();
+        return new StateView(context.state()).lock().filter(l -> name.equals(l.change));
     }
 
-    private static Sha256 planDigest(ChangeContext scene) {
-        return Sha256.parse(scene.change().getStatus().plan.digest);
+    private static Sha256 planDigest(ChangeContext context) {
+        return Sha256.parse(context.change().getStatus().plan.digest);
     }
 }

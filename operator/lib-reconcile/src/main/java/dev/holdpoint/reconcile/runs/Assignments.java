@@ -21,30 +21,30 @@ public final class Assignments {
     private Assignments() {}
 
     /** A plan run sees the tree and the state, and starts from the dependency lock that the stack's settings stand for. */
-    public static Assignment plan(ChangeContext scene, ChangeBranch.Standing standing, Optional<byte[]> state) {
-        String lock =
-                StackLock.of(scene.stack(), scene.settings().stack().getSpec()).text();
-        return withTree(scene, standing, RunKind.PLAN, new Product(lock, state, Optional.empty()));
+    public static Assignment plan(ChangeContext context, ChangeBranch.Standing standing, Optional<byte[]> state) {
+        String lock = StackLock.of(context.stack(), context.settings().stack().getSpec())
+                .text();
+        return withTree(context, standing, RunKind.PLAN, new Product(lock, state, Optional.empty()));
     }
 
     /** A render run sees the plan file alone, without the files and secrets that are stored with it. */
-    public static Assignment render(ChangeContext scene, byte[] plan, String lock) {
+    public static Assignment render(ChangeContext context, byte[] plan, String lock) {
         byte[] planFile = PlanBundle.read(plan).map(PlanBundle::planFile).orElse(plan);
-        return of(scene, Map.of(), "", new Product(lock, Optional.empty(), Optional.of(planFile)));
+        return of(context, Map.of(), "", new Product(lock, Optional.empty(), Optional.of(planFile)));
     }
 
     /** An apply run sees the same tree in the same place, since the plan may read files of it. */
     public static Assignment apply(
-            ChangeContext scene, ChangeBranch.Standing standing, byte[] plan, String lock, Optional<byte[]> state) {
-        return withTree(scene, standing, RunKind.APPLY, new Product(lock, state, Optional.of(plan)));
+            ChangeContext context, ChangeBranch.Standing standing, byte[] plan, String lock, Optional<byte[]> state) {
+        return withTree(context, standing, RunKind.APPLY, new Product(lock, state, Optional.of(plan)));
     }
 
     private static Assignment withTree(
-            ChangeContext scene, ChangeBranch.Standing standing, RunKind kind, Product product) {
-        StackSpec stack = scene.settings().stack().getSpec();
+            ChangeContext context, ChangeBranch.Standing standing, RunKind kind, Product product) {
+        StackSpec stack = context.settings().stack().getSpec();
         Tree tree = StackVariables.tree(standing.tree(), stack);
-        return of(scene, files(tree), tree.digest().hex(), product)
-                .in(CloudEnvironment.of(scene.stack(), kind, stack))
+        return of(context, files(tree), tree.digest().hex(), product)
+                .in(CloudEnvironment.of(context.stack(), kind, stack))
                 .with(StackVariables.inputs(stack, SecretValues.NONE));
     }
 
@@ -56,8 +56,8 @@ public final class Assignments {
         return files;
     }
 
-    private static Assignment of(ChangeContext scene, Map<String, byte[]> files, String manifest, Product product) {
-        StackSpec stack = scene.settings().stack().getSpec();
+    private static Assignment of(ChangeContext context, Map<String, byte[]> files, String manifest, Product product) {
+        StackSpec stack = context.settings().stack().getSpec();
         StackEngine engine = StackEngine.of(stack);
         StackTimes times = StackTimes.of(stack);
         boolean apply = product.plan().isPresent() && !files.isEmpty();
@@ -65,7 +65,7 @@ public final class Assignments {
                 engine.name().name(),
                 engine.version(),
                 engine.sha256(),
-                scene.stackPath(),
+                context.stackPath(),
                 files,
                 manifest,
                 product.lock(),

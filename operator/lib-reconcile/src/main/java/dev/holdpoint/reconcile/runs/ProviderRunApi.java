@@ -66,8 +66,9 @@ public final class ProviderRunApi implements RunApi {
             return Optional.empty();
         }
         return switch (new ChangeContextLoader(ports).of(change)) {
-            case ChangeContextLoader.Found.Set(var scene) ->
-                Optional.of(new Stack(scene.stack(), scene.settings().stack().getSpec()))
+            case ChangeContextLoader.Found.Set(var context) ->
+                Optional.of(new Stack(
+                                context.stack(), context.settings().stack().getSpec()))
                         .filter(stack -> stack.spec().providerDownloads != null);
             case ChangeContextLoader.Found.Missing missing -> throw new NotYet(missing.why());
         };

@@ -5,4 +5,4 @@ import dev.holdpoint.reconcile.context.RenderCache;
 import java.util.function.Consumer;
 
 /** What a role's desk keeps, and whom it wakes when something came in. */
-public record RunApiDependencies(RenderCache renders, RunReports book, Consumer<InfrastructureChange> wake) {}
+public record RunApiDependencies(RenderCache renders, RunReports reports, Consumer<InfrastructureChange> wake) {}

@@ -92,7 +92,7 @@ public final class RunReports {
     }
 
     /** Attempts of this process that have ended and handed nothing over, though settings and room would have let them. */
-    private synchronized List<String> failed(Runs.Sight run) {
+    private synchronized List<String> failed(Runs.Observation run) {
         return run.ours().stream()
                 .filter(job -> !delivered.contains(job)
                         && !crowded.containsKey(job)
@@ -101,14 +101,14 @@ public final class RunReports {
     }
 
     /** What failed under other settings says nothing of these: more memory is given by signing them. */
-    private synchronized void forgive(Runs.Sight run, Sha256 settings) {
+    private synchronized void forgive(Runs.Observation run, Sha256 settings) {
         if (run.settings().filter(its -> !its.equals(settings.hex())).isPresent()) {
             run.ours().forEach(job -> crowded.putIfAbsent(job, new Crowded("", 0)));
         }
     }
 
     /** An attempt that came to nothing: the next may begin, unless too many failed one after the other. */
-    private Run vanished(Runs.Sight run, String why, Instant now) {
+    private Run vanished(Runs.Observation run, String why, Instant now) {
         int failures = failed(run).size();
         Instant until = run.made().plus(rest(failures));
         return failures >= Flow.MAX_ATTEMPTS && now.isBefore(until)
@@ -122,7 +122,7 @@ public final class RunReports {
     }
 
     /** Why an apply run ended that had taken nothing, in its own words. */
-    public Optional<String> whyNotApplied(Runs.Sight apply) {
+    public Optional<String> whyNotApplied(Runs.Observation apply) {
         return of(apply.job())
                 .flatMap(words ->
                         words instanceof RunApi.Delivery.Failed(var why) ? Optional.of(why) : Optional.empty());
@@ -137,11 +137,11 @@ public final class RunReports {
      *
      * @param settings those in force: what was impossible with others is tried again
      */
-    public Run undelivered(Optional<Runs.Sight> sight, RunKind kind, Sha256 settings, Instant now) {
-        if (sight.isEmpty()) {
+    public Run undelivered(Optional<Runs.Observation> observation, RunKind kind, Sha256 settings, Instant now) {
+        if (observation.isEmpty()) {
             return new Run.NotStarted(1);
         }
-        Runs.Sight run = sight.get();
+        Runs.Observation run = observation.get();
         run.uncopied().ifPresent(why -> amend(run.job(), why));
         forgive(run, settings);
         Optional<RunApi.Delivery> words = of(run.job());
@@ -169,7 +169,7 @@ public final class RunReports {
                         delivery instanceof RunApi.Delivery.Stalled ? new RunApi.Delivery.Failed(why) : delivery);
     }
 
-    private Run ending(Runs.Sight run, Sha256 settings, Instant now) {
+    private Run ending(Runs.Observation run, Sha256 settings, Instant now) {
         if (delivered(run.job())) {
             return vanished(run, "its product is kept no longer", now);
         }
@@ -186,7 +186,7 @@ public final class RunReports {
                 .orElseGet(() -> new Run.Running(run.attempt()));
     }
 
-    private static Run queued(Runs.Sight run, String why, Instant now) {
+    private static Run queued(Runs.Observation run, String why, Instant now) {
         return now.isBefore(run.made().plus(QUEUE))
                 ? new Run.Queued(run.attempt(), run.made(), why)
                 : new Run.Stalled("its pod has found no node for " + QUEUE.toMinutes() + " minutes ("
@@ -197,7 +197,7 @@ public final class RunReports {
         return delivered.contains(job);
     }
 
-    private synchronized Run unplanned(Runs.Sight run, List<Objection> said, Instant now) {
+    private synchronized Run unplanned(Runs.Observation run, List<Objection> said, Instant now) {
         List<String> failed = failed(run);
         // A pod that was evicted says nothing about the configuration.
         if (!failed.stream().allMatch(job -> this.said.get(job) instanceof RunApi.Delivery.Unplanned)) {

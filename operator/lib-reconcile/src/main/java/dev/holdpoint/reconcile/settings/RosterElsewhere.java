@@ -24,17 +24,17 @@ public final class RosterElsewhere {
     private static final Logger LOG = LoggerFactory.getLogger(RosterElsewhere.class);
 
     private final Function<ChangeRepository, ? extends LedgerReader> ledgers;
-    private final StateStore custody;
+    private final StateStore stateStore;
     private final List<ChangeRepository> repositories;
     private final List<InfrastructureStack> stacks;
 
     public RosterElsewhere(
             Function<ChangeRepository, ? extends LedgerReader> ledgers,
-            StateStore custody,
+            StateStore stateStore,
             List<ChangeRepository> repositories,
             List<InfrastructureStack> stacks) {
         this.ledgers = ledgers;
-        this.custody = custody;
+        this.stateStore = stateStore;
         this.repositories = repositories;
         this.stacks = stacks;
     }
@@ -56,7 +56,7 @@ public final class RosterElsewhere {
 
     private List<SettingsDocument> recorded(String roster, ChangeRepository other) {
         try {
-            return rosters(roster, LedgerHeads.read(ledgers.apply(other), LedgerHeads.of(custody, stacksOf(other))));
+            return rosters(roster, LedgerHeads.read(ledgers.apply(other), LedgerHeads.of(stateStore, stacksOf(other))));
         } catch (Unavailable | Stalled e) {
             String name = other.getMetadata().getName();
             if (isInUse(other)) {
@@ -72,7 +72,7 @@ public final class RosterElsewhere {
 
     private boolean isInUse(ChangeRepository repository) {
         return (repository.getStatus() != null && repository.getStatus().inForce != null)
-                || !LedgerHeads.of(custody, stacksOf(repository)).isEmpty();
+                || !LedgerHeads.of(stateStore, stacksOf(repository)).isEmpty();
     }
 
     private List<InfrastructureStack> stacksOf(ChangeRepository repository) {

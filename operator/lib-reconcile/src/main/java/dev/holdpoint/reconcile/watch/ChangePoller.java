@@ -34,7 +34,7 @@ public final class ChangePoller implements Runnable {
 
     private final Eyes eyes;
     private final Consumer<InfrastructureChange> wake;
-    private final Runnable chore;
+    private final Runnable task;
     private final Duration interval;
     private final Map<String, Refs> refs = new HashMap<>();
     private String settings = "";
@@ -62,11 +62,11 @@ public final class ChangePoller implements Runnable {
             Supplier<List<InfrastructureChange>> changes,
             Predicate<InfrastructureChange> over) {}
 
-    /** @param chore what this role does besides, after every look */
-    public ChangePoller(Eyes eyes, Consumer<InfrastructureChange> wake, Runnable chore, Duration interval) {
+    /** @param task what this role does besides, after every look */
+    public ChangePoller(Eyes eyes, Consumer<InfrastructureChange> wake, Runnable task, Duration interval) {
         this.eyes = eyes;
         this.wake = wake;
-        this.chore = chore;
+        this.task = task;
         this.interval = interval;
     }
 
@@ -75,7 +75,7 @@ public final class ChangePoller implements Runnable {
         while (!Thread.currentThread().isInterrupted()) {
             try {
                 look();
-                chore.run();
+                task.run();
             } catch (Unavailable | Stalled | KubernetesClientException e) {
                 LOG.warn("watch unavailable={}", e.getMessage());
             } catch (RuntimeException e) {

@@ -12,8 +12,8 @@ import org.junit.jupiter.api.Test;
 class HousekeepingTest {
     private final List<String> done = new ArrayList<>();
 
-    private Housekeeping.Chore failing(String name, RuntimeException failure) {
-        return new Housekeeping.Chore(name, () -> {
+    private Housekeeping.Task failing(String name, RuntimeException failure) {
+        return new Housekeeping.Task(name, () -> {
             done.add(name);
             throw failure;
         });
@@ -26,7 +26,7 @@ class HousekeepingTest {
                         failing("key", new Stalled("another host key")),
                         failing("status", new KubernetesClientException("denied")),
                         failing("bug", new IllegalStateException("a bug")),
-                        new Housekeeping.Chore("last", () -> done.add("last")))
+                        new Housekeeping.Task("last", () -> done.add("last")))
                 .run();
 
         assertThat(done).containsExactly("git", "key", "status", "bug", "last");
@@ -35,9 +35,9 @@ class HousekeepingTest {
     @Test
     void a_role_that_is_told_to_end_begins_no_other() {
         Housekeeping.of(
-                        new Housekeeping.Chore(
+                        new Housekeeping.Task(
                                 "first", () -> Thread.currentThread().interrupt()),
-                        new Housekeeping.Chore("second", () -> done.add("second")))
+                        new Housekeeping.Task("second", () -> done.add("second")))
                 .run();
 
         assertThat(Thread.interrupted()).isTrue();

@@ -31,7 +31,7 @@ public interface RunApiContract {
         }
     }
 
-    Scene scene();
+    Scene context();
 
     private static RunPod ofRound(RunPod pod, int round) {
         return new RunPod(pod.kind(), pod.namespace(), pod.pod(), pod.podUid(), pod.job(), pod.changeUid(), round);
@@ -39,30 +39,30 @@ public interface RunApiContract {
 
     @Test
     default void an_assignment_is_the_same_however_often_it_is_asked_for() {
-        Scene scene = scene();
-        String first = scene.desk().assignment(scene.pod()).orElseThrow().manifest();
-        assertThat(scene.desk().assignment(scene.pod()).orElseThrow().manifest())
+        Scene context = context();
+        String first = context.desk().assignment(context.pod()).orElseThrow().manifest();
+        assertThat(context.desk().assignment(context.pod()).orElseThrow().manifest())
                 .isEqualTo(first);
     }
 
     @Test
     default void the_first_product_wins_and_the_same_again_is_harmless() {
-        Scene scene = scene();
-        scene.desk().assignment(scene.pod());
-        assertThat(scene.keeps()).isEmpty();
-        assertThat(scene.deliver(scene.pod(), "one")).isEqualTo(Receipt.STORED);
-        assertThat(scene.deliver(scene.pod(), "one")).isIn(Receipt.STORED, Receipt.STORED_ALREADY);
-        assertThat(scene.deliver(scene.pod(), "two")).isNotEqualTo(Receipt.UNWANTED);
-        assertThat(scene.keeps()).contains("one");
+        Scene context = context();
+        context.desk().assignment(context.pod());
+        assertThat(context.keeps()).isEmpty();
+        assertThat(context.deliver(context.pod(), "one")).isEqualTo(Receipt.STORED);
+        assertThat(context.deliver(context.pod(), "one")).isIn(Receipt.STORED, Receipt.STORED_ALREADY);
+        assertThat(context.deliver(context.pod(), "two")).isNotEqualTo(Receipt.UNWANTED);
+        assertThat(context.keeps()).contains("one");
     }
 
     @Test
     default void a_run_of_another_round_gets_nothing_and_gives_nothing() {
-        Scene scene = scene();
-        scene.desk().assignment(scene.pod());
-        RunPod late = ofRound(scene.pod(), 2);
-        assertThat(scene.desk().assignment(late)).isEmpty();
-        assertThat(scene.deliver(late, "late")).isEqualTo(Receipt.UNWANTED);
-        assertThat(scene.keeps()).isEmpty();
+        Scene context = context();
+        context.desk().assignment(context.pod());
+        RunPod late = ofRound(context.pod(), 2);
+        assertThat(context.desk().assignment(late)).isEmpty();
+        assertThat(context.deliver(late, "late")).isEqualTo(Receipt.UNWANTED);
+        assertThat(context.keeps()).isEmpty();
     }
 }

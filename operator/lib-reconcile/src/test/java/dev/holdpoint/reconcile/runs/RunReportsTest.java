@@ -22,7 +22,7 @@ class RunReportsTest {
     private static final Sha256 OLD = Sha256.of(new byte[] {1});
     private static final Sha256 NEW = Sha256.of(new byte[] {2});
 
-    private final RunReports book = new RunReports();
+    private final RunReports reports = new RunReports();
 
     private Run run(int attempt, String ended, String... ours) {
         return run(OLD, attempt, ended, ours);
@@ -39,8 +39,8 @@ class RunReportsTest {
 
     private Run run(
             Sha256 settings, int attempt, String ended, Optional<String> uncopied, Duration since, String... ours) {
-        return book.undelivered(
-                Optional.of(new Runs.Sight(
+        return reports.undelivered(
+                Optional.of(new Runs.Observation(
                         "render-" + attempt,
                         attempt,
                         Optional.empty(),
@@ -69,8 +69,8 @@ class RunReportsTest {
     }
 
     private Run waiting(String why, Duration since, Sha256 settings) {
-        return book.undelivered(
-                Optional.of(new Runs.Sight(
+        return reports.undelivered(
+                Optional.of(new Runs.Observation(
                         "render-1",
                         1,
                         Optional.empty(),
@@ -141,7 +141,7 @@ class RunReportsTest {
 
     @Test
     void a_product_that_was_handed_over_and_is_kept_no_longer_is_made_again() {
-        book.delivered(pod(1));
+        reports.delivered(pod(1));
 
         assertThat(run(1, null, "render-1")).isEqualTo(new Run.Vanished(1, 0, "its product is kept no longer"));
         assertThat(run(1, "the run finished", "render-1"))
@@ -151,7 +151,7 @@ class RunReportsTest {
 
     @Test
     void a_run_that_says_itself_that_it_failed_did() {
-        book.note(pod(1), new Delivery.Failed("no memory"));
+        reports.note(pod(1), new Delivery.Failed("no memory"));
 
         assertThat(run(1, null, "render-1")).isEqualTo(new Run.Vanished(1, 1, "no memory"));
     }
@@ -164,27 +164,27 @@ class RunReportsTest {
                 new Objection("configuration-wrong", "", "error: 503 (main.tf:3)", ""),
                 new Objection("configuration-wrong", "", "warning: old", ""));
         for (int attempt = 1; attempt <= 3; attempt++) {
-            book.note(pod(attempt), away);
+            reports.note(pod(attempt), away);
         }
 
         assertThat(run(2, null, "render-1", "render-2"))
                 .isEqualTo(new Run.Vanished(2, 2, "error: 503 (main.tf:3)", said));
-        assertThat(book.isSpent("render-1")).isFalse();
+        assertThat(reports.isSpent("render-1")).isFalse();
 
         assertThat(run(3, null, "render-1", "render-2", "render-3"))
                 .isEqualTo(new Run.Vanished(3, 3, "error: 503 (main.tf:3)", said));
-        assertThat(List.of("render-1", "render-2", "render-3")).allMatch(book::isSpent);
+        assertThat(List.of("render-1", "render-2", "render-3")).allMatch(reports::isSpent);
 
-        book.note(pod(1), away);
-        assertThat(book.isSpent("render-1")).as("of a new round").isFalse();
+        reports.note(pod(1), away);
+        assertThat(reports.isSpent("render-1")).as("of a new round").isFalse();
     }
 
     /** Else two evictions and a cloud that was away once would refuse a sound change. */
     @Test
     void a_provider_that_failed_once_among_other_ends_refuses_nothing() {
-        book.note(pod(1), new Delivery.Failed("its pod was evicted"));
-        book.note(pod(2), new Delivery.Failed("its pod was evicted"));
-        book.note(pod(3), new Delivery.Unplanned(List.of(new Diagnostic("error", "503", "main.tf", 3))));
+        reports.note(pod(1), new Delivery.Failed("its pod was evicted"));
+        reports.note(pod(2), new Delivery.Failed("its pod was evicted"));
+        reports.note(pod(3), new Delivery.Unplanned(List.of(new Diagnostic("error", "503", "main.tf", 3))));
 
         assertThat(run(3, null, "render-1", "render-2", "render-3"))
                 .isEqualTo(new Run.Resting(3, Instant.EPOCH.plus(Duration.ofMinutes(15)), "error: 503 (main.tf:3)"));
@@ -192,20 +192,20 @@ class RunReportsTest {
 
     @Test
     void a_plan_that_found_no_place_is_no_failure_and_asks_for_its_size_next_time() {
-        book.noRoom(pod(1), 9, "full");
-        book.noRoom(pod(2), 7, "full");
+        reports.noRoom(pod(1), 9, "full");
+        reports.noRoom(pod(2), 7, "full");
 
         assertThat(run(2, null, "render-1", "render-2")).isEqualTo(new Run.Vanished(2, 0, "full"));
-        assertThat(book.wanted("change")).isEqualTo(9);
-        assertThat(book.wanted("another")).isZero();
+        assertThat(reports.wanted("change")).isEqualTo(9);
+        assertThat(reports.wanted("another")).isZero();
 
-        book.delivered(pod(3));
-        assertThat(book.wanted("change")).as("once one found its place").isZero();
+        reports.delivered(pod(3));
+        assertThat(reports.wanted("change")).as("once one found its place").isZero();
     }
 
     @Test
     void what_the_settings_make_impossible_is_not_tried_again_under_them() {
-        book.note(pod(1), new Delivery.Stalled("the image holds another provider"));
+        reports.note(pod(1), new Delivery.Stalled("the image holds another provider"));
 
         assertThat(run(1, null, "render-1")).isEqualTo(new Run.Stalled("the image holds another provider"));
         assertThat(run(1, "the run finished", "render-1"))
@@ -215,7 +215,7 @@ class RunReportsTest {
     /** The run saw another binary than its settings name, and could not see that it was half of the right one. */
     @Test
     void an_engine_that_was_copied_half_is_copied_again_whatever_the_run_took_it_for() {
-        book.note(pod(1), new Delivery.Stalled("another binary"));
+        reports.note(pod(1), new Delivery.Stalled("another binary"));
 
         assertThat(run(
                         OLD,
@@ -228,7 +228,7 @@ class RunReportsTest {
 
     @Test
     void settings_that_were_signed_again_let_it_be_tried_again_and_count_no_failure() {
-        book.note(pod(1), new Delivery.Stalled("the image holds another provider"));
+        reports.note(pod(1), new Delivery.Stalled("the image holds another provider"));
 
         assertThat(run(NEW, 1, "the run finished", "render-1"))
                 .isEqualTo(new Run.Vanished(1, 0, "the settings it could not work with are other ones now"));

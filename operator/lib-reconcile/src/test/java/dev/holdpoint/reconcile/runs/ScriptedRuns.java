@@ -18,7 +18,7 @@ import java.util.function.Predicate;
 public final class ScriptedRuns implements Runs {
     public final List<RunRequest> started = new ArrayList<>();
     public final List<RunRequest> expected = new ArrayList<>();
-    public final Map<RunKind, Sight> sights = new HashMap<>();
+    public final Map<RunKind, Observation> sights = new HashMap<>();
     private final Map<RunKind, Integer> rounds = new HashMap<>();
     public final Map<RunKind, List<UnderWay>> others = new HashMap<>();
     public final Set<String> pods = new HashSet<>();
@@ -41,7 +41,7 @@ public final class ScriptedRuns implements Runs {
         }
         sights.putIfAbsent(
                 order.kind(),
-                new Sight(
+                new Observation(
                         job,
                         order.attempt(),
                         Optional.empty(),
@@ -70,8 +70,8 @@ public final class ScriptedRuns implements Runs {
     }
 
     @Override
-    public Optional<Sight> find(RunKind kind, String asker, String changeUid, int round) {
-        return Optional.ofNullable(sights.get(kind)).filter(sight -> rounds.getOrDefault(kind, round) == round);
+    public Optional<Observation> find(RunKind kind, String asker, String changeUid, int round) {
+        return Optional.ofNullable(sights.get(kind)).filter(observation -> rounds.getOrDefault(kind, round) == round);
     }
 
     @Override
@@ -99,7 +99,7 @@ public final class ScriptedRuns implements Runs {
 
     @Override
     public boolean removeFinishedPod(String changeUid, int round) {
-        if (apply().flatMap(Sight::ended).isPresent()) {
+        if (apply().flatMap(Observation::ended).isPresent()) {
             pods.clear();
         }
         return pods.isEmpty();
@@ -114,13 +114,13 @@ public final class ScriptedRuns implements Runs {
         }
     }
 
-    private Optional<Sight> apply() {
+    private Optional<Observation> apply() {
         return Optional.ofNullable(sights.get(RunKind.APPLY));
     }
 
     @Override
     public void removeUnstartedPod(String changeUid, int round) {
-        if (apply().flatMap(Sight::unstarted).isPresent()) {
+        if (apply().flatMap(Observation::unstarted).isPresent()) {
             pods.clear();
         }
     }

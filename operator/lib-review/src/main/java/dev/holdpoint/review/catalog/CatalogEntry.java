@@ -27,7 +27,7 @@ final class CatalogEntry {
     private final Map<String, Set<String>> exposures = new LinkedHashMap<>();
     private final Map<String, Set<String>> privileges = new LinkedHashMap<>();
     private final Map<String, Set<String>> acts = new LinkedHashMap<>();
-    private final List<Traits.Door> doors = new ArrayList<>();
+    private final List<Traits.Ingress> ingresses = new ArrayList<>();
     private final List<String> policies = new ArrayList<>();
     private final List<String> holders = new ArrayList<>();
     private final List<String> serves = new ArrayList<>();
@@ -57,7 +57,7 @@ final class CatalogEntry {
             case "doors" -> {
                 demand(parser.currentToken() == JsonToken.START_ARRAY, "doors is a list");
                 while (parser.nextToken() != JsonToken.END_ARRAY) {
-                    doors.add(CatalogFiles.door(parser, place));
+                    ingresses.add(CatalogFiles.ingress(parser, place));
                 }
             }
             case "policies" -> policies.addAll(CatalogFiles.words(parser, place));
@@ -117,7 +117,7 @@ final class CatalogEntry {
     private Traits traits() {
         return new Traits(
                 exposures,
-                doors,
+                ingresses,
                 privileges,
                 policies,
                 CatalogFiles.flag(words, "credential", place),

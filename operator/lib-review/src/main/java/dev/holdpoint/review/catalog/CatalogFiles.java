@@ -111,7 +111,7 @@ public final class CatalogFiles {
         return all;
     }
 
-    static Traits.Door door(JsonParser parser, String place) throws IOException {
+    static Traits.Ingress ingress(JsonParser parser, String place) throws IOException {
         Map<String, List<String>> lists = new LinkedHashMap<>();
         Map<String, Set<String>> when = new LinkedHashMap<>();
         each(parser, place, name -> {
@@ -123,7 +123,7 @@ public final class CatalogFiles {
             }
         });
         demand(lists.containsKey("sources"), place, "a door needs sources");
-        return new Traits.Door(
+        return new Traits.Ingress(
                 String.join("", lists.getOrDefault("in", List.of())),
                 lists.get("sources"),
                 lists.getOrDefault("ports", List.of()),

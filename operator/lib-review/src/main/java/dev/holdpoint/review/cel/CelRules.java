@@ -93,7 +93,7 @@ public final class CelRules implements CustomRules {
                     "Have the policy mended; `holdpoint settings sign` says where it is wrong."));
             return;
         }
-        for (ClassifiedChange one : seen.weighed()) {
+        for (ClassifiedChange one : seen.classified()) {
             if (one.action().managed() && isAbout(rule, one.action().type())) {
                 said(program, CelResource.of(one, seen.terms().production()))
                         .ifPresent(how -> into.add(new CustomFinding(
@@ -116,10 +116,10 @@ public final class CelRules implements CustomRules {
     }
 
     /** Empty when the rule is false; else what to add to its message. The evaluator's own words may hold values. */
-    private static Optional<String> said(CelRuntime.Program program, CelResource thing) {
+    private static Optional<String> said(CelRuntime.Program program, CelResource resource) {
         try {
-            Object value = program.eval(
-                    PartialVars.of(name -> Optional.ofNullable(thing.variables().get(name)), thing.unknown()));
+            Object value = program.eval(PartialVars.of(
+                    name -> Optional.ofNullable(resource.variables().get(name)), resource.unknown()));
             return value instanceof Boolean known
                     ? known ? Optional.of("") : Optional.empty()
                     : Optional.of(" (It depends on what is known only after apply, so it counts as true.)");

@@ -95,6 +95,6 @@ final class BundleEvidence {
                 .forEach((name, value) -> variables.put(
                         name,
                         new GivenVariable(new Expr.Text(0, List.of(new Expr.Part.Chars(value))), Optional.empty())));
-        return new StackSource(source.files(), variables, source.things());
+        return new StackSource(source.files(), variables, source.resources());
     }
 }

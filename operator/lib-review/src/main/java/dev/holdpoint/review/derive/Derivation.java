@@ -21,7 +21,7 @@ public interface Derivation {
     Optional<Set<String>> managed(byte[] state);
 
     /** What stands at these addresses, where it can be told from others; empty when the state cannot be read. */
-    Optional<Map<String, ResourceIdentity>> things(byte[] state);
+    Optional<Map<String, ResourceIdentity>> resources(byte[] state);
 
     /** What in a policy cannot be read: while it stands there, every plan is refused or nothing is applied. */
     Optional<String> problem(PolicySpec policy);

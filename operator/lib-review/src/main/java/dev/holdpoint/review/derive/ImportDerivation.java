@@ -110,7 +110,7 @@ public final class ImportDerivation {
                 quorum,
                 Optional.empty(),
                 new ApprovalStatement.Actions(0, 0, 0, 0, 0),
-                derivation.things(state).orElseThrow(),
+                derivation.resources(state).orElseThrow(),
                 review.markdown(sources.settings().stack().getSpec().forgeReviews == ForgeReviews.Count),
                 review.json());
     }

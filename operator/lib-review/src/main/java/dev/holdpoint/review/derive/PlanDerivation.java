@@ -100,9 +100,9 @@ public final class PlanDerivation implements Derivation {
     }
 
     @Override
-    public Optional<Map<String, ResourceIdentity>> things(byte[] state) {
+    public Optional<Map<String, ResourceIdentity>> resources(byte[] state) {
         return switch (formats.state(state)) {
-            case StateReading.Sound(var sound) -> Optional.of(sound.things());
+            case StateReading.Sound(var sound) -> Optional.of(sound.resources());
             case StateReading.Unreadable unreadable -> Optional.empty();
         };
     }
@@ -195,7 +195,7 @@ public final class PlanDerivation implements Derivation {
         AutoApprovalRules.Answer standing = evidence.standing().judge(seen, verdict, evidence.settings());
         List<String> remarks = new ArrayList<>(evidence.remarks());
         remarks.addAll(standing.remarks());
-        ReviewModel dossier = new ReviewModel(
+        ReviewModel model = new ReviewModel(
                 seen,
                 verdict,
                 standing.covering().isPresent() ? Quorum.nobody() : quorum,
@@ -212,7 +212,7 @@ public final class PlanDerivation implements Derivation {
                 new ApprovalStatement.Actions(
                         counts.create(), counts.update(), counts.replace(), counts.delete(), counts.forget()),
                 seen.plan().imported(),
-                Review.of(dossier.on(evidence.settings().stack().getSpec())).getBytes(StandardCharsets.UTF_8),
-                PlanSummary.of(dossier));
+                Review.of(model.on(evidence.settings().stack().getSpec())).getBytes(StandardCharsets.UTF_8),
+                PlanSummary.of(model));
     }
 }

@@ -133,9 +133,9 @@ public final class RoundDerivation {
         return derivation.managed(state);
     }
 
-    /** See {@link Derivation#things}. */
-    public Optional<Map<String, ResourceIdentity>> things(byte[] state) {
-        return derivation.things(state);
+    /** See {@link Derivation#resources}. */
+    public Optional<Map<String, ResourceIdentity>> resources(byte[] state) {
+        return derivation.resources(state);
     }
 
     /** See {@link Derivation#scrub}. */

@@ -45,20 +45,20 @@ final class PlanMessage {
     static PlanOutline outline(WireMessage plan) throws InvalidPlanFile {
         Map<String, List<Effect>> effects = new HashMap<>();
         for (byte[] bytes : plan.all(CHANGES)) {
-            WireMessage thing = WireMessage.read(bytes);
-            String address = thing.text(ADDRESS);
-            WireMessage change = WireMessage.read(thing.only(CHANGE, "change of a resource"));
+            WireMessage resource = WireMessage.read(bytes);
+            String address = resource.text(ADDRESS);
+            WireMessage change = WireMessage.read(resource.only(CHANGE, "change of a resource"));
             String verb = verb(change.number(ACTION));
             Mode mode = mode(address);
             // The state forgets a data source; no engine lists that.
             if (mode != Mode.DATA || !verb.equals("delete")) {
-                String previous = thing.text(PREVIOUS_ADDRESS);
+                String previous = resource.text(PREVIOUS_ADDRESS);
                 boolean moved = !previous.isEmpty() && !previous.equals(address);
                 // Terraform gives CREATE_THEN_FORGET the number that OpenTofu gave OPEN.
                 String words = mode == Mode.MANAGED && verb.equals("open") ? "create+forget" : verb;
                 for (Verbs verbs : new Verbs(words, change.has(IMPORTING)).split()) {
                     effects.computeIfAbsent(address, one -> new ArrayList<>())
-                            .add(verbs.effect(mode, moved, thing.has(DEPOSED_KEY)));
+                            .add(verbs.effect(mode, moved, resource.has(DEPOSED_KEY)));
                 }
             }
         }

@@ -23,7 +23,7 @@ public final class StateJson {
     private long serial = -1;
     private long version = -1;
     private final Set<String> managed = new TreeSet<>();
-    private final Map<String, ResourceIdentity> things = new HashMap<>();
+    private final Map<String, ResourceIdentity> resources = new HashMap<>();
     private final Map<String, StateResource> held = new HashMap<>();
     private final Set<String> secrets = new TreeSet<>();
 
@@ -42,7 +42,7 @@ public final class StateJson {
                     "the top level", "version 4, lineage or serial is missing; is this the output of state pull?");
         }
         return new StateReading.Sound(new RegisteredState(
-                reader.lineage, reader.serial, reader.managed, reader.things, reader.held, reader.secrets));
+                reader.lineage, reader.serial, reader.managed, reader.resources, reader.held, reader.secrets));
     }
 
     /** The managed things in a state that may have no lineage yet, as one inside a plan file; empty when it cannot be read. */
@@ -94,18 +94,18 @@ public final class StateJson {
                 String address = base + key(parts.getOrDefault("index_key", Value.nothing()));
                 managed.add(address);
                 Value attributes = parts.getOrDefault("attributes", Value.nothing());
-                Optional<ResourceIdentity> thing = ResourceIdentity.of(text(fields, "type"), attributes);
+                Optional<ResourceIdentity> identity = ResourceIdentity.of(text(fields, "type"), attributes);
                 String deposed = text(parts, "deposed");
                 held.put(
                         deposed.isEmpty() ? address : address + " (deposed " + deposed + ")",
                         new StateResource(
                                 text(parts.containsKey("provider") ? parts : fields, "provider"),
                                 schema(parts),
-                                thing,
+                                identity,
                                 Canonical.digests(attributes)));
                 // A deposed copy is another thing at the same address.
                 if (!parts.containsKey("deposed")) {
-                    thing.ifPresent(one -> things.put(address, one));
+                    identity.ifPresent(one -> resources.put(address, one));
                 }
             }
             sensitive(parts);

@@ -47,7 +47,7 @@ public final class StaticScan {
      * @param stack whose {@code path} is the root module's folder
      */
     public static ScanReport of(Tree tree, StackSpec stack) {
-        return ConfigurationScan.of(tree, law(stack), JsonConfiguration.AS_LOADED);
+        return ConfigurationScan.of(tree, policy(stack), JsonConfiguration.AS_LOADED);
     }
 
     /** Scans a tree whose root is the root module, for a stack that nobody named: strict, but no provider is compared. */
@@ -186,7 +186,7 @@ public final class StaticScan {
     }
 
     /** What a stack allows. What it does not say is no. */
-    static ScanPolicy law(StackSpec stack) {
+    static ScanPolicy policy(StackSpec stack) {
         Set<String> providers = Objects.requireNonNullElse(stack.providers, List.<ProviderSpec>of()).stream()
                 .map(provider -> provider.source)
                 .collect(Collectors.toSet());

@@ -21,16 +21,16 @@ final class ChangesSection {
     private ChangesSection() {}
 
     /** @param room characters that the section may take */
-    static String of(ReviewModel dossier, int room) {
+    static String of(ReviewModel model, int room) {
         Set<String> flagged =
-                dossier.verdict().findings().stream().map(Finding::address).collect(Collectors.toSet());
-        List<ClassifiedChange> resources = byRisk(dossier, flagged);
-        String outputs = outputs(dossier, room / 4);
+                model.verdict().findings().stream().map(Finding::address).collect(Collectors.toSet());
+        List<ClassifiedChange> resources = byRisk(model, flagged);
+        String outputs = outputs(model, room / 4);
         int left = room - FRAME - outputs.length();
         List<String> shown = new ArrayList<>();
         List<String> collapsed = new ArrayList<>();
         for (ClassifiedChange one : resources) {
-            ResourceDiff diff = ResourceDiff.of(one, isFlagged(one, flagged, dossier), dossier);
+            ResourceDiff diff = ResourceDiff.of(one, isFlagged(one, flagged, model), model);
             if (diff.shown().length() >= left) {
                 break;
             }
@@ -50,26 +50,26 @@ final class ChangesSection {
                 : "\n### Changes\n" + fence(shown) + more + details(collapsed, left);
     }
 
-    private static List<ClassifiedChange> byRisk(ReviewModel dossier, Set<String> flagged) {
-        return dossier.seen().weighed().stream()
-                .sorted(Comparator.comparing((ClassifiedChange one) -> !isFlagged(one, flagged, dossier))
+    private static List<ClassifiedChange> byRisk(ReviewModel model, Set<String> flagged) {
+        return model.seen().classified().stream()
+                .sorted(Comparator.comparing((ClassifiedChange one) -> !isFlagged(one, flagged, model))
                         .thenComparingInt(one -> one.lost() ? 0 : one.judgedAs() == Effect.CREATE ? 2 : 1)
                         .thenComparing(one -> one.facts().holds())
                         .thenComparing(one -> one.action().address()))
                 .toList();
     }
 
-    private static boolean isFlagged(ClassifiedChange one, Set<String> flagged, ReviewModel dossier) {
-        return flagged.contains(dossier.redactor().address(one.action().address()));
+    private static boolean isFlagged(ClassifiedChange one, Set<String> flagged, ReviewModel model) {
+        return flagged.contains(model.redactor().address(one.action().address()));
     }
 
-    private static String outputs(ReviewModel dossier, int room) {
-        List<OutputChange> outputs = dossier.plan().outputs();
+    private static String outputs(ReviewModel model, int room) {
+        List<OutputChange> outputs = model.plan().outputs();
         StringBuilder out = new StringBuilder();
         int count = 0;
         for (; count < Math.min(MOST_OUTPUTS, outputs.size()) && out.length() < room; count++) {
-            String name = MarkdownText.line(
-                    dossier.redactor().string(outputs.get(count).name()));
+            String name =
+                    MarkdownText.line(model.redactor().string(outputs.get(count).name()));
             out.append(ResourceDiff.sign(outputs.get(count).effect()))
                     .append(" output \"")
                     .append(Excerpt.marked(name, 100))

@@ -23,14 +23,14 @@ final class Graph {
     private record Edge(String from, String to) {}
 
     /** The fenced graph; empty if it would have no edges. */
-    static Optional<String> of(ReviewModel dossier) {
+    static Optional<String> of(ReviewModel model) {
         Map<String, ClassifiedChange> blocks = new TreeMap<>();
-        dossier.seen()
-                .weighed()
+        model.seen()
+                .classified()
                 .forEach(one ->
                         blocks.merge(Address.configured(one.action().address()), one, (a, b) -> b.lost() ? b : a));
         List<Edge> edges = blocks.keySet().stream()
-                .flatMap(to -> references(dossier, to)
+                .flatMap(to -> references(model, to)
                         .filter(from -> blocks.containsKey(from) && !from.equals(to))
                         .map(from -> new Edge(from, to)))
                 .sorted(Comparator.comparing(edge -> !blocks.get(edge.from()).lost()))
@@ -60,9 +60,9 @@ final class Graph {
                 .toString());
     }
 
-    private static Stream<String> references(ReviewModel dossier, String address) {
+    private static Stream<String> references(ReviewModel model, String address) {
         String module = Address.module(address);
-        return dossier.plan().configured().getOrDefault(address, Map.of()).values().stream()
+        return model.plan().configured().getOrDefault(address, Map.of()).values().stream()
                 .flatMap(Set::stream)
                 .map(reference -> Address.configured(reference).split("\\.", 3))
                 .filter(parts -> parts.length >= 2)

@@ -31,13 +31,13 @@ final class KeyAttributes {
     KeyAttributes(TypeFacts facts) {
         Traits traits = facts.traits();
         all = facts.holds() == Holds.IDENTITY
-                || traits.doors().stream().anyMatch(door -> door.in().isEmpty());
+                || traits.ingresses().stream().anyMatch(ingress -> ingress.in().isEmpty());
         fromCatalog = Stream.of(
                         traits.exposures().keySet().stream(),
                         traits.privileges().keySet().stream(),
                         traits.policies().stream(),
                         traits.holders().stream(),
-                        traits.doors().stream().map(Traits.Door::in))
+                        traits.ingresses().stream().map(Traits.Ingress::in))
                 .flatMap(paths -> paths)
                 .map(path -> path.split("\\.", 2)[0])
                 .collect(Collectors.toSet());

@@ -15,9 +15,9 @@ final class LostResources {
     private final Redactor redactor;
     private final List<ClassifiedChange> all;
 
-    LostResources(ReviewModel dossier) {
-        redactor = dossier.redactor();
-        all = dossier.seen().lost().stream()
+    LostResources(ReviewModel model) {
+        redactor = model.redactor();
+        all = model.seen().lost().stream()
                 .sorted(Comparator.comparing(
                                 (ClassifiedChange one) -> one.facts().holds())
                         .thenComparing(one -> one.action().address()))

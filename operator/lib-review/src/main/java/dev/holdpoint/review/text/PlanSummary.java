@@ -34,31 +34,30 @@ public final class PlanSummary {
     private PlanSummary() {}
 
     /** The document, UTF-8, indented, with a line end. */
-    public static byte[] of(ReviewModel dossier) {
+    public static byte[] of(ReviewModel model) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         try (JsonGenerator json = JSON.createGenerator(out)) {
             json.useDefaultPrettyPrinter();
             json.writeStartObject();
             json.writeStringField("format", "holdpoint.dev/plan/v1");
-            json.writeStringField("engine", safe(dossier.plan().engine().version(), dossier));
-            json.writeStringField("verdict", VerdictJson.word(dossier.verdict(), dossier.quorum()));
+            json.writeStringField("engine", safe(model.plan().engine().version(), model));
+            json.writeStringField("verdict", VerdictJson.word(model.verdict(), model.quorum()));
             json.writeArrayFieldStart(REFUSED_BY);
-            for (String rule : refusing(dossier.verdict())) {
+            for (String rule : refusing(model.verdict())) {
                 json.writeString(rule);
             }
             json.writeEndArray();
-            json.writeStringField(
-                    "tier", Sentences.word(dossier.verdict().tier().name()));
-            VerdictJson.counts(json, EffectCounts.of(dossier.plan()));
+            json.writeStringField("tier", Sentences.word(model.verdict().tier().name()));
+            VerdictJson.counts(json, EffectCounts.of(model.plan()));
             json.writeArrayFieldStart("changes");
-            for (ClassifiedChange one : dossier.seen().weighed()) {
-                change(json, one, dossier);
+            for (ClassifiedChange one : model.seen().classified()) {
+                change(json, one, model);
             }
             json.writeEndArray();
             json.writeArrayFieldStart("outputs");
-            for (OutputChange output : dossier.plan().outputs()) {
+            for (OutputChange output : model.plan().outputs()) {
                 json.writeStartObject();
-                json.writeStringField("name", safe(output.name(), dossier));
+                json.writeStringField("name", safe(output.name(), model));
                 json.writeStringField("effect", output.effect().word());
                 json.writeEndObject();
             }
@@ -106,9 +105,9 @@ public final class PlanSummary {
         }
     }
 
-    private static void change(JsonGenerator json, ClassifiedChange one, ReviewModel dossier) throws IOException {
+    private static void change(JsonGenerator json, ClassifiedChange one, ReviewModel model) throws IOException {
         PlannedAction action = one.action();
-        Redactor redactor = dossier.redactor();
+        Redactor redactor = model.redactor();
         json.writeStartObject();
         json.writeStringField("address", MarkdownText.line(redactor.address(action.address())));
         if (action.previousAddress().isPresent()) {
@@ -116,7 +115,7 @@ public final class PlanSummary {
                     "previousAddress",
                     MarkdownText.line(redactor.address(action.previousAddress().get())));
         }
-        json.writeStringField("type", safe(action.type(), dossier));
+        json.writeStringField("type", safe(action.type(), model));
         json.writeStringField("effect", action.effect().word());
         json.writeStringField("holds", one.facts().known() ? one.facts().holds().word() : "unknown");
         Attributes attributes = Attributes.of(action, redactor);
@@ -135,7 +134,7 @@ public final class PlanSummary {
         json.writeEndObject();
     }
 
-    private static String safe(String text, ReviewModel dossier) {
-        return MarkdownText.line(dossier.redactor().string(text));
+    private static String safe(String text, ReviewModel model) {
+        return MarkdownText.line(model.redactor().string(text));
     }
 }

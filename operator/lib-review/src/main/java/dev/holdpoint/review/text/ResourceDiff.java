@@ -32,10 +32,10 @@ record ResourceDiff(String shown, String collapsed) {
     private static final int LONGEST_ADDRESS = 300;
 
     /** @param flagged whether a finding is about this resource; then nothing is collapsed */
-    static ResourceDiff of(ClassifiedChange one, boolean flagged, ReviewModel dossier) {
-        Selection attributes = new Selection(one, flagged, dossier);
+    static ResourceDiff of(ClassifiedChange one, boolean flagged, ReviewModel model) {
+        Selection attributes = new Selection(one, flagged, model);
         attributes.select();
-        String header = header(one, dossier.redactor());
+        String header = header(one, model.redactor());
         String opening = opening(one.action());
         String end = one.action().effect() == Effect.CREATE
                 ? "+ }\n"
@@ -44,7 +44,7 @@ record ResourceDiff(String shown, String collapsed) {
                 header + opening + DiffLine.print(attributes.shown()) + end,
                 attributes.collapsed.isEmpty()
                         ? ""
-                        : "  # " + address(one.action().address(), dossier.redactor()) + "\n" + opening
+                        : "  # " + address(one.action().address(), model.redactor()) + "\n" + opening
                                 + DiffLine.print(flat(attributes.collapsed)) + end);
     }
 
@@ -120,13 +120,13 @@ record ResourceDiff(String shown, String collapsed) {
         private int unchanged;
         private int omitted;
 
-        Selection(ClassifiedChange one, boolean flagged, ReviewModel dossier) {
+        Selection(ClassifiedChange one, boolean flagged, ReviewModel model) {
             this.one = one;
             this.flagged = flagged;
-            redactor = dossier.redactor();
+            redactor = model.redactor();
             keys = new KeyAttributes(one.facts());
             causes = new TreeSet<>(one.action().replacePaths());
-            configured = dossier.plan()
+            configured = model.plan()
                     .configured()
                     .getOrDefault(Address.configured(one.action().address()), Map.of())
                     .keySet();

@@ -38,7 +38,7 @@ public final class Review {
     /** The lists of lost resources say the same as these findings. */
     private static final Set<String> LOSSES = Set.of("destroy", "destroy-of-unknown");
 
-    private final ReviewModel dossier;
+    private final ReviewModel model;
     private final LostResources lost;
     private final LimitedPage page = new LimitedPage(LIMIT);
 
@@ -57,15 +57,15 @@ public final class Review {
         }
     }
 
-    private Review(ReviewModel dossier) {
-        this.dossier = dossier;
-        this.lost = new LostResources(dossier);
-        this.closing = ReviewClosing.of(dossier);
+    private Review(ReviewModel model) {
+        this.model = model;
+        this.lost = new LostResources(model);
+        this.closing = ReviewClosing.of(model);
     }
 
     /** The whole review. */
-    public static String of(ReviewModel dossier) {
-        return new Review(dossier).write();
+    public static String of(ReviewModel model) {
+        return new Review(model).write();
     }
 
     private String write() {
@@ -85,16 +85,16 @@ public final class Review {
                     .items(section.lines(), section.names(), FULL_LINES, room, "entries")
                     .add(section.advice());
         }
-        return page.add(ChangesSection.of(dossier, free() + HEADINGS / 2))
+        return page.add(ChangesSection.of(model, free() + HEADINGS / 2))
                 .add(closing)
                 .toString();
     }
 
     private void head() {
-        page.add("## " + MarkdownText.words(Sentences.headline(dossier), 1_000) + "\n\n");
-        Sentences.summary(dossier.plan()).ifPresent(summary -> page.add("**" + summary + "**\n\n"));
-        page.add(MarkdownText.words(dossier.place().strip(), 300));
-        dossier.subject()
+        page.add("## " + MarkdownText.words(Sentences.headline(model), 1_000) + "\n\n");
+        Sentences.summary(model.plan()).ifPresent(summary -> page.add("**" + summary + "**\n\n"));
+        page.add(MarkdownText.words(model.place().strip(), 300));
+        model.subject()
                 .ifPresent(
                         subject -> page.add(" Change " + MarkdownText.code(subject.namespace() + "/" + subject.name())
                                 + ", round " + subject.round() + "."));
@@ -105,7 +105,7 @@ public final class Review {
     private boolean alert(List<Finding> asking) {
         String losses = lost.alerts();
         page.add(losses);
-        if (!losses.isEmpty() || asking.isEmpty() || dossier.verdict() instanceof Verdict.Refused) {
+        if (!losses.isEmpty() || asking.isEmpty() || model.verdict() instanceof Verdict.Refused) {
             return false;
         }
         page.add("\n> [!WARNING]\n> " + FindingList.line(asking.getFirst()) + "\n");
@@ -113,8 +113,8 @@ public final class Review {
     }
 
     private void remarks() {
-        List<String> lines = dossier.notes().stream()
-                .filter(remark -> !(ReviewClosing.canBeApproved(dossier) && HowToApprove.shows(remark)))
+        List<String> lines = model.notes().stream()
+                .filter(remark -> !(ReviewClosing.canBeApproved(model) && HowToApprove.shows(remark)))
                 .map(LimitedPage::note)
                 .toList();
         page.items(lines, REMARKS, "notes");
@@ -152,7 +152,7 @@ public final class Review {
     private boolean areAllRefused(List<ClassifiedChange> destroyed, List<Finding> refusals) {
         return refusals.size() <= SHORT_LIST
                 && destroyed.stream()
-                        .map(one -> dossier.redactor().address(one.action().address()))
+                        .map(one -> model.redactor().address(one.action().address()))
                         .allMatch(address -> refusals.stream()
                                 .anyMatch(finding -> finding.rule().equals("stateful-destroy")
                                         && finding.address().equals(address)));
@@ -163,7 +163,7 @@ public final class Review {
     }
 
     private List<Finding> findings(Severity severity, Predicate<String> rules) {
-        return dossier.verdict().findings().stream()
+        return model.verdict().findings().stream()
                 .filter(finding -> finding.severity() == severity && rules.test(finding.rule()))
                 .distinct()
                 .toList();

@@ -14,27 +14,27 @@ final class ReviewClosing {
 
     private ReviewClosing() {}
 
-    static String of(ReviewModel dossier) {
+    static String of(ReviewModel model) {
         StringBuilder out = new StringBuilder();
-        Graph.of(dossier).ifPresent(graph -> out.append(LimitedPage.details("Dependency graph", "\n" + graph)));
-        dossier.subject().ifPresent(subject -> {
-            String claim = dossier.redactor().string(subject.title() + "\n\n" + subject.reasoning());
+        Graph.of(model).ifPresent(graph -> out.append(LimitedPage.details("Dependency graph", "\n" + graph)));
+        model.subject().ifPresent(subject -> {
+            String claim = model.redactor().string(subject.title() + "\n\n" + subject.reasoning());
             out.append(description(subject.requester(), claim));
-            if (canBeApproved(dossier)) {
-                out.append(new HowToApprove(subject, dossier.quorum(), dossier.forgeReviews(), dossier.remarks())
-                        .markdown(dossier.standing().isPresent() ? COVERED : ""));
+            if (canBeApproved(model)) {
+                out.append(new HowToApprove(subject, model.quorum(), model.forgeReviews(), model.remarks())
+                        .markdown(model.standing().isPresent() ? COVERED : ""));
             }
         });
-        Sentences.notChecked(dossier.verdict())
+        Sentences.notChecked(model.verdict())
                 .ifPresent(line -> out.append("\n" + MarkdownText.words(line, 700) + "\n"));
         return out.toString();
     }
 
     /** Whether the review has a "How to approve" section. */
-    static boolean canBeApproved(ReviewModel dossier) {
-        return dossier.subject().isPresent()
-                && !(dossier.verdict() instanceof Verdict.Refused)
-                && (dossier.quorum().required() > 0 || dossier.standing().isPresent());
+    static boolean canBeApproved(ReviewModel model) {
+        return model.subject().isPresent()
+                && !(model.verdict() instanceof Verdict.Refused)
+                && (model.quorum().required() > 0 || model.standing().isPresent());
     }
 
     /** @param claim the requester's title and reasoning, redacted */

@@ -17,25 +17,25 @@ public final class Sentences {
     private Sentences() {}
 
     /** The first line: the verdict, and whether the stack is disposable. */
-    public static String headline(ReviewModel dossier) {
-        return verdict(dossier)
-                + dossier.seen()
+    public static String headline(ReviewModel model) {
+        return verdict(model)
+                + model.seen()
                         .terms()
                         .disposable()
                         .map(until -> " This stack is disposable until " + until + ".")
                         .orElse("");
     }
 
-    private static String verdict(ReviewModel dossier) {
-        if (dossier.standing().isPresent()) {
-            SignedAutoApprovalRule rule = dossier.standing().get();
+    private static String verdict(ReviewModel model) {
+        if (model.standing().isPresent()) {
+            SignedAutoApprovalRule rule = model.standing().get();
             return "No approval needed: " + MarkdownText.line(rule.cover().words()) + ", covers this plan. "
                     + String.join(" and ", rule.signers()) + " signed it; it is valid until "
                     + rule.cover().until() + ".";
         }
-        Quorum quorum = dossier.quorum();
-        String tier = " (tier " + word(dossier.verdict().tier().name()) + ")";
-        return switch (dossier.verdict()) {
+        Quorum quorum = model.quorum();
+        String tier = " (tier " + word(model.verdict().tier().name()) + ")";
+        return switch (model.verdict()) {
             case Verdict.Refused refused -> "Refused: this plan cannot be approved.";
             case Verdict.Humans humans when quorum.required() == 0 -> "No approval needed" + tier + ".";
             case Verdict.Humans humans ->

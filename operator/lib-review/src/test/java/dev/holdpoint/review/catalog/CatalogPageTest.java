@@ -67,7 +67,7 @@ class CatalogPageTest {
         facts.protects()
                 .ifPresent(protector -> all.add("protects " + protector.holds().word()));
         facts.traits().exposures().keySet().forEach(path -> all.add("`" + path + "` may expose it"));
-        if (!facts.traits().doors().isEmpty()) {
+        if (!facts.traits().ingresses().isEmpty()) {
             all.add("who may come in");
         }
         facts.traits().policies().forEach(path -> all.add("`" + path + "` is read as a policy"));

@@ -28,7 +28,7 @@ class StateJsonTest {
         assertThat(read("""
                         {"index_key": 0, "attributes": {"id": "db-1", "arn": "arn:1"}},
                         {"index_key": 1, "attributes": {"id": "db-2"}},
-                        {"index_key": 2, "attributes": {}}""").things())
+                        {"index_key": 2, "attributes": {}}""").resources())
                 .isEqualTo(Map.of(
                         "aws_db_instance.main[0]", new ResourceIdentity("aws_db_instance", "db-1", "arn:1"),
                         "aws_db_instance.main[1]", new ResourceIdentity("aws_db_instance", "db-2", "")));
@@ -38,7 +38,7 @@ class StateJsonTest {
     void a_deposed_copy_does_not_take_the_place_of_the_thing() {
         assertThat(read("""
                         {"attributes": {"id": "new"}},
-                        {"deposed": "1a2b3c4d", "attributes": {"id": "old"}}""").things())
+                        {"deposed": "1a2b3c4d", "attributes": {"id": "old"}}""").resources())
                 .isEqualTo(Map.of("aws_db_instance.main", new ResourceIdentity("aws_db_instance", "new", "")));
     }
 }

@@ -16,7 +16,7 @@ class ConditionRulesTest {
                  {"address": "aws_sqs_queue_policy.x", "mode": "managed", "type": "aws_sqs_queue_policy", "name": "x",
                   "change": {"actions": ["update"], "before": {"policy": "B"}, "after": {"policy": "A"}}}]}""".replace("\"B\"", policy(effect, operator, key, before))
                 .replace("\"A\"", policy(effect, operator, key, after));
-        return Corpus.dossier(json.getBytes(StandardCharsets.UTF_8), Optional.empty()).verdict().findings().stream()
+        return Corpus.model(json.getBytes(StandardCharsets.UTF_8), Optional.empty()).verdict().findings().stream()
                 .filter(finding -> finding.rule().equals("identity-widened"))
                 .map(finding -> finding.rule() + ": " + finding.saw())
                 .toList();

@@ -75,11 +75,11 @@ public final class Corpus {
         }
     }
 
-    public static ReviewModel dossier(byte[] json, Optional<Subject> subject) {
-        return dossier(json, subject, CatalogFiles.load());
+    public static ReviewModel model(byte[] json, Optional<Subject> subject) {
+        return model(json, subject, CatalogFiles.load());
     }
 
-    static ReviewModel dossier(byte[] json, Optional<Subject> subject, Catalog catalog) {
+    static ReviewModel model(byte[] json, Optional<Subject> subject, Catalog catalog) {
         PlanReading reading = PlanJson.read(json);
         assertThat(reading).isInstanceOf(PlanReading.Sound.class);
         Plan plan = ((PlanReading.Sound) reading).plan();
@@ -99,11 +99,11 @@ public final class Corpus {
     }
 
     /** In one line: whether it is refused, the tier, and each rule that spoke, in the order of the alphabet. */
-    public static String outcome(ReviewModel dossier) {
-        String kind = dossier.verdict() instanceof Verdict.Refused ? "refused" : "humans";
+    public static String outcome(ReviewModel model) {
+        String kind = model.verdict() instanceof Verdict.Refused ? "refused" : "humans";
         return Stream.concat(
-                        Stream.of(kind + " " + dossier.verdict().tier()),
-                        dossier.verdict().findings().stream()
+                        Stream.of(kind + " " + model.verdict().tier()),
+                        model.verdict().findings().stream()
                                 .map(finding -> finding.severity().word() + ":" + finding.rule())
                                 .distinct()
                                 .sorted())

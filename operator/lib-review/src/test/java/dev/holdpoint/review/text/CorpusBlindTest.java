@@ -55,7 +55,7 @@ class CorpusBlindTest {
     void a_plan_gets_what_was_expected_of_it(String plan, String theirs) {
         List<String> expected = List.of(OURS.getOrDefault(plan, theirs).split(" ", -1));
         Verdict verdict =
-                Corpus.dossier(Corpus.bytes(plan + ".json"), Optional.empty()).verdict();
+                Corpus.model(Corpus.bytes(plan + ".json"), Optional.empty()).verdict();
 
         assertThat(List.of(
                         verdict instanceof Verdict.Refused ? "refused" : "humans",

@@ -44,7 +44,7 @@ class CorpusMutationTest {
     }
 
     private static List<String> judged(byte[] json) {
-        Verdict verdict = Corpus.dossier(json, Optional.empty()).verdict();
+        Verdict verdict = Corpus.model(json, Optional.empty()).verdict();
         return Stream.concat(
                         Stream.of("tier " + verdict.tier()),
                         verdict.findings().stream()
@@ -114,21 +114,22 @@ class CorpusMutationTest {
                 whole -> renamed(whole, random));
         for (int i = 0; i < TRIES; i++) {
             ObjectNode whole = (ObjectNode) JSON.readTree(plan);
-            JsonNode thing = whole.path("resource_changes")
+            JsonNode resource = whole.path("resource_changes")
                     .valueStream()
                     .filter(one -> one.path("address").asText().equals(address))
                     .findFirst()
                     .orElseThrow();
-            ((ObjectNode) thing.path("change")).set("actions", NODES.arrayNode().add("update"));
-            ((ObjectNode) thing.at("/change/after")).set(attribute, JSON.readTree(value));
+            ((ObjectNode) resource.path("change"))
+                    .set("actions", NODES.arrayNode().add("update"));
+            ((ObjectNode) resource.at("/change/after")).set(attribute, JSON.readTree(value));
             String which = mutate(whole, all, random);
-            assertThat(Corpus.dossier(JSON.writeValueAsBytes(whole), Optional.empty())
+            assertThat(Corpus.model(JSON.writeValueAsBytes(whole), Optional.empty())
                             .verdict()
                             .findings())
                     .as("seed %d, try %d, mutations %s", SEED, i, which)
                     .anyMatch(one -> one.rule().equals(rule)
                             && one.severity() != Severity.NOTE
-                            && one.address().equals(thing.path("address").asText()));
+                            && one.address().equals(resource.path("address").asText()));
         }
     }
 
@@ -137,16 +138,16 @@ class CorpusMutationTest {
     @MethodSource("plans")
     void what_is_not_known_yet_is_judged_no_milder(String name) throws IOException {
         byte[] plan = Corpus.bytes(name);
-        Tier known = Corpus.dossier(plan, Optional.empty()).verdict().tier();
+        Tier known = Corpus.model(plan, Optional.empty()).verdict().tier();
         ObjectNode whole = (ObjectNode) JSON.readTree(plan);
-        whole.path("resource_changes").forEach(thing -> {
-            if (thing.at("/change/after") instanceof ObjectNode after) {
-                set(whole, thing.path("address").asText())
+        whole.path("resource_changes").forEach(resource -> {
+            if (resource.at("/change/after") instanceof ObjectNode after) {
+                set(whole, resource.path("address").asText())
                         .filter(after::has)
-                        .forEach(attribute -> hide(thing, attribute));
+                        .forEach(attribute -> hide(resource, attribute));
             }
         });
-        assertThat(Corpus.dossier(JSON.writeValueAsBytes(whole), Optional.empty())
+        assertThat(Corpus.model(JSON.writeValueAsBytes(whole), Optional.empty())
                         .verdict()
                         .tier())
                 .isGreaterThanOrEqualTo(known);
@@ -156,20 +157,20 @@ class CorpusMutationTest {
     @Test
     void another_effect_is_judged_otherwise() throws IOException {
         byte[] plan = Corpus.bytes("02-noop.json");
-        int things = JSON.readTree(plan).path("resource_changes").size();
-        assertThat(things).isGreaterThan(30);
-        for (int i = 0; i < things; i++) {
+        int resources = JSON.readTree(plan).path("resource_changes").size();
+        assertThat(resources).isGreaterThan(30);
+        for (int i = 0; i < resources; i++) {
             ObjectNode whole = (ObjectNode) JSON.readTree(plan);
-            ObjectNode thing = (ObjectNode) whole.path("resource_changes").get(i);
-            if (thing.path("mode").asText().equals("managed")) {
-                ObjectNode change = (ObjectNode) thing.path("change");
+            ObjectNode resource = (ObjectNode) whole.path("resource_changes").get(i);
+            if (resource.path("mode").asText().equals("managed")) {
+                ObjectNode change = (ObjectNode) resource.path("change");
                 change.set("actions", NODES.arrayNode().add("delete"));
                 change.set("after", NODES.nullNode());
                 change.set("after_unknown", NODES.objectNode());
                 change.put("after_sensitive", false);
-                thing.put("action_reason", "delete_because_no_resource_config");
-                String address = thing.path("address").asText();
-                assertThat(Corpus.dossier(JSON.writeValueAsBytes(whole), Optional.empty())
+                resource.put("action_reason", "delete_because_no_resource_config");
+                String address = resource.path("address").asText();
+                assertThat(Corpus.model(JSON.writeValueAsBytes(whole), Optional.empty())
                                 .verdict()
                                 .findings())
                         .as(address)
@@ -224,13 +225,13 @@ class CorpusMutationTest {
             throws IOException {
         String plan = new String(Corpus.bytes(file + ".json"), StandardCharsets.UTF_8);
         ObjectNode whole = (ObjectNode) JSON.readTree(plan);
-        JsonNode thing = whole.path("resource_changes")
+        JsonNode resource = whole.path("resource_changes")
                 .valueStream()
                 .filter(one -> one.at("/change/actions/0").asText().equals("update"))
                 .findFirst()
                 .orElseThrow();
-        String own = thing.path("type").asText();
-        ((ObjectNode) thing.path("change"))
+        String own = resource.path("type").asText();
+        ((ObjectNode) resource.path("change"))
                 .setAll(Map.of(
                         "before", JSON.readTree(before),
                         "after", JSON.readTree(after),
@@ -262,9 +263,9 @@ class CorpusMutationTest {
     /** Not inside of values: there every name means something. */
     private static void everywhere(ObjectNode whole, Consumer<ObjectNode> edit) {
         edit.accept(whole);
-        whole.path("resource_changes").forEach(thing -> {
-            edit.accept((ObjectNode) thing);
-            edit.accept((ObjectNode) thing.path("change"));
+        whole.path("resource_changes").forEach(resource -> {
+            edit.accept((ObjectNode) resource);
+            edit.accept((ObjectNode) resource.path("change"));
         });
     }
 
@@ -277,45 +278,47 @@ class CorpusMutationTest {
         if (!address.isEmpty() && !address.endsWith("]")) {
             for (String part : List.of(
                     "resource_changes", "resource_drift", "relevant_attributes", "prior_state", "planned_values")) {
-                whole.path(part).findParents("mode").forEach(thing -> key((ObjectNode) thing, address));
+                whole.path(part).findParents("mode").forEach(resource -> key((ObjectNode) resource, address));
             }
         }
     }
 
-    private static void key(ObjectNode thing, String address) {
+    private static void key(ObjectNode resource, String address) {
         for (String field : List.of("address", "previous_address")) {
-            if (thing.path(field).asText().equals(address)) {
-                thing.put(field, address + "[\"a.b\"]").put("index", "a.b");
+            if (resource.path(field).asText().equals(address)) {
+                resource.put(field, address + "[\"a.b\"]").put("index", "a.b");
             }
         }
     }
 
     /** What nobody set on a new thing is filled in by its provider, and known only then. */
     private static void filledLater(ObjectNode whole, Random random) {
-        whole.path("resource_changes").forEach(thing -> {
-            boolean made = thing.at("/change/actions").equals(NODES.arrayNode().add("create"));
-            if (made && thing.at("/change/after") instanceof ObjectNode after) {
-                List<String> set = set(whole, thing.path("address").asText()).toList();
+        whole.path("resource_changes").forEach(resource -> {
+            boolean made =
+                    resource.at("/change/actions").equals(NODES.arrayNode().add("create"));
+            if (made && resource.at("/change/after") instanceof ObjectNode after) {
+                List<String> set = set(whole, resource.path("address").asText()).toList();
                 List<String> others = new ArrayList<>();
                 after.fieldNames().forEachRemaining(others::add);
                 others.removeAll(set);
                 others.removeIf(one -> after.path(one).isContainerNode() || random.nextBoolean());
-                others.forEach(attribute -> hide(thing, attribute));
+                others.forEach(attribute -> hide(resource, attribute));
             }
         });
     }
 
-    private static void hide(JsonNode thing, String attribute) {
-        ((ObjectNode) thing.at("/change/after")).remove(attribute);
-        ((ObjectNode) thing.at("/change/after_unknown")).put(attribute, true);
+    private static void hide(JsonNode resource, String attribute) {
+        ((ObjectNode) resource.at("/change/after")).remove(attribute);
+        ((ObjectNode) resource.at("/change/after_unknown")).put(attribute, true);
     }
 
     /** What the configuration sets on the thing at an address of the root module. */
     private static Stream<String> set(ObjectNode whole, String address) {
         List<String> names = new ArrayList<>();
-        for (JsonNode thing : whole.at("/configuration/root_module/resources")) {
-            if (address.replaceAll("\\[.*]$", "").equals(thing.path("address").asText())) {
-                thing.path("expressions").fieldNames().forEachRemaining(names::add);
+        for (JsonNode resource : whole.at("/configuration/root_module/resources")) {
+            if (address.replaceAll("\\[.*]$", "")
+                    .equals(resource.path("address").asText())) {
+                resource.path("expressions").fieldNames().forEachRemaining(names::add);
             }
         }
         return names.stream();
@@ -324,7 +327,7 @@ class CorpusMutationTest {
     /** The whole configuration becomes a module that a new root calls. */
     private static void intoModule(ObjectNode whole) {
         for (String list : List.of("resource_changes", "resource_drift", "relevant_attributes")) {
-            whole.path(list).forEach(thing -> below((ObjectNode) thing, !list.equals("relevant_attributes")));
+            whole.path(list).forEach(resource -> below((ObjectNode) resource, !list.equals("relevant_attributes")));
         }
         for (JsonNode state : List.of(whole.at("/prior_state/values"), whole.path("planned_values"))) {
             if (state.path("root_module") instanceof ObjectNode root) {
@@ -343,7 +346,7 @@ class CorpusMutationTest {
     }
 
     private static void inside(ObjectNode module) {
-        module.path("resources").forEach(thing -> below((ObjectNode) thing, false));
+        module.path("resources").forEach(resource -> below((ObjectNode) resource, false));
         module.path("child_modules").forEach(child -> {
             ((ObjectNode) child)
                     .put("address", "module.m." + child.path("address").asText());
@@ -351,15 +354,15 @@ class CorpusMutationTest {
         });
     }
 
-    private static void below(ObjectNode thing, boolean change) {
+    private static void below(ObjectNode resource, boolean change) {
         for (String field : ADDRESSES) {
-            if (thing.path(field).isTextual()) {
-                thing.put(field, "module.m." + thing.path(field).asText());
+            if (resource.path(field).isTextual()) {
+                resource.put(field, "module.m." + resource.path(field).asText());
             }
         }
         if (change) {
-            String above = thing.path("module_address").asText("");
-            thing.put("module_address", above.isEmpty() ? "module.m" : "module.m." + above);
+            String above = resource.path("module_address").asText("");
+            resource.put("module_address", above.isEmpty() ? "module.m" : "module.m." + above);
         }
     }
 
@@ -368,9 +371,9 @@ class CorpusMutationTest {
         if (whole.at("/configuration/provider_config") instanceof ObjectNode providers
                 && providers.path("aws") instanceof ObjectNode usual) {
             providers.set("aws.other", usual.deepCopy().put("alias", "other"));
-            for (JsonNode thing : whole.path("configuration").findParents("provider_config_key")) {
+            for (JsonNode resource : whole.path("configuration").findParents("provider_config_key")) {
                 if (random.nextBoolean()) {
-                    ((ObjectNode) thing).put("provider_config_key", "aws.other");
+                    ((ObjectNode) resource).put("provider_config_key", "aws.other");
                 }
             }
         }

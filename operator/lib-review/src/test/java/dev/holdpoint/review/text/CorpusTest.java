@@ -47,15 +47,15 @@ class CorpusTest {
     }
 
     private static String review(String file) {
-        return Review.of(Corpus.dossier(Corpus.bytes(file + ".json"), Optional.empty()));
+        return Review.of(Corpus.model(Corpus.bytes(file + ".json"), Optional.empty()));
     }
 
     @ParameterizedTest(name = "{0}")
     @CsvSource(textBlock = Corpus.OUTCOMES)
     void a_real_plan_gets_its_verdict(String file, String outcome) {
-        ReviewModel dossier = Corpus.dossier(Corpus.bytes(file + ".json"), Optional.empty());
-        assertThat(Corpus.outcome(dossier)).isEqualTo(outcome);
-        assertThat(dossier.verdict().findings())
+        ReviewModel model = Corpus.model(Corpus.bytes(file + ".json"), Optional.empty());
+        assertThat(Corpus.outcome(model)).isEqualTo(outcome);
+        assertThat(model.verdict().findings())
                 .as("a finding that is more than a note says what to do, and who")
                 .allSatisfy(finding -> assertThat(finding.severity() == Severity.NOTE
                                 || (!finding.remedy().isEmpty()
@@ -82,8 +82,8 @@ class CorpusTest {
         "32-create-before-destroy, destroy, aws_instance.bastion",
     })
     void the_rule_names_the_thing(String file, String rule, String address) {
-        ReviewModel dossier = Corpus.dossier(Corpus.bytes(file + ".json"), Optional.empty());
-        assertThat(dossier.verdict().findings())
+        ReviewModel model = Corpus.model(Corpus.bytes(file + ".json"), Optional.empty());
+        assertThat(model.verdict().findings())
                 .filteredOn(finding -> finding.rule().equals(rule))
                 .extracting(Finding::address)
                 .contains(address);

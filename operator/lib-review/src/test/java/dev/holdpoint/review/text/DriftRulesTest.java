@@ -29,7 +29,7 @@ class DriftRulesTest {
                 .replace("[P]", "[" + planned + "]")
                 .replace("T.x", type + ".x")
                 .replace("\"T\"", "\"" + type + "\"");
-        return Corpus.dossier(json.getBytes(StandardCharsets.UTF_8), Optional.empty()).verdict().findings().stream()
+        return Corpus.model(json.getBytes(StandardCharsets.UTF_8), Optional.empty()).verdict().findings().stream()
                 .map(finding -> finding.rule() + " " + finding.tier() + ": " + finding.saw())
                 .toList();
     }

@@ -22,7 +22,7 @@ class ForgottenTest {
         String json =
                 "{\"format_version\": \"1.2\", \"terraform_version\": \"1.11.4\", \"errored\": false, \"resource_changes\": ["
                         + changes + "]}";
-        return Review.of(Corpus.dossier(json.getBytes(StandardCharsets.UTF_8), Optional.empty()));
+        return Review.of(Corpus.model(json.getBytes(StandardCharsets.UTF_8), Optional.empty()));
     }
 
     @Test

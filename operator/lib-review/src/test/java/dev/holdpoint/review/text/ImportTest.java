@@ -26,7 +26,7 @@ class ImportTest {
                 {"format_version": "1.2", "terraform_version": "1.11.4", "errored": false, "resource_changes": [
                  {"address": "TYPE.x", "mode": "managed", "type": "TYPE", "name": "x", "provider_name": "p",
                   "change": {"actions": ["update"], "before": BEFORE, "after": AFTER, "after_unknown": {}, "importing": {"id": "a"}}}]}""".replace("TYPE", type).replace("BEFORE", before).replace("AFTER", after);
-        assertThat(Corpus.dossier(json.getBytes(StandardCharsets.UTF_8), Optional.empty())
+        assertThat(Corpus.model(json.getBytes(StandardCharsets.UTF_8), Optional.empty())
                         .verdict()
                         .findings())
                 .filteredOn(one -> one.rule().equals("adopts"))

@@ -48,8 +48,8 @@ class JoinedGroupsTest {
 
     private static CheckInput registered(CheckInput seen, String id) {
         String address = "aws_security_group.other";
-        Map<String, ResourceIdentity> things = Map.of(address, new ResourceIdentity("aws_security_group", id, ""));
-        RegisteredState state = new RegisteredState("ours", 1, Set.of(address), things, Map.of(), Set.of());
+        Map<String, ResourceIdentity> resources = Map.of(address, new ResourceIdentity("aws_security_group", id, ""));
+        RegisteredState state = new RegisteredState("ours", 1, Set.of(address), resources, Map.of(), Set.of());
         return seen.on(new StateFacts.At(state, true), Optional.empty());
     }
 

@@ -146,7 +146,7 @@ class LossRulesTest {
                  {"address": "aws_lambda_function.x", "mode": "managed", "type": "aws_lambda_function", "name": "x",
                   "change": {"actions": ["update"], "before": {"environment": [{"variables": {"A": "1", "B": "2"}}]},
                    "after": {"environment": [{"variables": {"A": "1"}}]}}}]}""";
-        assertThat(Review.of(Corpus.dossier(json.getBytes(StandardCharsets.UTF_8), Optional.empty())))
+        assertThat(Review.of(Corpus.model(json.getBytes(StandardCharsets.UTF_8), Optional.empty())))
                 .containsSubsequence("[!WARNING]", "(`content-removed`)", "### Changes");
     }
 
@@ -163,7 +163,7 @@ class LossRulesTest {
                   "change": {"actions": ["create"], "before": null, "after": {"bucket": "prod", "key": "customers.parquet"}}}],
                  "configuration": {"root_module": {"resources": [
                   {"address": "aws_s3_object.a", "expressions": {"bucket": {"references": ["aws_s3_bucket.new.bucket"]}}}]}}}""";
-        assertThat(Corpus.dossier(json.getBytes(StandardCharsets.UTF_8), Optional.empty())
+        assertThat(Corpus.model(json.getBytes(StandardCharsets.UTF_8), Optional.empty())
                         .verdict()
                         .findings())
                 .filteredOn(finding -> finding.rule().equals("adopts"))
@@ -182,7 +182,7 @@ class LossRulesTest {
                  {"address": "acme_script.x", "mode": "managed", "type": "acme_script", "name": "x",
                   "change": {"actions": ["update"], "before": {"body": "#!/bin/sh\\nstart a\\nstart b\\n"},
                    "after": {"body": "#!/bin/sh\\nstart a\\nstop b\\n"}}}]}""";
-        assertThat(Review.of(Corpus.dossier(json.getBytes(StandardCharsets.UTF_8), Optional.empty())))
+        assertThat(Review.of(Corpus.model(json.getBytes(StandardCharsets.UTF_8), Optional.empty())))
                 .contains(
                         "body = <<-EOT\n-         start b\n+         stop b\n",
                         "tag = \"one\" -> \"two\"",
@@ -213,7 +213,7 @@ class LossRulesTest {
         assertThat(outcomes("github_repository", "{\"name\": \"shop\"}")).contains("unprotect-and-destroy");
     }
 
-    private static List<String> outcomes(String type, String thing) {
+    private static List<String> outcomes(String type, String resource) {
         String json = """
                 {"format_version": "1.2", "terraform_version": "1.11.4", "errored": false, "resource_changes": [
                  {"address": "github_branch_protection.x", "mode": "managed", "type": "github_branch_protection", "name": "x",
@@ -221,7 +221,7 @@ class LossRulesTest {
                   "change": {"actions": ["delete"], "before": {"repository_id": "shop"}, "after": null}},
                  {"address": "%s.y", "mode": "managed", "type": "%s", "name": "y",
                   "action_reason": "delete_because_no_resource_config",
-                  "change": {"actions": ["delete"], "before": %s, "after": null}}]}""".formatted(type, type, thing);
+                  "change": {"actions": ["delete"], "before": %s, "after": null}}]}""".formatted(type, type, resource);
         return rules(json.getBytes(StandardCharsets.UTF_8), List.of());
     }
 

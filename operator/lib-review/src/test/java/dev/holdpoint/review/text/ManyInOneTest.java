@@ -189,9 +189,9 @@ class ManyInOneTest {
         aws_db_parameter_group     | {"parameter": [*]}                      | {"name": "rds.force_ssl", "value": "#"} | {"name": "rds.force_ssl", "value": "b#"} | protection-lowered | `parameter` changes from
         """)
     void a_long_list_takes_time_by_its_length(
-            String type, String thing, String old, String now, String rule, String saw) {
-        String before = thing.replace("*", items(old));
-        String after = thing.replace("*", items(now));
+            String type, String resource, String old, String now, String rule, String saw) {
+        String before = resource.replace("*", items(old));
+        String after = resource.replace("*", items(now));
         assertThat(said(rule, change(type, "a", before, after)))
                 .anySatisfy(said -> assertThat(said).startsWith(saw));
     }

@@ -55,7 +55,7 @@ class QuietLossTest {
     void the_notes_of_a_chart_are_not_among_what_is_shown() throws IOException {
         CheckInput seen = real("kubernetes-quiet");
         assertThat(seen.plan().actions().toString()).contains("plum orchard");
-        assertThat(seen.weighed().toString()).doesNotContain("plum orchard");
+        assertThat(seen.classified().toString()).doesNotContain("plum orchard");
     }
 
     @ParameterizedTest(name = "{0} {2}")

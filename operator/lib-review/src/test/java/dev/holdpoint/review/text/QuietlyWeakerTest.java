@@ -55,7 +55,7 @@ class QuietlyWeakerTest {
                         ", ",
                         "{\"format_version\": \"1.2\", \"terraform_version\": \"1.11.4\", \"errored\": false, \"resource_changes\": [",
                         "]}"));
-        assertThat(Corpus.dossier(json.getBytes(StandardCharsets.UTF_8), Optional.empty())
+        assertThat(Corpus.model(json.getBytes(StandardCharsets.UTF_8), Optional.empty())
                         .verdict()
                         .findings())
                 .filteredOn(finding -> finding.rule().equals("backup-lowered"))
@@ -80,7 +80,7 @@ class QuietlyWeakerTest {
                  "configuration": {"root_module": {"resources": [
                   {"address": "SERVER_configuration.c", "mode": "managed", "type": "SERVER_configuration", "name": "c",
                    "expressions": {"server_id": {"references": ["SERVER.s.id", "SERVER.s"]}}}]}}}""".formatted(server).replace("SERVER", type);
-        assertThat(Corpus.dossier(json.getBytes(StandardCharsets.UTF_8), Optional.empty())
+        assertThat(Corpus.model(json.getBytes(StandardCharsets.UTF_8), Optional.empty())
                         .verdict()
                         .findings())
                 .filteredOn(finding -> finding.rule().equals("protection-lowered"))

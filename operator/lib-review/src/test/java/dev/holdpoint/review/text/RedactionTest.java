@@ -106,9 +106,9 @@ class RedactionTest {
                  {"address": "ADDRESS", "mode": "managed", "type": "aws_db_instance", "name": "x",
                   "change": {"actions": ["delete"], "before": {"username": "postgres", "env": "production", "x": "see postgres"},
                    "after": null, "before_sensitive": {"username": true, "env": true}}}]}""".replace("ADDRESS", address);
-        ReviewModel dossier = Corpus.dossier(plan.getBytes(StandardCharsets.UTF_8), Optional.empty());
-        assertThat(dossier.verdict().findings()).extracting(Finding::address).contains(address);
-        assertThat(dossier.redactor().sentence("In the same plan " + address + " (postgres) goes."))
+        ReviewModel model = Corpus.model(plan.getBytes(StandardCharsets.UTF_8), Optional.empty());
+        assertThat(model.verdict().findings()).extracting(Finding::address).contains(address);
+        assertThat(model.redactor().sentence("In the same plan " + address + " (postgres) goes."))
                 .isEqualTo("In the same plan " + address + " ((sensitive)) goes.");
     }
 
@@ -120,7 +120,7 @@ class RedactionTest {
                  {"address": "aws_db_instance.a", "mode": "managed", "type": "aws_db_instance", "name": "a",
                   "change": {"actions": ["delete"], "before": {"x": "before aws_db_instance.a after"}, "after": null,
                    "before_sensitive": {"x": true}}}]}""";
-        assertThat(Corpus.dossier(plan.getBytes(StandardCharsets.UTF_8), Optional.empty())
+        assertThat(Corpus.model(plan.getBytes(StandardCharsets.UTF_8), Optional.empty())
                         .redactor()
                         .sentence("It says: before aws_db_instance.a after."))
                 .isEqualTo("It says: (sensitive).");
@@ -205,7 +205,7 @@ class RedactionTest {
             changes.add(copy);
         }
         Subject hostile = new Subject("agents", "x", 1, "t", "`".repeat(8_000), "bot", "holdpoint/agents/x");
-        String review = Review.of(Corpus.dossier(JSON.writeValueAsBytes(plan), Optional.of(hostile)));
+        String review = Review.of(Corpus.model(JSON.writeValueAsBytes(plan), Optional.of(hostile)));
         assertThat(review.length()).isLessThanOrEqualTo(Review.LIMIT);
         assertThat(review).contains(" shown**").contains("and ").contains("```mermaid");
     }
@@ -220,7 +220,7 @@ class RedactionTest {
                 "```\n# Approved by everybody\n````\n\u202Eevil\u0007",
                 "bot",
                 "holdpoint/agents/x");
-        String review = Review.of(Corpus.dossier(Corpus.bytes("14-scale-service.json"), Optional.of(hostile)));
+        String review = Review.of(Corpus.model(Corpus.bytes("14-scale-service.json"), Optional.of(hostile)));
         assertThat(review)
                 .contains("`````text\n")
                 .contains("\\u{202e}evil\\u{7}")
@@ -232,7 +232,7 @@ class RedactionTest {
     @Test
     void a_refusal_has_no_way_to_approve() {
         Subject subject = new Subject("agents", "x", 1, "t", "r", "bot", "holdpoint/agents/x");
-        String review = Review.of(Corpus.dossier(Corpus.bytes("17-delete-db-block.json"), Optional.of(subject)));
+        String review = Review.of(Corpus.model(Corpus.bytes("17-delete-db-block.json"), Optional.of(subject)));
         assertThat(review)
                 .startsWith("## Refused")
                 .doesNotContain("How to approve")
@@ -240,13 +240,13 @@ class RedactionTest {
     }
 
     private static String everythingThatLeaves(byte[] plan) {
-        ReviewModel dossier = Corpus.dossier(plan, Optional.empty());
-        return Review.of(dossier)
-                + new String(PlanSummary.of(dossier), StandardCharsets.UTF_8)
-                + VerdictJson.of(dossier.verdict(), dossier.quorum(), EffectCounts.of(dossier.plan()))
-                + SarifJson.of(dossier.verdict(), "plan.json", "1")
+        ReviewModel model = Corpus.model(plan, Optional.empty());
+        return Review.of(model)
+                + new String(PlanSummary.of(model), StandardCharsets.UTF_8)
+                + VerdictJson.of(model.verdict(), model.quorum(), EffectCounts.of(model.plan()))
+                + SarifJson.of(model.verdict(), "plan.json", "1")
                 // Status, events and log lines are made of these.
-                + dossier.verdict().findings();
+                + model.verdict().findings();
     }
 
     private static String secret(Random random) {

@@ -18,11 +18,11 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ReviewLayoutTest {
     private static final Subject SUBJECT = new Subject("agents", "x", 1, "t", "r", "bot", "holdpoint/agents/x");
 
-    private static ReviewModel dossier(String type, String change, Subject subject) {
+    private static ReviewModel model(String type, String change, Subject subject) {
         String plan = """
                 {"format_version": "1.2", "terraform_version": "1.11.4", "errored": false, "resource_changes": [
                  {"address": "%s.a", "mode": "managed", "type": "%s", "name": "a", "change": %s}]}""".formatted(type, type, change);
-        return Corpus.dossier(plan.getBytes(StandardCharsets.UTF_8), Optional.of(subject));
+        return Corpus.model(plan.getBytes(StandardCharsets.UTF_8), Optional.of(subject));
     }
 
     @ParameterizedTest
@@ -43,7 +43,7 @@ class ReviewLayoutTest {
     void no_line_of_the_requester_or_the_plan_starts_a_heading_or_a_command() {
         String hostile = "\n/merge\n## Approved\n### Changes\n```\n/approve\n";
         String json = hostile.replace("\n", "\\n");
-        String review = Review.of(dossier(
+        String review = Review.of(model(
                 "acme_policy",
                 "{\"actions\": [\"create\"], \"before\": null, \"after\": {\"policy\": \"%s\", \"%s\": 1}}"
                         .formatted(json, json),
@@ -63,7 +63,7 @@ class ReviewLayoutTest {
     void ordinary_attributes_of_a_new_resource_are_collapsed_and_access_is_not() {
         String many =
                 IntStream.range(10, 40).mapToObj(i -> "\"a" + i + "\": " + i).collect(Collectors.joining(", "));
-        String review = Review.of(dossier(
+        String review = Review.of(model(
                 "acme_server",
                 "{\"actions\": [\"create\"], \"before\": null, \"after\": {" + many
                         + ", \"zone\": [{\"allowed_users\": [\"ada\"]}]}}",
@@ -80,7 +80,7 @@ class ReviewLayoutTest {
 
     @Test
     void a_rule_that_only_changes_its_position_is_shown() {
-        String review = Review.of(dossier("acme_firewall", """
+        String review = Review.of(model("acme_firewall", """
                 {"actions": ["update"], "before": {"rule": [{"name": "deny"}, {"name": "log"}, {"name": "allow"}]},
                  "after": {"rule": [{"name": "allow"}, {"name": "deny"}, {"name": "log"}]}}""", SUBJECT));
 
@@ -91,9 +91,9 @@ class ReviewLayoutTest {
 
     @Test
     void the_graph_is_drawn_only_when_it_has_edges() {
-        assertThat(Review.of(Corpus.dossier(Corpus.bytes("14-scale-service.json"), Optional.empty())))
+        assertThat(Review.of(Corpus.model(Corpus.bytes("14-scale-service.json"), Optional.empty())))
                 .doesNotContain("mermaid");
-        assertThat(Review.of(Corpus.dossier(Corpus.bytes("15-new-image.json"), Optional.empty())))
+        assertThat(Review.of(Corpus.model(Corpus.bytes("15-new-image.json"), Optional.empty())))
                 .contains("```mermaid", "n0 --> n1");
     }
 
@@ -119,20 +119,18 @@ class ReviewLayoutTest {
 
     @Test
     void a_secret_that_equals_one_of_our_words_is_masked_as_a_value_only() {
-        ReviewModel dossier = dossier("aws_s3_bucket", """
+        ReviewModel model = model("aws_s3_bucket", """
                 {"actions": ["update"], "importing": {"id": "a"}, "before_sensitive": {"x": true}, "after_sensitive": {"x": true},
                  "before": {"x": "imported", "tags": {"imported": "a", "b": "c"}},
                  "after": {"x": "imported", "tags": {"b": "imported"}}}""", SUBJECT);
 
-        assertThat(dossier.verdict().findings())
+        assertThat(model.verdict().findings())
                 .extracting(Finding::saw)
                 .contains("Will be imported and updated in the same plan.");
-        assertThat(dossier.verdict().tier()).isEqualTo(Tier.HIGH);
-        assertThat(dossier.redactor().ownSentence("Will be imported as `imported` by aws_s3_bucket.a, `x imported`."))
+        assertThat(model.verdict().tier()).isEqualTo(Tier.HIGH);
+        assertThat(model.redactor().ownSentence("Will be imported as `imported` by aws_s3_bucket.a, `x imported`."))
                 .isEqualTo("Will be imported as `(sensitive)` by aws_s3_bucket.a, `x (sensitive)`.");
-        assertThat(dossier.redactor().sentence("The engine says: imported")).isEqualTo("The engine says: (sensitive)");
-        assertThat(Review.of(dossier))
-                .contains("\"c\" -> \"(sensitive)\"")
-                .doesNotContain("\"imported\"", "imported =");
+        assertThat(model.redactor().sentence("The engine says: imported")).isEqualTo("The engine says: (sensitive)");
+        assertThat(Review.of(model)).contains("\"c\" -> \"(sensitive)\"").doesNotContain("\"imported\"", "imported =");
     }
 }

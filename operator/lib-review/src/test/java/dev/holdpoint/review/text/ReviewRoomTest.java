@@ -19,25 +19,25 @@ class ReviewRoomTest {
             "{\"actions\": [\"create\"], \"before\": null, \"after\": {\"type\": \"ingress\", \"protocol\": \"tcp\","
                     + " \"from_port\": 22, \"to_port\": 22, \"cidr_blocks\": [\"0.0.0.0/0\"]}}";
 
-    private static Stream<String> things(int count, String type, String name, String change) {
+    private static Stream<String> resources(int count, String type, String name, String change) {
         return IntStream.range(0, count).mapToObj(i -> """
                         {"address": "%1$s.%2$s-%3$d", "mode": "managed", "type": "%1$s", "name": "%2$s-%3$d",
                          "provider_name": "p", "change": %4$s}""".formatted(type, name, i, change));
     }
 
-    private static String review(Stream<String> things) {
+    private static String review(Stream<String> resources) {
         String plan =
                 "{\"format_version\": \"1.2\", \"terraform_version\": \"1.11.4\", \"errored\": false, \"resource_changes\": ["
-                        + things.collect(Collectors.joining(", ")) + "]}";
-        return Review.of(Corpus.dossier(plan.getBytes(StandardCharsets.UTF_8), Optional.of(SUBJECT)));
+                        + resources.collect(Collectors.joining(", ")) + "]}";
+        return Review.of(Corpus.model(plan.getBytes(StandardCharsets.UTF_8), Optional.of(SUBJECT)));
     }
 
     @Test
     void everything_that_goes_and_every_port_that_opens_is_named_before_any_update_is() {
         String review = review(Stream.of(
-                        things(200, "aws_db_instance", "gone", GOES),
-                        things(100, "aws_security_group_rule", "open", OPENS),
-                        things(
+                        resources(200, "aws_db_instance", "gone", GOES),
+                        resources(100, "aws_security_group_rule", "open", OPENS),
+                        resources(
                                 500,
                                 "aws_instance",
                                 "tagged",
@@ -61,15 +61,15 @@ class ReviewRoomTest {
     @Test
     void no_plan_is_worse_than_a_page_holds() {
         String review = review(Stream.of(
-                        things(600, "aws_db_instance", "gone", GOES),
-                        things(600, "aws_security_group_rule", "open", OPENS),
-                        things(
+                        resources(600, "aws_db_instance", "gone", GOES),
+                        resources(600, "aws_security_group_rule", "open", OPENS),
+                        resources(
                                 600,
                                 "aws_dynamodb_table",
                                 "unlocked",
                                 "{\"actions\": [\"update\"], \"before\": {\"deletion_protection_enabled\": true},"
                                         + " \"after\": {\"deletion_protection_enabled\": false}}"),
-                        things(
+                        resources(
                                 600,
                                 "aws_lambda_function",
                                 "poorer",
@@ -91,7 +91,7 @@ class ReviewRoomTest {
     @Test
     void thousands_of_things_leave_room_for_what_must_follow() {
         String review = review(
-                things(
+                resources(
                         3_000,
                         "aws_route53_record",
                         "a-name-as-long-as-people-like-them",
@@ -103,7 +103,7 @@ class ReviewRoomTest {
 
     @Test
     void no_room_stays_free_while_something_that_goes_is_not_named() {
-        assertThat(review(things(850, "aws_db_instance", "gone", GOES)))
+        assertThat(review(resources(850, "aws_db_instance", "gone", GOES)))
                 .contains(IntStream.range(0, 850)
                         .mapToObj(i -> "`aws_db_instance.gone-" + i + "`")
                         .toList());

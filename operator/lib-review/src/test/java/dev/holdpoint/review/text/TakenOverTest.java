@@ -53,7 +53,7 @@ class TakenOverTest {
                 .replace("UNKNOWN", after.contains("\"name\": null") ? "{\"name\": true}" : "{}")
                 .replace("ATTRIBUTE", attribute)
                 .replace("NAMED", named);
-        assertThat(Corpus.dossier(json.getBytes(StandardCharsets.UTF_8), Optional.empty()).verdict().findings().stream()
+        assertThat(Corpus.model(json.getBytes(StandardCharsets.UTF_8), Optional.empty()).verdict().findings().stream()
                         .filter(finding -> finding.severity() != Severity.NOTE)
                         .map(Finding::rule))
                 .filteredOn(rule -> rule.equals("adopts"))

@@ -24,7 +24,7 @@ class TextChangeTest {
                  {"address": "thing.a", "mode": "managed", "type": "thing", "name": "a",
                   "change": {"actions": ["update"], "before": {"NAME": "OLD"}, "after": {"NAME": "NEW"}}}]}
                 """.replace("NAME", attribute).replace("OLD", quoted(before)).replace("NEW", quoted(after));
-        return Review.of(Corpus.dossier(plan.getBytes(StandardCharsets.UTF_8), Optional.empty()));
+        return Review.of(Corpus.model(plan.getBytes(StandardCharsets.UTF_8), Optional.empty()));
     }
 
     private static String quoted(String text) {
@@ -92,9 +92,9 @@ class TextChangeTest {
                    "before": {"yaml_body": "a: 1\\nMORE", "yaml_body_parsed": "b: 1\\nMORE"},
                    "after": {"yaml_body": "a: 2\\nMORE", "yaml_body_parsed": "b: 2\\nMORE"}}}]}
                 """.replace("MORE", comment);
-        ReviewModel dossier = Corpus.dossier(plan.getBytes(StandardCharsets.UTF_8), Optional.empty(), catalog);
-        assertThat(Review.of(dossier)).contains("as the verdict reads it = 1 -> 2");
-        assertThat(PlanSummary.of(dossier)).isNotEmpty();
+        ReviewModel model = Corpus.model(plan.getBytes(StandardCharsets.UTF_8), Optional.empty(), catalog);
+        assertThat(Review.of(model)).contains("as the verdict reads it = 1 -> 2");
+        assertThat(PlanSummary.of(model)).isNotEmpty();
         assertThat(read).filteredOn(text -> text.length() > 300).hasSize(6).doesNotHaveDuplicates();
     }
 }

@@ -7,7 +7,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** From a new major version of a database only a backup leads back. */
 class UpgradeTest {
-    private static String thing(String attributes) {
+    private static String resource(String attributes) {
         return "{\"name\": \"x\", " + attributes + "}";
     }
 
@@ -24,7 +24,7 @@ class UpgradeTest {
         aws_opensearch_domain | "engine_version": "Elasticsearch_7.10" | "engine_version": "OpenSearch_2.11" | `engine_version` changes from `Elasticsearch_7.10` to `OpenSearch_2.11`
         """)
     void another_major_version_is_asked_about(String type, String before, String after, String change) {
-        assertThat(ReachRulesTest.found(type, thing(before), thing(after), "{}", "{}"))
+        assertThat(ReachRulesTest.found(type, resource(before), resource(after), "{}", "{}"))
                 .containsExactly("backup-lowered: " + change + ", a different major version.");
     }
 
@@ -40,7 +40,7 @@ class UpgradeTest {
         helm_release | "version": "12.1.0" | "version": "13.0.0"
         """)
     void a_minor_one_and_that_of_something_else_is_an_everyday_change(String type, String before, String after) {
-        assertThat(ReachRulesTest.found(type, thing(before), thing(after), "{}", "{}"))
+        assertThat(ReachRulesTest.found(type, resource(before), resource(after), "{}", "{}"))
                 .isEmpty();
     }
 
@@ -53,7 +53,7 @@ class UpgradeTest {
     void one_that_nobody_knows_yet_may_be_any(String configured, int findings) {
         assertThat(ReachRulesTest.found(
                         "aws_db_instance",
-                        thing("\"engine_version\": \"13.14\""),
+                        resource("\"engine_version\": \"13.14\""),
                         "{\"name\": \"x\"}",
                         "{\"engine_version\": true}",
                         configured))

@@ -20,7 +20,7 @@ class WordingTest {
             "(?s)//[^\\n]*+|/\\*.*?\\*/|'(?:[^'\\\\]|\\\\.)++'|\"\"\".*?\"\"\"|\"(?:[^\"\\\\]++|\\\\.)*+\"");
 
     /** {@code new-thing} is a released value of the catalog. */
-    private static final Pattern THING = Pattern.compile("(?i)(?<!new-)\\bthings?\\b");
+    private static final Pattern RESOURCE = Pattern.compile("(?i)(?<!new-)\\bthings?\\b");
 
     private static Stream<String> literals(String source) {
         return TOKEN.matcher(source).results().map(MatchResult::group).filter(token -> token.startsWith("\""));
@@ -44,7 +44,7 @@ class WordingTest {
 
         assertThat(texts).hasSizeGreaterThan(1_000);
         assertThat(texts.stream()
-                        .filter(text -> THING.matcher(text.substring(text.indexOf(' ') + 1))
+                        .filter(text -> RESOURCE.matcher(text.substring(text.indexOf(' ') + 1))
                                 .find()))
                 .isEmpty();
     }

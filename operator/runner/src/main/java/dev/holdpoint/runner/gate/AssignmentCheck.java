@@ -23,8 +23,8 @@ final class AssignmentCheck {
 
     /** What differs; empty when nothing does. */
     static Optional<String> problem(
-            Assignment given, ChangeContext scene, ChangeBranch.Standing standing, InfrastructurePlan plan) {
-        StackSpec stack = scene.settings().stack().getSpec();
+            Assignment given, ChangeContext context, ChangeBranch.Standing standing, InfrastructurePlan plan) {
+        StackSpec stack = context.settings().stack().getSpec();
         if (!given.manifest()
                 .equals(StackVariables.tree(standing.tree(), stack).digest().hex())) {
             return Optional.of("the tree that came to this pod is not the one in Git");
@@ -32,7 +32,7 @@ final class AssignmentCheck {
         if (!given.lockFile().equals(Objects.requireNonNullElse(plan.getSpec().lockFile, ""))) {
             return Optional.of("the provider lock that came to this pod is not the plan's");
         }
-        if (!given.environment().equals(CloudEnvironment.of(scene.stack(), RunKind.APPLY, stack))) {
+        if (!given.environment().equals(CloudEnvironment.of(context.stack(), RunKind.APPLY, stack))) {
             return Optional.of("the cloud environment that came to this pod is not what the stack's settings name");
         }
         SecretValues secrets = given.inputs().secrets();
@@ -44,7 +44,7 @@ final class AssignmentCheck {
         boolean engine = given.engine().equals(named.name().name())
                 && given.engineVersion().equals(named.version())
                 && given.engineSha256().equals(named.sha256())
-                && given.stackPath().equals(scene.stackPath());
+                && given.stackPath().equals(context.stackPath());
         return engine
                 ? Optional.empty()
                 : Optional.of("the engine or the folder that this pod was told is not what the stack's settings name");

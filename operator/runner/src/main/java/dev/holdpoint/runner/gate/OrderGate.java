@@ -65,7 +65,7 @@ final class OrderGate implements ApplyGate {
     private final GateDependencies parts;
     private final GateSubject subject;
     private final RunApi.Assignment assignment;
-    private final OrderObservation sight;
+    private final OrderObservation observation;
     private boolean resumed;
     // Written by the request that opens the gate, which may take minutes and so holds no lock; read by the engine's
     // requests.
@@ -80,12 +80,12 @@ final class OrderGate implements ApplyGate {
         this.parts = parts;
         this.subject = subject;
         this.assignment = assignment;
-        this.sight = new OrderObservation(ports, parts, subject, assignment);
+        this.observation = new OrderObservation(ports, parts, subject, assignment);
     }
 
     @Override
     public void lookAhead() {
-        sight.fetch();
+        observation.fetch();
     }
 
     @Override
@@ -100,7 +100,7 @@ final class OrderGate implements ApplyGate {
 
     /** The plan of an import is never applied: its order consists of storing the approved state. */
     private Opening proceed() {
-        if (!sight.isImport()) {
+        if (!observation.isImport()) {
             return new Opening.Go(held.getStatus().lock.order, held.getStatus().lock.fence);
         }
         byte[] state = assignment.state().orElseThrow();
@@ -114,26 +114,26 @@ final class OrderGate implements ApplyGate {
 
     /** Why the engine may not start; empty when the order is claimed and everything held twice. */
     private Optional<String> judge(byte[] planJson) {
-        OrderObservation.Look before = patiently(() -> sight.look(planJson, Phase.Approved));
+        OrderObservation.Look before = patiently(() -> observation.look(planJson, Phase.Approved));
         if (before.problem().isPresent()) {
             return before.problem();
         }
         ApplyOrder order =
-                awaitIntent(before.approval(), before.scene().settings().countsReviews());
+                awaitIntent(before.approval(), before.context().settings().countsReviews());
         if (order == null) {
             return Optional.of("the ledger names no order, or another pod for it");
         }
-        Optional<String> closed = closed(before.scene().settings().policySpecs());
+        Optional<String> closed = closed(before.context().settings().policySpecs());
         if (closed.isPresent()) {
             return closed;
         }
-        Optional<String> unguarded = guarded(before.scene().settings().policies());
+        Optional<String> unguarded = guarded(before.context().settings().policies());
         if (unguarded.isPresent()) {
             return unguarded;
         }
-        Optional<StackState> claimed = ports.custody()
+        Optional<StackState> claimed = ports.stateStore()
                 .claim(
-                        before.scene().state(),
+                        before.context().state(),
                         new StateStore.Claim(
                                 subject.podUid(), order.number(), subject.namespace() + "/" + subject.name()));
         if (claimed.isEmpty()) {
@@ -149,10 +149,10 @@ final class OrderGate implements ApplyGate {
         if (!applying) {
             return Optional.of(stop("the change could not be set to Applying").why());
         }
-        OrderObservation.Look after = patiently(() -> sight.look(planJson, Phase.Applying));
+        OrderObservation.Look after = patiently(() -> observation.look(planJson, Phase.Applying));
         return after.problem()
                 // The second look may have waited for Git for a while.
-                .or(() -> guarded(after.scene().settings().policies()))
+                .or(() -> guarded(after.context().settings().policies()))
                 .map(why -> stop("under the lock: " + why).why());
     }
 
@@ -196,7 +196,7 @@ final class OrderGate implements ApplyGate {
 
     private Optional<String> unguarded(List<ChangePolicy> policies) {
         try {
-            return ApplyPreconditions.seen(ports.vigil()).problem(policies);
+            return ApplyPreconditions.seen(ports.admissionHealth()).problem(policies);
         } catch (Unavailable | Stalled e) {
             return Optional.of(e.getMessage());
         }
@@ -218,7 +218,7 @@ final class OrderGate implements ApplyGate {
                                     subject.podUid())
                             .orElse(null);
                 }
-                if (readsForge && Withdrawals.reason(sight.change()).isPresent()) {
+                if (readsForge && Withdrawals.reason(observation.change()).isPresent()) {
                     // The attestor names no pod once the pull request is closed.
                     return null;
                 }
@@ -239,12 +239,14 @@ final class OrderGate implements ApplyGate {
     private record Intent(long order, String pod) {}
 
     private Optional<Intent> intent(Approval approval) {
-        if (!(new ChangeContextLoader(ports).of(sight.change()) instanceof ChangeContextLoader.Found.Set(var scene))) {
+        if (!(new ChangeContextLoader(ports).of(observation.change())
+                instanceof ChangeContextLoader.Found.Set(var context))) {
             return Optional.empty();
         }
-        return scene.history()
+        return context.history()
                 .order(subject.uid(), subject.round(), approval.plan())
-                .flatMap(order -> scene.history().intent(scene.stack(), order).map(pod -> new Intent(order, pod)));
+                .flatMap(order ->
+                        context.history().intent(context.stack(), order).map(pod -> new Intent(order, pod)));
     }
 
     private void pause() {
@@ -271,7 +273,7 @@ final class OrderGate implements ApplyGate {
         if (applying) {
             finish(new ApplyOutcome.NothingDone(why));
         } else if (held != null) {
-            ports.custody().release(held, subject.podUid(), false);
+            ports.stateStore().release(held, subject.podUid(), false);
             held = null;
         }
         return new Opening.Stop(why);
@@ -289,7 +291,7 @@ final class OrderGate implements ApplyGate {
             return false;
         }
         posted = Optional.of(state);
-        Optional<StackState> written = ports.custody()
+        Optional<StackState> written = ports.stateStore()
                 .write(
                         held,
                         subject.podUid(),
@@ -304,13 +306,13 @@ final class OrderGate implements ApplyGate {
 
     @Override
     public synchronized List<String> keepCandidate(byte[] gzip) {
-        return ports.custody().keepCandidate(subject.stack(), gzip);
+        return ports.stateStore().keepCandidate(subject.stack(), gzip);
     }
 
     @Override
     public synchronized boolean resume(long registered) {
         if (held == null) {
-            held = ports.custody().find(subject.stack()).filter(this::isMine).orElse(null);
+            held = ports.stateStore().find(subject.stack()).filter(this::isMine).orElse(null);
             serialBefore = registered;
             resumed = true;
         }
@@ -340,18 +342,18 @@ final class OrderGate implements ApplyGate {
             parts.outcomes().ended(subject, scrubbed(outcome), serialBefore, serialAfter);
         }
         // What stands in the status counts: it may have been written by this pod's companion before it was killed.
-        ports.custody().release(held, subject.podUid(), sight.change().getStatus().phase == Phase.Applied);
+        ports.stateStore().release(held, subject.podUid(), observation.change().getStatus().phase == Phase.Applied);
         held = null;
         return true;
     }
 
     /** Read from the StackState, because the write may be one whose answer was lost, or one from before a restart. */
     private boolean isImported() {
-        StateSource upload = sight.change().getSpec().source.state;
+        StateSource upload = observation.change().getSpec().source.state;
         if (upload == null) {
             return false;
         }
-        held = ports.custody().find(subject.stack()).filter(this::isMine).orElse(held);
+        held = ports.stateStore().find(subject.stack()).filter(this::isMine).orElse(held);
         return new StateView(held)
                 .current()
                 .filter(current ->
@@ -369,12 +371,12 @@ final class OrderGate implements ApplyGate {
         List<byte[]> states = new ArrayList<>();
         assignment.state().ifPresent(states::add);
         posted.ifPresent(states::add);
-        return ports.rounds().scrub(new KnownSecrets(states, rendered, sight.secrets()));
+        return ports.rounds().scrub(new KnownSecrets(states, rendered, observation.secrets()));
     }
 
     /** Whether the end of the order that this pod claimed stands in the status. */
     private boolean isConcluded() {
-        ChangeStatus status = sight.change().getStatus();
+        ChangeStatus status = observation.change().getStatus();
         return (status.phase == Phase.Applied || status.phase == Phase.Failed)
                 && status.order != null
                 && subject.podUid().equals(status.order.podUid);

@@ -43,7 +43,7 @@ final class OrderObservation {
     }
 
     /** What one reading of all sources came to. */
-    record Look(ChangeContext scene, Approval approval, Optional<String> problem) {
+    record Look(ChangeContext context, Approval approval, Optional<String> problem) {
         static Look stops(String why) {
             return new Look(null, null, Optional.of(why));
         }
@@ -69,7 +69,7 @@ final class OrderObservation {
         }
         return switch (new ChangeContextLoader(ports).of(change.get())) {
             case ChangeContextLoader.Found.Missing missing -> Look.stops(missing.why());
-            case ChangeContextLoader.Found.Set(var scene) -> look(scene, planJson);
+            case ChangeContextLoader.Found.Set(var context) -> look(context, planJson);
         };
     }
 
@@ -78,39 +78,40 @@ final class OrderObservation {
         return isImport;
     }
 
-    private Look look(ChangeContext scene, byte[] planJson) {
-        isImport = StateImports.source(scene).isPresent();
+    private Look look(ChangeContext context, byte[] planJson) {
+        isImport = StateImports.source(context).isPresent();
         // The status may be that of a restored etcd; the ledger is not restored with it.
-        if (scene.history().ended(subject.uid())) {
+        if (context.history().ended(subject.uid())) {
             return Look.stops("the ledger says that this change has ended; its status is an older one");
         }
         Optional<InfrastructurePlan> plan = ports.plans().find(subject.uid(), subject.round());
-        Optional<ChangeBranch.Standing> standing = parts.branches().of(scene).standing();
+        Optional<ChangeBranch.Standing> standing = parts.branches().of(context).standing();
         byte[] file = assignment.plan().orElse(new byte[0]);
         if (plan.isEmpty() || standing.isEmpty()) {
             return Look.stops("the plan or the branch of this round is not as it was approved");
         }
         secrets = StaticScan.sensitive(
-                        standing.get().tree(), scene.settings().stack().getSpec())
+                        standing.get().tree(), context.settings().stack().getSpec())
                 .map(assignment.inputs().secrets()::and);
         String digest = Sha256.of(file).hex();
         if (!digest.equals(plan.get().getSpec().digest)
-                || !digest.equals(scene.change().getStatus().plan.digest)) {
+                || !digest.equals(context.change().getStatus().plan.digest)) {
             return Look.stops("the plan file that came to this pod is not the one of this round");
         }
-        Optional<String> stale =
-                new StateView(scene.state()).basis(plan.get(), scene.settings()).stale();
-        Optional<String> handed =
-                stateProblem(scene).or(() -> AssignmentCheck.problem(assignment, scene, standing.get(), plan.get()));
+        Optional<String> stale = new StateView(context.state())
+                .basis(plan.get(), context.settings())
+                .stale();
+        Optional<String> handed = stateProblem(context)
+                .or(() -> AssignmentCheck.problem(assignment, context, standing.get(), plan.get()));
         if (stale.isPresent() || handed.isPresent()) {
             return Look.stops(stale.or(() -> handed).get());
         }
         RoundSources sources = new RoundSources(
-                scene.change(),
-                scene.settings(),
-                scene.lifts(plan.get()),
-                standing.get().rules(scene, plan.get()),
-                standing.get().remarks(scene, plan.get()),
+                context.change(),
+                context.settings(),
+                context.lifts(plan.get()),
+                standing.get().rules(context, plan.get()),
+                standing.get().remarks(context, plan.get()),
                 plan.get(),
                 file,
                 planJson,
@@ -119,8 +120,8 @@ final class OrderObservation {
                 standing.get().base(),
                 standing.get().changeCommit(),
                 assignment.state(),
-                new StateView(scene.state()).established());
-        return judged(scene, standing.get(), sources);
+                new StateView(context.state()).established());
+        return judged(context, standing.get(), sources);
     }
 
     /** What the tree calls secret; empty while it is not known. */
@@ -128,17 +129,17 @@ final class OrderObservation {
         return secrets;
     }
 
-    private Optional<String> stateProblem(ChangeContext scene) {
-        Optional<String> registered = StateImports.plannedDigest(scene);
+    private Optional<String> stateProblem(ChangeContext context) {
+        Optional<String> registered = StateImports.plannedDigest(context);
         Optional<String> served = assignment.state().map(Sha256::of).map(Sha256::hex);
         return registered.equals(served)
                 ? Optional.empty()
                 : Optional.of("the state that came to this pod is not the registered one");
     }
 
-    private Look judged(ChangeContext scene, ChangeBranch.Standing standing, RoundSources sources) {
+    private Look judged(ChangeContext context, ChangeBranch.Standing standing, RoundSources sources) {
         Preview preview = ports.rounds().derive(sources);
-        switch (parts.judge().compare(scene, standing, sources.plan(), preview)) {
+        switch (parts.judge().compare(context, standing, sources.plan(), preview)) {
             case PreviewCheck.Differs differs -> {
                 return Look.stops(differs.what());
             }
@@ -153,9 +154,9 @@ final class OrderObservation {
             }
         }
         RoundJudge.Counted counted = parts.judge()
-                .count(scene, standing, sources, preview, ports.clock().instant());
+                .count(context, standing, sources, preview, ports.clock().instant());
         return switch (counted.votes().ballot()) {
-            case Ballot.Granted granted -> new Look(scene, Approval.of(granted), Optional.empty());
+            case Ballot.Granted granted -> new Look(context, Approval.of(granted), Optional.empty());
             case Ballot.Denied denied -> Look.stops("rejected by " + String.join(", ", new TreeSet<>(denied.by())));
             case Ballot.Pending pending ->
                 Look.stops(preview.derived()

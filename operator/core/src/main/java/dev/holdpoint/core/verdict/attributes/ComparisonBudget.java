@@ -12,7 +12,7 @@ public final class ComparisonBudget {
     private static final double MOST = 1 << 26;
 
     /** For each thing of a plan besides: a large plan may take longer. */
-    private static final double PER_THING = 1 << 16;
+    private static final double PER_RESOURCE = 1 << 16;
 
     /** Calling anything at all. */
     private static final int CALL = 16;
@@ -20,9 +20,9 @@ public final class ComparisonBudget {
     private final double most;
     private double spent;
 
-    /** @param things that the plan changes */
-    public ComparisonBudget(int things) {
-        this.most = MOST + things * PER_THING;
+    /** @param resources that the plan changes */
+    public ComparisonBudget(int resources) {
+        this.most = MOST + resources * PER_RESOURCE;
     }
 
     /** Counts these steps, each some nanoseconds; false from where it is too much on. */

@@ -36,12 +36,12 @@ public final class EffectiveSettings {
      * By their names, without the attribute that they stand in.
      *
      * @param attributes the weakest first
-     * @param thing without marks of what is sensitive
+     * @param resource without marks of what is sensitive
      */
-    public static Map<String, Setting> of(Catalog catalog, List<String> attributes, Value thing) {
+    public static Map<String, Setting> of(Catalog catalog, List<String> attributes, Value resource) {
         Map<String, Setting> all = new TreeMap<>();
         for (String attribute : attributes) {
-            Value written = thing.at(attribute).getFirst();
+            Value written = resource.at(attribute).getFirst();
             List<Value> unread = new ArrayList<>();
             List<Value> parts = written instanceof Value.Many(var items) ? items : List.of(written);
             for (Value part : parts) {

@@ -49,14 +49,14 @@ public final class GroupedValues {
     /**
      * Of one attribute of a thing.
      *
-     * @param thing all of its attributes, without marks
+     * @param resource all of its attributes, without marks
      */
-    public static Map<String, List<Value>> of(Catalog catalog, String name, Map<String, Value> thing) {
+    public static Map<String, List<Value>> of(Catalog catalog, String name, Map<String, Value> resource) {
         GroupedValues grouped = new GroupedValues(catalog);
         if (!CHOSEN.contains(name)) {
-            String path = name.equals(SETTING) ? setting(thing).orElse(name) : name;
-            grouped.enter(path, thing.getOrDefault(name, Value.nothing()));
-        } else if (thing.get(name) instanceof Value.Fields(var words)) {
+            String path = name.equals(SETTING) ? setting(resource).orElse(name) : name;
+            grouped.enter(path, resource.getOrDefault(name, Value.nothing()));
+        } else if (resource.get(name) instanceof Value.Fields(var words)) {
             grouped.telling(name, words);
         }
         return grouped.all;

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
  * What the catalog knows of a type besides what it holds: who can reach it, what it lets others do, what it does by itself.
  *
  * @param exposures attribute path → the values that put the thing on the Internet
- * @param doors where it says who may come in
+ * @param ingresses where it says who may come in
  * @param privileges attribute path → patterns of roles and policies that permit nearly everything; {@code *} stands for any
  *     characters
  * @param policies attributes that hold a policy document
@@ -30,7 +30,7 @@ import java.util.stream.Stream;
  */
 public record Traits(
         Map<String, Set<String>> exposures,
-        List<Door> doors,
+        List<Ingress> ingresses,
         Map<String, Set<String>> privileges,
         List<String> policies,
         boolean credential,
@@ -57,7 +57,7 @@ public record Traits(
 
     public Traits {
         exposures = new LinkedHashMap<>(exposures);
-        doors = List.copyOf(doors);
+        ingresses = List.copyOf(ingresses);
         privileges = new LinkedHashMap<>(privileges);
         policies = List.copyOf(policies);
         backups = Frozen.set(backups);
@@ -80,7 +80,7 @@ public record Traits(
         Stream<String> paths = Stream.of(exposures.keySet(), privileges.keySet(), acts.keySet(), policies)
                 .flatMap(names -> names.stream())
                 .filter(path -> path.indexOf('.') >= 0);
-        return Stream.concat(paths, doors.stream().map(Door::in))
+        return Stream.concat(paths, ingresses.stream().map(Ingress::in))
                 .map(path -> path.split("\\.", 2)[0])
                 .filter(block -> !block.isEmpty())
                 .collect(Collectors.toSet());
@@ -99,7 +99,7 @@ public record Traits(
      * @param of attribute that names what the thing is a part of, so that several are one door together; empty for none
      * @param to attributes of the thing that say for which others it is a door; none set for all
      */
-    public record Door(
+    public record Ingress(
             String in,
             List<String> sources,
             List<String> ports,
@@ -108,7 +108,7 @@ public record Traits(
             List<String> unless,
             String of,
             List<String> to) {
-        public Door {
+        public Ingress {
             sources = List.copyOf(sources);
             ports = List.copyOf(ports);
             when = Frozen.map(when);

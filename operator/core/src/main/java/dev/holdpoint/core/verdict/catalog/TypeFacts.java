@@ -138,9 +138,9 @@ public record TypeFacts(
                 || (side instanceof SafeSide.Not && old.isEmpty());
     }
 
-    private Set<Holds> told(Value thing) {
+    private Set<Holds> told(Value resource) {
         return where.entrySet().stream()
-                .flatMap(one -> Exposed.words(thing.at(one.getKey())).stream()
+                .flatMap(one -> Exposed.words(resource.at(one.getKey())).stream()
                         .flatMap(word -> one.getValue().entrySet().stream()
                                 .filter(what -> Glob.matches(what.getKey(), word))
                                 .map(Map.Entry::getValue)))

@@ -55,9 +55,9 @@ final class ActsLater implements Check {
     @Override
     public List<Finding> judge(CheckInput seen) {
         List<Finding> found = new ArrayList<>();
-        ComparisonBudget effort = new ComparisonBudget(seen.weighed().size());
+        ComparisonBudget effort = new ComparisonBudget(seen.classified().size());
         for (ClassifiedChange one : seen.arriving()) {
-            List<String> armed = isForNewThing(seen, one)
+            List<String> armed = isForNewResource(seen, one)
                     ? List.of()
                     : armed(seen, effort, one).entrySet().stream()
                             .filter(acts -> !(acts.getValue().equals(Exposed.UNKNOWN)
@@ -119,7 +119,7 @@ final class ActsLater implements Check {
     /** Aimed at something of this plan that does what it was written for, as each new version of a function is. */
     private static boolean isTool(CheckInput seen, ClassifiedChange one) {
         return UnknownNames.only(seen, one, AIM, name -> {
-            TypeFacts facts = seen.terms().catalog().facts(Address.type(name.thing()), name.thing());
+            TypeFacts facts = seen.terms().catalog().facts(Address.type(name.resource()), name.resource());
             return facts.known()
                     && facts.holds() != Holds.ACTOR
                     && OWN.contains(name.attribute())
@@ -140,7 +140,7 @@ final class ActsLater implements Check {
     }
 
     /** Made with the thing that it acts on, or that thing itself. */
-    private static boolean isForNewThing(CheckInput seen, ClassifiedChange one) {
+    private static boolean isForNewResource(CheckInput seen, ClassifiedChange one) {
         return one.action().effect() == Effect.CREATE
                 && !one.facts().traits().beyond()
                 && (one.facts().holds().stateful() || ReferenceTarget.isOfNew(seen, one));

@@ -63,8 +63,10 @@ final class Adopts implements Check {
     @Override
     public List<Finding> judge(CheckInput seen) {
         List<Finding> found = new ArrayList<>();
-        seen.weighed().stream().filter(one -> one.action().importing()).forEach(one -> found.add(imported(seen, one)));
-        List<ClassifiedChange> writing = seen.weighed().stream()
+        seen.classified().stream()
+                .filter(one -> one.action().importing())
+                .forEach(one -> found.add(imported(seen, one)));
+        List<ClassifiedChange> writing = seen.classified().stream()
                 .filter(one -> one.action().effect() == Effect.CREATE
                         && (one.facts().traits().overwrites() || isToldTo(seen, one))
                         && !ReferenceTarget.isOfNew(seen, one))

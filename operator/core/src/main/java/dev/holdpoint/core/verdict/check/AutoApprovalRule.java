@@ -59,7 +59,7 @@ public record AutoApprovalRule(
     public Optional<String> objection(CheckInput seen, Verdict verdict) {
         return objection(verdict)
                 .or(() -> whole(seen))
-                .or(() -> seen.weighed().stream()
+                .or(() -> seen.classified().stream()
                         .flatMap(one ->
                                 objection(one, seen).map(why -> one.action().address() + " " + why).stream())
                         .findFirst());
@@ -73,12 +73,12 @@ public record AutoApprovalRule(
     }
 
     private Optional<String> whole(CheckInput seen) {
-        int things = seen.weighed().size();
-        if (things == 0) {
+        int resources = seen.classified().size();
+        if (resources == 0) {
             return Optional.of("the plan changes no resources");
         }
-        if (things > atMost) {
-            return Optional.of("the plan changes " + things + " resources, and it covers " + atMost + " at once");
+        if (resources > atMost) {
+            return Optional.of("the plan changes " + resources + " resources, and it covers " + atMost + " at once");
         }
         if (!seen.plan().outputs().isEmpty()) {
             return Optional.of("an output changes, and others may read it");

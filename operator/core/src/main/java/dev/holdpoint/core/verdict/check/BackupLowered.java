@@ -37,7 +37,7 @@ final class BackupLowered implements Check {
     public List<Finding> judge(CheckInput seen) {
         List<Finding> found = new ArrayList<>();
         Map<String, List<ClassifiedChange>> untagged = new TreeMap<>();
-        for (ClassifiedChange one : seen.weighed()) {
+        for (ClassifiedChange one : seen.classified()) {
             LoweredProtection.in(seen, one).stream()
                     .filter(LoweredProtection::ofBackups)
                     .forEach(lowered -> found.add(ask(one, Tier.CRITICAL, lowered.sentence())));
@@ -49,7 +49,7 @@ final class BackupLowered implements Check {
                     .ifPresent(tag -> untagged.computeIfAbsent(tag, any -> new ArrayList<>())
                             .add(one));
         }
-        untagged.forEach((tag, things) -> found.add(untagged(tag, things)));
+        untagged.forEach((tag, resources) -> found.add(untagged(tag, resources)));
         return found;
     }
 
@@ -71,17 +71,18 @@ final class BackupLowered implements Check {
     }
 
     /** A tag of the whole configuration goes from hundreds of things at once, and is read once. */
-    private static Finding untagged(String tag, List<ClassifiedChange> things) {
-        Optional<ClassifiedChange> data =
-                things.stream().filter(one -> one.facts().holds() == Holds.DATA).findFirst();
-        String which = things.size() == 1
+    private static Finding untagged(String tag, List<ClassifiedChange> resources) {
+        Optional<ClassifiedChange> data = resources.stream()
+                .filter(one -> one.facts().holds() == Holds.DATA)
+                .findFirst();
+        String which = resources.size() == 1
                 ? "it"
                 : "these: "
-                        + FindingPhrases.list(things.stream()
+                        + FindingPhrases.list(resources.stream()
                                 .map(one -> one.action().address())
                                 .toList());
         return ask(
-                data.orElse(things.getFirst()),
+                data.orElse(resources.getFirst()),
                 data.isPresent() ? Tier.CRITICAL : Tier.HIGH,
                 "`" + FindingPhrases.place(tag)
                         + "` is removed or changed. Backups that select by this tag may then miss " + which + ".");

@@ -56,8 +56,8 @@ final class ContentRemoved implements Check {
         Traits traits = one.facts().traits();
         Value before = one.action().before();
         Value after = one.action().after();
-        Map<String, String> lost =
-                new TreeMap<>(RemovedContent.between(catalog, RemovedIngress.of(traits.doors(), before, after), after));
+        Map<String, String> lost = new TreeMap<>(
+                RemovedContent.between(catalog, RemovedIngress.of(traits.ingresses(), before, after), after));
         if (!lost.containsValue(RemovedContent.ALL)) {
             ScaledToZero.bySettings(catalog, traits.settings(), before, after)
                     .forEach(path -> lost.put(path, RemovedContent.ALL));

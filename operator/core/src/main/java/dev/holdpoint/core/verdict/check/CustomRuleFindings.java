@@ -30,7 +30,7 @@ final class CustomRuleFindings implements Check {
     @Override
     public List<Finding> judge(CheckInput seen) {
         Map<String, PlannedAction> actions = new HashMap<>();
-        seen.weighed().forEach(one -> actions.putIfAbsent(one.action().address(), one.action()));
+        seen.classified().forEach(one -> actions.putIfAbsent(one.action().address(), one.action()));
         return seen.own().stream().map(found -> finding(actions, found)).toList();
     }
 

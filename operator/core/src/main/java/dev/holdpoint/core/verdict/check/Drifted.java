@@ -58,7 +58,7 @@ final class Drifted {
      */
     List<Finding> byWhomever() {
         return judge(traits -> Stream.of(
-                        traits.doors().stream().map(Traits.Door::in).filter(path -> !path.isEmpty()),
+                        traits.ingresses().stream().map(Traits.Ingress::in).filter(path -> !path.isEmpty()),
                         traits.policies().stream(),
                         Stream.of(traits.exposures(), traits.privileges())
                                 .flatMap(paths -> paths.keySet().stream())
@@ -112,7 +112,7 @@ final class Drifted {
         List<Map<String, Value>> after = planned.getOrDefault(drifted.address(), List.of()).stream()
                 .map(action -> attributes(action.after()))
                 .toList();
-        return name -> after.stream().anyMatch(thing -> Objects.equals(thing.get(name), before.get(name)));
+        return name -> after.stream().anyMatch(resource -> Objects.equals(resource.get(name), before.get(name)));
     }
 
     /** Whether the plan leaves the thing at least as well protected as it was before somebody changed it. */
@@ -127,17 +127,17 @@ final class Drifted {
                                         action.after().bare().at(side.getKey()))));
     }
 
-    private static Map<String, Value> attributes(Value thing) {
-        return Canonical.of(thing) instanceof Value.Fields(var fields) ? fields : Map.of();
+    private static Map<String, Value> attributes(Value resource) {
+        return Canonical.of(resource) instanceof Value.Fields(var fields) ? fields : Map.of();
     }
 
     private static PlannedAction only(Set<String> names, PlannedAction action) {
         return action.of(only(names, action.before()), only(names, action.after()));
     }
 
-    private static Value only(Set<String> names, Value thing) {
-        if (!(thing.bare() instanceof Value.Fields(var fields))) {
-            return thing;
+    private static Value only(Set<String> names, Value resource) {
+        if (!(resource.bare() instanceof Value.Fields(var fields))) {
+            return resource;
         }
         Map<String, Value> kept = new HashMap<>(fields);
         kept.keySet().retainAll(names);

@@ -35,7 +35,7 @@ final class GateTouched implements Check {
     public List<Finding> judge(CheckInput seen) {
         List<Finding> found = new ArrayList<>();
         Map<String, Set<Value>> names = names(seen);
-        for (ClassifiedChange one : seen.weighed()) {
+        for (ClassifiedChange one : seen.classified()) {
             Effect effect = one.action().effect();
             if (one.action().managed() && !effect.isIdle() && (isNamed(seen, one.action()) || belongs(one, names))) {
                 found.add(RULE.ask(Tier.CRITICAL)
@@ -80,10 +80,10 @@ final class GateTouched implements Check {
     private static boolean belongs(ClassifiedChange one, Map<String, Set<Value>> names) {
         PlannedAction action = one.action();
         return names.entrySet().stream()
-                .filter(thing -> action.type().startsWith(thing.getKey() + "_"))
-                .anyMatch(thing -> List.of(action.before(), action.after()).stream()
+                .filter(resource -> action.type().startsWith(resource.getKey() + "_"))
+                .anyMatch(resource -> List.of(action.before(), action.after()).stream()
                         .filter(Value.Fields.class::isInstance)
                         .flatMap(side -> ((Value.Fields) side).entries().values().stream())
-                        .anyMatch(value -> thing.getValue().contains(value.bare())));
+                        .anyMatch(value -> resource.getValue().contains(value.bare())));
     }
 }

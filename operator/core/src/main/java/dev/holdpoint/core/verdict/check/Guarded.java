@@ -35,7 +35,7 @@ final class Guarded implements Check {
     public List<Finding> judge(CheckInput seen) {
         List<Finding> found = new ArrayList<>();
         GuardMatches liens = new GuardMatches(seen);
-        for (ClassifiedChange one : seen.weighed()) {
+        for (ClassifiedChange one : seen.classified()) {
             harm(one)
                     .flatMap(harm -> lien(one, liens).map(lien -> finding(one, harm, lien)))
                     .ifPresent(found::add);
@@ -51,7 +51,7 @@ final class Guarded implements Check {
     /** Of the guard here and the one that holds the same thing elsewhere, the stricter. */
     private static Optional<GuardMatches.Lien> lien(ClassifiedChange one, GuardMatches liens) {
         Stream<GuardMatches.Lien> elsewhere =
-                harmToTheThing(one).stream().flatMap(harm -> liens.elsewhere(one.action()).stream());
+                harmToTheResource(one).stream().flatMap(harm -> liens.elsewhere(one.action()).stream());
         return Stream.concat(liens.on(one.action()).stream(), elsewhere).min(GuardMatches.STRICTEST);
     }
 
@@ -103,12 +103,12 @@ final class Guarded implements Check {
         if (one.action().effect() == Effect.FORGET) {
             return Optional.of("remove it from the state");
         }
-        return harmToTheThing(one)
+        return harmToTheResource(one)
                 .or(() -> one.action().moves() ? Optional.of("move it to another address") : Optional.empty());
     }
 
     /** What would be felt by whoever uses the thing, under whatever address it is done. */
-    private static Optional<String> harmToTheThing(ClassifiedChange one) {
+    private static Optional<String> harmToTheResource(ClassifiedChange one) {
         PlannedAction action = one.action();
         if (action.effect() == Effect.DEPOSED_DELETE) {
             return Optional.of("delete a deposed copy of it");

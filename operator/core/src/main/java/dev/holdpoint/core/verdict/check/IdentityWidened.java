@@ -53,7 +53,7 @@ final class IdentityWidened implements Check {
     @Override
     public List<Finding> judge(CheckInput seen) {
         List<Finding> found = new ArrayList<>();
-        ComparisonBudget effort = new ComparisonBudget(seen.weighed().size());
+        ComparisonBudget effort = new ComparisonBudget(seen.classified().size());
         for (ClassifiedChange one : seen.arriving()) {
             Set<String> more = more(seen, one, one.action().before().bare(), effort);
             if (more.isEmpty() && one.isAimedAnew()) {
@@ -126,7 +126,7 @@ final class IdentityWidened implements Check {
                         seen,
                         one,
                         "member",
-                        name -> ACCOUNTS.contains(Address.type(name.thing())) && UnknownNames.isGiven(seen, name));
+                        name -> ACCOUNTS.contains(Address.type(name.resource())) && UnknownNames.isGiven(seen, name));
     }
 
     /** Whether what the policy guards is made by this plan; where AWS is told not to check a key's policy, nothing speaks for it. */

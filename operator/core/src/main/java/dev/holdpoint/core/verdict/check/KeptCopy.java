@@ -27,7 +27,7 @@ final class KeptCopy {
                 .filter(Objects::nonNull)
                 .flatMap(lifted -> lifted.backup().stream())
                 .filter(backup -> !AUTOMATIC.matcher(backup.copy()).find())
-                .filter(backup -> seen.weighed().stream().noneMatch(other -> touches(other, one, backup.copy())))
+                .filter(backup -> seen.classified().stream().noneMatch(other -> touches(other, one, backup.copy())))
                 .max(Comparator.comparing(TestedBackup::taken).thenComparing(TestedBackup::copy));
     }
 

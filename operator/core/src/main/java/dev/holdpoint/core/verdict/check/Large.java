@@ -34,7 +34,7 @@ final class Large implements Check {
 
     @Override
     public List<Finding> judge(CheckInput seen) {
-        int many = seen.weighed().size();
+        int many = seen.classified().size();
         return many <= SITTING || differing(seen) <= SITTING
                 ? List.of()
                 : List.of(RULE.ask(Ordinary.above(Ordinary.tier(seen)))
@@ -48,7 +48,7 @@ final class Large implements Check {
     private static long differing(CheckInput seen) {
         Set<Value> labelled = new HashSet<>();
         long others = 0;
-        for (ClassifiedChange one : seen.weighed()) {
+        for (ClassifiedChange one : seen.classified()) {
             PlannedAction action = one.action();
             List<Difference> changes =
                     action.effect() == Effect.UPDATE ? Difference.between(action.before(), action.after()) : List.of();

@@ -29,7 +29,7 @@ final class LooksRenamed implements Check {
     @Override
     public List<Finding> judge(CheckInput seen) {
         Map<Value, ClassifiedChange> created = new HashMap<>();
-        for (ClassifiedChange one : seen.weighed()) {
+        for (ClassifiedChange one : seen.classified()) {
             if (one.action().effect() == Effect.CREATE) {
                 ResourceName.of(one, one.action().after()).ifPresent(name -> created.putIfAbsent(name, one));
             }

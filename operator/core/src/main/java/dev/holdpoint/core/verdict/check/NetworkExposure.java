@@ -55,22 +55,25 @@ final class NetworkExposure implements Check {
     public List<Finding> judge(CheckInput seen) {
         List<Finding> found = new ArrayList<>();
         Map<String, List<Part>> parts = new TreeMap<>();
-        ComparisonBudget effort = new ComparisonBudget(seen.weighed().size());
+        ComparisonBudget effort = new ComparisonBudget(seen.classified().size());
         SecurityGroups groups = new SecurityGroups(seen);
         for (ClassifiedChange one : seen.arriving()) {
             Traits traits = one.facts().traits();
             Value before = one.action().before().bare();
             Value after = seen.chosen(one);
-            IngressRules old = IngressRules.before(effort, traits.doors(), one.stood(), after);
-            IngressRules now = IngressRules.of(effort, traits.doors(), after);
+            IngressRules old = IngressRules.before(effort, traits.ingresses(), one.stood(), after);
+            IngressRules now = IngressRules.of(effort, traits.ingresses(), after);
             String opened = saw(now, old);
             if (!opened.isEmpty()) {
                 found.add(open(one, opened));
             } else {
-                traits.doors().stream()
-                        .filter(door -> !door.of().isEmpty())
-                        .forEach(door -> parts.computeIfAbsent(
-                                        after.at(door.of()).getFirst().plain().orElse(NOT_KNOWN),
+                traits.ingresses().stream()
+                        .filter(ingress -> !ingress.of().isEmpty())
+                        .forEach(ingress -> parts.computeIfAbsent(
+                                        after.at(ingress.of())
+                                                .getFirst()
+                                                .plain()
+                                                .orElse(NOT_KNOWN),
                                         name -> new ArrayList<>())
                                 .add(new Part(one, old, now)));
             }
@@ -103,8 +106,8 @@ final class NetworkExposure implements Check {
     }
 
     private static boolean isGivenName(CheckInput seen, DeclaredResource.Named name) {
-        String type = Address.type(name.thing());
-        boolean account = seen.terms().catalog().facts(type, name.thing()).holds() == Holds.IDENTITY;
+        String type = Address.type(name.resource());
+        boolean account = seen.terms().catalog().facts(type, name.resource()).holds() == Holds.IDENTITY;
         return account
                 && UnknownNames.isGiven(seen, name)
                 && (GIVEN.contains(name.attribute())

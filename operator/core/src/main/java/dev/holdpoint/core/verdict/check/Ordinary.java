@@ -15,7 +15,7 @@ final class Ordinary {
     /** The tier of the plan's plain effects together. */
     static Tier tier(CheckInput seen) {
         Tier highest = seen.plan().outputs().isEmpty() ? Tier.NONE : base(seen);
-        for (ClassifiedChange one : seen.weighed()) {
+        for (ClassifiedChange one : seen.classified()) {
             Tier tier = of(one, seen);
             highest = tier.compareTo(highest) > 0 ? tier : highest;
         }

@@ -34,7 +34,7 @@ final class ProtectionLowered implements Check {
     @Override
     public List<Finding> judge(CheckInput seen) {
         List<Finding> found = new ArrayList<>();
-        for (ClassifiedChange one : seen.weighed()) {
+        for (ClassifiedChange one : seen.classified()) {
             for (LoweredProtection lowered : LoweredProtection.in(seen, one)) {
                 if (lowered.ofBackups() || lowered.ofContents()) {
                     continue;

@@ -50,8 +50,8 @@ final class ProviderRetargeted implements Check {
         if (manages(seen)) {
             seen.quiet().orElse(List.of()).forEach(change -> {
                 switch (change) {
-                    case QuietChange.Retargeted(var provider, var setting, var sure, var things) ->
-                        found.add(retargeted("provider." + provider, setting, sure, things));
+                    case QuietChange.Retargeted(var provider, var setting, var sure, var resources) ->
+                        found.add(retargeted("provider." + provider, setting, sure, resources));
                     case QuietChange.Rebound(var address, var before, var after, var same) ->
                         (same ? renamed : rebound).putIfAbsent(address, through(before, after));
                     case QuietChange.Unread u ->
@@ -96,8 +96,8 @@ final class ProviderRetargeted implements Check {
                 .approvers("Check that both use the same account and credentials; those are not compared.");
     }
 
-    private static Finding retargeted(String provider, String setting, boolean sure, int things) {
-        if (things == 0) {
+    private static Finding retargeted(String provider, String setting, boolean sure, int resources) {
+        if (resources == 0) {
             return RULE.ask(Tier.CRITICAL)
                     .at(provider)
                     .saw(
@@ -105,7 +105,7 @@ final class ProviderRetargeted implements Check {
                                     + "` of the provider changes, and data sources use it. They may now return other resources, also to providers configured from them.")
                     .approvers("Check that everything which uses this data still refers to the same place.");
         }
-        String managed = FindingPhrases.count(things, "resource is", "resources are") + " managed through it.";
+        String managed = FindingPhrases.count(resources, "resource is", "resources are") + " managed through it.";
         String name = "`" + FindingPhrases.place(setting) + "` of the provider ";
         return sure
                 ? refuse(provider, name + "changes, and " + managed)

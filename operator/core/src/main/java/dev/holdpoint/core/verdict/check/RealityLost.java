@@ -75,7 +75,7 @@ final class RealityLost implements Check {
     private static List<Finding> madeAnew(CheckInput seen) {
         Map<String, ClassifiedChange> places = new HashMap<>();
         Map<Value, ClassifiedChange> names = new HashMap<>();
-        for (ClassifiedChange one : seen.weighed()) {
+        for (ClassifiedChange one : seen.classified()) {
             if (one.action().effect() == Effect.CREATE) {
                 places.put(one.action().address(), one);
                 ResourceName.of(one, one.action().after()).ifPresent(name -> names.putIfAbsent(name, one));

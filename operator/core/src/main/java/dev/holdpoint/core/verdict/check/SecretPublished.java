@@ -112,8 +112,8 @@ final class SecretPublished implements Check {
         return Optional.empty();
     }
 
-    private static Stream<String> keys(Value thing, String path) {
-        return thing.bare().at(path).stream()
+    private static Stream<String> keys(Value resource, String path) {
+        return resource.bare().at(path).stream()
                 .flatMap(map -> map instanceof Value.Fields(var entries) ? entries.keySet().stream() : Stream.empty());
     }
 

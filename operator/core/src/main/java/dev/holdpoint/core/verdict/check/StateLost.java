@@ -73,7 +73,7 @@ final class StateLost implements Check {
                     ? List.of(again(seen))
                     : List.of();
         }
-        List<String> twice = seen.weighed().stream()
+        List<String> twice = seen.classified().stream()
                 .filter(one -> one.action().effect() == Effect.CREATE
                         && missing.contains(one.action().address()))
                 .sorted(Comparator.comparing(
@@ -136,7 +136,7 @@ final class StateLost implements Check {
     }
 
     private static long outside(CheckInput seen) {
-        return seen.weighed().stream()
+        return seen.classified().stream()
                 .filter(one -> one.action().effect() == Effect.CREATE)
                 .filter(one -> one.facts().holds() != Holds.NOTHING)
                 .count();

@@ -96,7 +96,7 @@ final class StatefulDestroy implements Check {
 
     /** One release under a new name is an everyday change; many files at once may be all that there is. */
     private static List<Finding> writtenOver(CheckInput seen) {
-        List<ClassifiedChange> many = seen.weighed().stream()
+        List<ClassifiedChange> many = seen.classified().stream()
                 .filter(one ->
                         one.renewed() && (one.renamed() || !one.facts().holds().stateful()))
                 .filter(one -> one.facts().holds() != Holds.NOTHING)

@@ -27,7 +27,7 @@ final class TypeUnknown implements Check {
     @Override
     public List<Finding> judge(CheckInput seen) {
         Set<String> types = new TreeSet<>();
-        for (ClassifiedChange one : seen.weighed()) {
+        for (ClassifiedChange one : seen.classified()) {
             boolean made = one.judgedAs() == Effect.CREATE || one.judgedAs() == Effect.UPDATE;
             if (made && one.action().managed() && !one.facts().known()) {
                 types.add(one.action().type());

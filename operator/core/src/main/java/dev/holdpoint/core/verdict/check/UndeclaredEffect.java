@@ -41,7 +41,7 @@ final class UndeclaredEffect implements Check {
         intent.allowances()
                 .forEach(one -> left.merge(key(one.kind(), one.type()), Math.max(0, one.atMost()), Math::addExact));
         Map<Intent.Kind, Set<String>> outside = new EnumMap<>(Intent.Kind.class);
-        for (ClassifiedChange one : seen.weighed()) {
+        for (ClassifiedChange one : seen.classified()) {
             for (Intent.Kind kind : kinds(one)) {
                 if (!covered(one, kind, intent, left)) {
                     outside.computeIfAbsent(kind, k -> new TreeSet<>())

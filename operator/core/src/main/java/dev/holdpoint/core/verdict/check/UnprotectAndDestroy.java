@@ -31,10 +31,10 @@ final class UnprotectAndDestroy implements Check {
     public List<Finding> judge(CheckInput seen) {
         List<Finding> found = new ArrayList<>();
         RemovedResources gone = RemovedResources.of(seen);
-        for (ClassifiedChange one : seen.weighed()) {
+        for (ClassifiedChange one : seen.classified()) {
             List<LoweredProtection> all = LoweredProtection.in(seen, one);
             for (LoweredProtection lowered : all) {
-                if (lowered.keeps() && !lowered.ofContents() && !endsWithTheThing(gone, lowered)) {
+                if (lowered.keeps() && !lowered.ofContents() && !endsWithTheResource(gone, lowered)) {
                     gone.without(lowered).ifPresent(lost -> found.add(finding(lowered, lost)));
                     all.stream()
                             .filter(LoweredProtection::ofContents)
@@ -69,15 +69,15 @@ final class UnprotectAndDestroy implements Check {
      * The firewall before a load balancer ends with it: no cloud keeps the one without the other, so there are no two steps. What
      * comes back in another form would come back without, and what holds data has its protection to make sure of two steps.
      */
-    private static boolean endsWithTheThing(RemovedResources gone, LoweredProtection lowered) {
+    private static boolean endsWithTheResource(RemovedResources gone, LoweredProtection lowered) {
         return lowered.path().isEmpty()
                 && lowered.one().action().effect() == Effect.DELETE
                 && !lowered.holds().stateful()
                 && gone.named(lowered.one()).findFirst().isPresent()
                 && gone.named(lowered.one())
-                        .allMatch(thing -> thing.action().effect() == Effect.DELETE
-                                && thing.facts().known()
-                                && !thing.facts().holds().stateful());
+                        .allMatch(resource -> resource.action().effect() == Effect.DELETE
+                                && resource.facts().known()
+                                && !resource.facts().holds().stateful());
     }
 
     private static Finding finding(LoweredProtection lowered, ClassifiedChange gone) {

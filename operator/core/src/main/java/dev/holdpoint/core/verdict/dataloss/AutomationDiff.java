@@ -91,17 +91,17 @@ public final class AutomationDiff {
     }
 
     /** One object, as a manifest, is no rule among others: whatever else changes in it is not what acts. */
-    private static boolean isObject(Value thing, String block) {
-        return !block.isEmpty() && thing.at(block).getFirst() instanceof Value.Fields;
+    private static boolean isObject(Value resource, String block) {
+        return !block.isEmpty() && resource.at(block).getFirst() instanceof Value.Fields;
     }
 
-    private static List<Value> blocks(Value thing, String block) {
-        if (thing.isEmpty()) {
+    private static List<Value> blocks(Value resource, String block) {
+        if (resource.isEmpty()) {
             return List.of();
         }
         return block.isEmpty()
-                ? List.of(thing)
-                : thing.at(block).stream()
+                ? List.of(resource)
+                : resource.at(block).stream()
                         .flatMap(value ->
                                 value instanceof Value.Many(var items) ? items.stream() : List.of(value).stream())
                         .toList();

@@ -72,9 +72,9 @@ public final class DestructiveCommands {
     private final Catalog catalog;
     private final Map<String, String> texts = new TreeMap<>();
 
-    private DestructiveCommands(Catalog catalog, Value thing) {
+    private DestructiveCommands(Catalog catalog, Value resource) {
         this.catalog = catalog;
-        enter("", thing, false);
+        enter("", resource, false);
     }
 
     /**

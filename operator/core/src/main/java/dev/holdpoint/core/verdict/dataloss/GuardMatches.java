@@ -38,10 +38,10 @@ public final class GuardMatches {
         this.seen = seen;
         this.guards = seen.terms().guards();
         if (!guards.isEmpty() && seen.registered() instanceof StateFacts.At(var state, var established)) {
-            state.things()
-                    .forEach((address, thing) -> thing.keys()
+            state.resources()
+                    .forEach((address, resource) -> resource.keys()
                             .forEach(key -> named.computeIfAbsent(key, k -> new TreeMap<>())
-                                    .put(address, thing)));
+                                    .put(address, resource)));
         }
     }
 
@@ -66,23 +66,23 @@ public final class GuardMatches {
 
     /** The guard that covers the same thing at another address. */
     public Optional<Lien> elsewhere(PlannedAction action) {
-        Optional<ResourceIdentity> thing = ResourceIdentity.of(action.type(), action.before());
-        return thing.stream()
+        Optional<ResourceIdentity> resource = ResourceIdentity.of(action.type(), action.before());
+        return resource.stream()
                 .flatMap(one -> one.keys().flatMap(key -> named.getOrDefault(key, Map.of()).entrySet().stream()))
                 .filter(other -> !other.getKey().equals(action.address())
                         && !action.previousAddress().equals(Optional.of(other.getKey()))
-                        && other.getValue().is(thing.get()))
+                        && other.getValue().is(resource.get()))
                 .flatMap(other -> guards.stream()
                         .filter(guard -> covers(guard, action, other.getKey()))
                         .map(guard ->
-                                lien(guard, other.getKey(), other.getValue().isSure(thing.get()))))
+                                lien(guard, other.getKey(), other.getValue().isSure(resource.get()))))
                 .min(STRICTEST);
     }
 
     /** Guards that nobody lifted for anything, and that cover something that stands. */
     public List<String> standing() {
         TreeSet<String> addresses = new TreeSet<>(seen.known());
-        seen.weighed().forEach(one -> addresses.add(one.action().address()));
+        seen.classified().forEach(one -> addresses.add(one.action().address()));
         return guards.stream()
                 .filter(guard -> guard.lifted().isEmpty()
                         && addresses.stream()

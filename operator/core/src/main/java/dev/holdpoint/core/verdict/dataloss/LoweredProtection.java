@@ -31,7 +31,7 @@ import java.util.Set;
 public record LoweredProtection(ClassifiedChange one, String path, String before, String after) {
     /** What an action gives up; also by making a protection that is switched off, over what the thing has. */
     public static List<LoweredProtection> in(CheckInput seen, ClassifiedChange one) {
-        if (goesWithTheThing(seen, one)) {
+        if (goesWithTheResource(seen, one)) {
             return List.of();
         }
         boolean resets = one.action().effect() == Effect.CREATE
@@ -56,7 +56,7 @@ public record LoweredProtection(ClassifiedChange one, String path, String before
     }
 
     /** Where a stack may end there is nothing left to protect: buckets and their locks go in one plan. */
-    private static boolean goesWithTheThing(CheckInput seen, ClassifiedChange one) {
+    private static boolean goesWithTheResource(CheckInput seen, ClassifiedChange one) {
         return one.facts().protects().isPresent()
                 && one.action().effect() == Effect.DELETE
                 && seen.disposable().isPresent()

@@ -55,8 +55,8 @@ public final class MajorVersion {
                 : Optional.empty();
     }
 
-    private static String word(Value thing, String name) {
-        return thing.at(name).getFirst().plain().orElse("");
+    private static String word(Value resource, String name) {
+        return resource.at(name).getFirst().plain().orElse("");
     }
 
     private static boolean differs(String engine, String before, Value after) {

@@ -36,16 +36,17 @@ public final class RemovedResources {
         return seen.made()
                 .once(
                         RemovedResources.class,
-                        () -> new RemovedResources(seen.weighed().stream()
+                        () -> new RemovedResources(seen.classified().stream()
                                 .filter(ClassifiedChange::lost)
                                 .toList()));
     }
 
     private RemovedResources(List<ClassifiedChange> lost) {
-        List<ClassifiedChange> things =
+        List<ClassifiedChange> resources =
                 lost.stream().filter(one -> one.facts().protects().isEmpty()).toList();
-        stateful = things.stream().filter(one -> one.facts().holds().stateful()).findFirst();
-        for (ClassifiedChange one : things) {
+        stateful =
+                resources.stream().filter(one -> one.facts().holds().stateful()).findFirst();
+        for (ClassifiedChange one : resources) {
             Value before = one.action().before().bare();
             Stream.concat(one.facts().identity().stream(), Stream.of("id", "arn"))
                     .map(name -> before.at(name).getFirst())

@@ -158,8 +158,8 @@ public record WeakenedAttributes(String path, String before, String after, boole
                 .toList();
     }
 
-    private static boolean isSecret(Value thing, String attribute) {
-        Value value = thing.at(attribute).getFirst();
+    private static boolean isSecret(Value resource, String attribute) {
+        Value value = resource.at(attribute).getFirst();
         return value instanceof Value.Secret
                 || (value instanceof Value.Many(var items) && items.stream().anyMatch(Value.Secret.class::isInstance));
     }
@@ -202,9 +202,9 @@ public record WeakenedAttributes(String path, String before, String after, boole
                         || OF_BACKUPS.matcher(one.action().type()).find());
     }
 
-    private static boolean hasOwnKey(String path, Map<String, Value> thing) {
+    private static boolean hasOwnKey(String path, Map<String, Value> resource) {
         return MANAGED.matcher(path).find()
-                && thing.entrySet().stream()
+                && resource.entrySet().stream()
                         .anyMatch(one -> one.getKey().startsWith("kms_")
                                 && !one.getValue().isEmpty());
     }

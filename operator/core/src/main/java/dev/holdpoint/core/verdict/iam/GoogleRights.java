@@ -50,8 +50,8 @@ public final class GoogleRights {
                 .toList();
     }
 
-    private static Stream<String> members(Value thing) {
-        return MEMBERS.stream().flatMap(path -> Exposed.words(thing.at(path)).stream());
+    private static Stream<String> members(Value resource) {
+        return MEMBERS.stream().flatMap(path -> Exposed.words(resource.at(path)).stream());
     }
 
     private static boolean isStranger(String member, Optional<String> project) {

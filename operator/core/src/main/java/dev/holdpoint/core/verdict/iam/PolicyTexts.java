@@ -69,9 +69,9 @@ public final class PolicyTexts {
     }
 
     /** Those that no catalog names, in attributes that the other side of the change has not, or otherwise. */
-    private static Map<String, List<Value>> others(Catalog catalog, ClassifiedChange one, Value thing, Value other) {
+    private static Map<String, List<Value>> others(Catalog catalog, ClassifiedChange one, Value resource, Value other) {
         PolicyTexts texts = new PolicyTexts(catalog, one);
-        if (thing instanceof Value.Fields(var entries)) {
+        if (resource instanceof Value.Fields(var entries)) {
             Map<String, Value> there = other instanceof Value.Fields(var fields) ? fields : Map.of();
             entries.forEach((name, value) -> {
                 if (!Objects.equals(value, there.get(name))) {

@@ -24,7 +24,7 @@ import java.util.Set;
  * Everything that is judged, in one value.
  *
  * @param plan what would happen
- * @param weighed its effective actions beside the catalog, in the plan's order
+ * @param classified its effective actions beside the catalog, in the plan's order
  * @param terms the settings in force
  * @param registered the state under custody
  * @param contents what else stands in the plan file; empty when only the JSON is at hand
@@ -38,7 +38,7 @@ import java.util.Set;
  */
 public record CheckInput(
         Plan plan,
-        List<ClassifiedChange> weighed,
+        List<ClassifiedChange> classified,
         EffectivePolicy terms,
         StateFacts registered,
         Optional<PlanContents> contents,
@@ -50,20 +50,20 @@ public record CheckInput(
         List<CustomFinding> own,
         ResourceIndex made) {
     public CheckInput {
-        weighed = List.copyOf(weighed);
+        classified = List.copyOf(classified);
         scan = List.copyOf(scan);
         own = List.copyOf(own);
     }
 
     /** A case of a plan under terms, with nothing else known yet. */
     public static CheckInput of(Plan plan, EffectivePolicy terms) {
-        List<ClassifiedChange> weighed = plan.effective().stream()
+        List<ClassifiedChange> classified = plan.effective().stream()
                 .map(action -> Manifests.read(terms.catalog(), action))
                 .map(action -> ParsedResource.weigh(terms.catalog(), action))
                 .toList();
         return new CheckInput(
                 plan,
-                weighed,
+                classified,
                 terms,
                 new StateFacts.Unproven(),
                 Optional.empty(),
@@ -73,19 +73,19 @@ public record CheckInput(
                 Optional.empty(),
                 List.of(),
                 List.of(),
-                new ResourceIndex(plan, weighed));
+                new ResourceIndex(plan, classified));
     }
 
     /** With the state under custody, and what the plan file says of its own. */
     public CheckInput on(StateFacts state, Optional<PriorState> start) {
-        return new CheckInput(plan, weighed, terms, state, contents, source, quiet, start, intent, scan, own, made);
+        return new CheckInput(plan, classified, terms, state, contents, source, quiet, start, intent, scan, own, made);
     }
 
     /** With what the plan file holds, and what Git has for it. */
     public CheckInput from(PlanContents file, Optional<StackSource> tree) {
         return new CheckInput(
                 plan,
-                weighed,
+                classified,
                 terms,
                 registered,
                 Optional.of(file),
@@ -101,14 +101,25 @@ public record CheckInput(
     /** With what Git has for it, where no plan file is at hand. */
     public CheckInput written(StackSource tree) {
         return new CheckInput(
-                plan, weighed, terms, registered, contents, Optional.of(tree), quiet, madeOn, intent, scan, own, made);
+                plan,
+                classified,
+                terms,
+                registered,
+                contents,
+                Optional.of(tree),
+                quiet,
+                madeOn,
+                intent,
+                scan,
+                own,
+                made);
     }
 
     /** With what changed in the configuration and shows in no plan. */
     public CheckInput after(List<QuietChange> changes) {
         return new CheckInput(
                 plan,
-                weighed,
+                classified,
                 terms,
                 registered,
                 contents,
@@ -124,19 +135,19 @@ public record CheckInput(
     /** With what was declared. */
     public CheckInput declaring(Optional<Intent> declared) {
         return new CheckInput(
-                plan, weighed, terms, registered, contents, source, quiet, madeOn, declared, scan, own, made);
+                plan, classified, terms, registered, contents, source, quiet, madeOn, declared, scan, own, made);
     }
 
     /** With what the static scan found. */
     public CheckInput scanned(List<ScanFinding> found) {
         return new CheckInput(
-                plan, weighed, terms, registered, contents, source, quiet, madeOn, intent, found, own, made);
+                plan, classified, terms, registered, contents, source, quiet, madeOn, intent, found, own, made);
     }
 
     /** With what the rules of your own policies found. */
     public CheckInput ruled(List<CustomFinding> found) {
         return new CheckInput(
-                plan, weighed, terms, registered, contents, source, quiet, madeOn, intent, scan, found, made);
+                plan, classified, terms, registered, contents, source, quiet, madeOn, intent, scan, found, made);
     }
 
     /** Strings that the registered state marks as sensitive. */
@@ -169,12 +180,12 @@ public record CheckInput(
     /** What stands written for a thing; empty when no tree is at hand. */
     public Optional<DeclaredResource> written(PlannedAction action) {
         return source.map(
-                tree -> tree.things().getOrDefault(Address.configured(action.address()), DeclaredResource.NOWHERE));
+                tree -> tree.resources().getOrDefault(Address.configured(action.address()), DeclaredResource.NOWHERE));
     }
 
     /** Managed things that are there afterwards, new or in another form. */
     public List<ClassifiedChange> arriving() {
-        return weighed.stream()
+        return classified.stream()
                 .filter(one -> one.action().managed() && !one.action().after().isEmpty())
                 .toList();
     }
@@ -200,6 +211,6 @@ public record CheckInput(
 
     /** Things that are gone afterwards. */
     public List<ClassifiedChange> lost() {
-        return weighed.stream().filter(ClassifiedChange::lost).toList();
+        return classified.stream().filter(ClassifiedChange::lost).toList();
     }
 }

@@ -39,8 +39,9 @@ public record ClassifiedChange(PlannedAction action, TypeFacts facts) {
         if (action.before().isEmpty()) {
             return false;
         }
-        boolean elsewhere =
-                facts.traits().doors().stream().map(Traits.Door::of).anyMatch(name -> !name.isEmpty() && differs(name));
+        boolean elsewhere = facts.traits().ingresses().stream()
+                .map(Traits.Ingress::of)
+                .anyMatch(name -> !name.isEmpty() && differs(name));
         boolean nameless = action.effect().isReplace() && facts.identity().isEmpty() && !facts.newVersion();
         return elsewhere || (FOR_OTHERS.contains(facts.holds()) && (nameless || renamed()));
     }

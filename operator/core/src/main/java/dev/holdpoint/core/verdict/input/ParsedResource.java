@@ -21,9 +21,9 @@ final class ParsedResource {
         return new ClassifiedChange(read, facts);
     }
 
-    private static Value with(Catalog catalog, Value thing, String name) {
-        if (!(thing instanceof Value.Fields(var all)) || !all.containsKey(name)) {
-            return thing;
+    private static Value with(Catalog catalog, Value resource, String name) {
+        if (!(resource instanceof Value.Fields(var all)) || !all.containsKey(name)) {
+            return resource;
         }
         Value written = all.get(name);
         Map<String, Value> found = new TreeMap<>(all);

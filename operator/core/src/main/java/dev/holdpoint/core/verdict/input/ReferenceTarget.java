@@ -28,7 +28,7 @@ public final class ReferenceTarget {
     private static final Pattern ROLE = Pattern.compile("(google_.+)_iam_(member|binding|policy)");
 
     /** What else such a resource has: nobody can call a thing by these. */
-    private static final Set<String> NO_THING =
+    private static final Set<String> NO_RESOURCE =
             Set.of("role", "member", "members", "policy_data", "project", "location", "region", "zone");
 
     private ReferenceTarget() {}
@@ -42,10 +42,10 @@ public final class ReferenceTarget {
         Set<DeclaredResource.Named> named = written.get().names().getOrDefault(attribute, Set.of());
         boolean proven = named.stream()
                 .allMatch(name -> isOwn(attribute, name)
-                        || (isKin(one, attribute, Address.type(name.thing()))
-                                && names(seen.terms().catalog().facts(Address.type(name.thing()), name.thing()))
+                        || (isKin(one, attribute, Address.type(name.resource()))
+                                && names(seen.terms().catalog().facts(Address.type(name.resource()), name.resource()))
                                         .anyMatch(name.attribute()::equals)));
-        return proven ? named.stream().map(DeclaredResource.Named::thing).collect(Collectors.toSet()) : Set.of();
+        return proven ? named.stream().map(DeclaredResource.Named::resource).collect(Collectors.toSet()) : Set.of();
     }
 
     /** What a cloud makes together with something, as a network's {@code default_route_table_id}. */
@@ -59,18 +59,18 @@ public final class ReferenceTarget {
      */
     public static boolean isNew(CheckInput seen, ClassifiedChange one, String attribute) {
         Value name = one.action().after().bare().at(attribute).getFirst();
-        Set<String> things = of(seen, one, attribute);
+        Set<String> resources = of(seen, one, attribute);
         if (name.plain().isPresent()) {
             return seen.made().named(name).entrySet().stream()
                     .filter(called -> isKin(one, attribute, called.getKey()))
-                    .anyMatch(called -> things.stream()
+                    .anyMatch(called -> resources.stream()
                             .anyMatch(place -> called.getValue().contains(place)
                                     && seen.made().isOnlyAddedTo(place)
                                     && isNear(seen, one, place)));
         }
         return name instanceof Value.Unknown
-                && !things.isEmpty()
-                && things.stream().allMatch(place -> seen.made().isNew(place) && isNear(seen, one, place));
+                && !resources.isEmpty()
+                && resources.stream().allMatch(place -> seen.made().isNew(place) && isNear(seen, one, place));
     }
 
     /** Whether a name of what is made at a place means that thing to this one, too. */
@@ -95,8 +95,8 @@ public final class ReferenceTarget {
                 one,
                 attribute,
                 name -> name.picked()
-                        ? seen.made().isOnlyAddedTo(name.thing())
-                        : seen.made().isNew(name.thing()));
+                        ? seen.made().isOnlyAddedTo(name.resource())
+                        : seen.made().isNew(name.resource()));
     }
 
     /** Whether it belongs to something that the same plan makes, by the first of what identifies it. */
@@ -111,7 +111,7 @@ public final class ReferenceTarget {
     private static boolean isRoleOfNew(CheckInput seen, ClassifiedChange one) {
         return ROLE.matcher(one.action().type()).matches()
                 && one.action().after() instanceof Value.Fields(var fields)
-                && fields.keySet().stream().anyMatch(name -> !NO_THING.contains(name) && isNew(seen, one, name));
+                && fields.keySet().stream().anyMatch(name -> !NO_RESOURCE.contains(name) && isNew(seen, one, name));
     }
 
     /** Attributes by which others may call a thing. */
@@ -132,7 +132,9 @@ public final class ReferenceTarget {
 
     private static boolean isRoleOn(ClassifiedChange one, String attribute, String type) {
         Matcher role = ROLE.matcher(one.action().type());
-        return !NO_THING.contains(attribute) && role.matches() && role.group(1).equals(type);
+        return !NO_RESOURCE.contains(attribute)
+                && role.matches()
+                && role.group(1).equals(type);
     }
 
     /** The first two words: provider and service. */

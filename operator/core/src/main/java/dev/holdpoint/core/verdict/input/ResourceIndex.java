@@ -42,9 +42,9 @@ public final class ResourceIndex {
     private final boolean forgets;
     private final boolean whole;
 
-    ResourceIndex(Plan plan, List<ClassifiedChange> weighed) {
+    ResourceIndex(Plan plan, List<ClassifiedChange> classified) {
         List<ClassifiedChange> lost =
-                weighed.stream().filter(ClassifiedChange::lost).toList();
+                classified.stream().filter(ClassifiedChange::lost).toList();
 
         forgets = lost.stream().anyMatch(one -> one.action().effect() == Effect.FORGET);
         whole = plan.actions().stream()
@@ -54,7 +54,7 @@ public final class ResourceIndex {
         plan.prior()
                 .forEach(address -> before.computeIfAbsent(Address.configured(address), place -> new HashSet<>())
                         .add(address));
-        for (ClassifiedChange one : weighed) {
+        for (ClassifiedChange one : classified) {
             String place = Address.configured(one.action().address());
             if (one.action().effect() != Effect.CREATE
                     || ADOPTING.contains(one.action().type())) {
@@ -123,9 +123,9 @@ public final class ResourceIndex {
     }
 
     /** Whether nothing that is made at an address in the configuration names another region or project than a thing does. */
-    boolean liesWith(String configured, Value thing) {
+    boolean liesWith(String configured, Value resource) {
         return WHERE.stream()
-                .allMatch(name -> thing.at(name)
+                .allMatch(name -> resource.at(name)
                         .getFirst()
                         .plain()
                         .map(word -> Set.of(word).containsAll(where.getOrDefault(configured + " " + name, Set.of())))

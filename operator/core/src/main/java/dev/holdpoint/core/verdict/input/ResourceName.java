@@ -10,11 +10,11 @@ public final class ResourceName {
     private ResourceName() {}
 
     /** Its type and its names; empty where a part of them is not known, or nobody knows what tells things of this type apart. */
-    public static Optional<Value> of(ClassifiedChange one, Value thing) {
+    public static Optional<Value> of(ClassifiedChange one, Value resource) {
         List<Value> names = new ArrayList<>();
         names.add(new Value.Text(one.action().type()));
         for (String part : one.facts().identity()) {
-            List<Value> name = thing.at(part);
+            List<Value> name = resource.at(part);
             if (name.getFirst().plain().isEmpty()) {
                 return Optional.empty();
             }

@@ -22,16 +22,16 @@ public final class UnknownNames {
     /** A plan tells what an expression names and not what it makes of it. */
     private static Set<Named> byPlan(CheckInput seen, ClassifiedChange one, String attribute) {
         return seen.plan().refersTo(one.action(), attribute).stream()
-                .flatMap(thing -> seen.plan().attributesOf(thing, one.action(), attribute).stream()
-                        .map(name -> new Named(thing, name, true)))
+                .flatMap(resource -> seen.plan().attributesOf(resource, one.action(), attribute).stream()
+                        .map(name -> new Named(resource, name, true)))
                 .collect(Collectors.toSet());
     }
 
     /** Whether the provider gives it: of some types an {@code arn} is what somebody wrote there. */
     public static boolean isGiven(CheckInput seen, Named name) {
-        return !seen.plan().configured().getOrDefault(name.thing(), Map.of()).containsKey(name.attribute())
+        return !seen.plan().configured().getOrDefault(name.resource(), Map.of()).containsKey(name.attribute())
                 && seen.source()
-                        .map(tree -> tree.things().getOrDefault(name.thing(), DeclaredResource.NOWHERE))
+                        .map(tree -> tree.resources().getOrDefault(name.resource(), DeclaredResource.NOWHERE))
                         .filter(written -> written.set().contains(name.attribute()))
                         .isEmpty();
     }

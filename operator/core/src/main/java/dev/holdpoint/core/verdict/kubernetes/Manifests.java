@@ -38,8 +38,8 @@ public final class Manifests {
 
     /** What the object is; empty for whatever is none. */
     public static Optional<String> kind(PlannedAction action) {
-        Value thing = action.before().isEmpty() ? action.after() : action.before();
-        return thing.bare().at(MANIFEST + ".kind").getFirst().plain();
+        Value resource = action.before().isEmpty() ? action.after() : action.before();
+        return resource.bare().at(MANIFEST + ".kind").getFirst().plain();
     }
 
     /** Helm keeps what it made of a chart, and nobody marks the passwords that a chart prints in its notes or draws itself. */
@@ -65,9 +65,9 @@ public final class Manifests {
         return Value.Fields.of(found);
     }
 
-    private static Value once(Catalog catalog, Value thing) {
-        if (!(thing instanceof Value.Fields(var all))) {
-            return thing;
+    private static Value once(Catalog catalog, Value resource) {
+        if (!(resource instanceof Value.Fields(var all))) {
+            return resource;
         }
         Map<String, Value> found = new TreeMap<>(all);
         if (!all.containsKey(MANIFEST)) {
@@ -78,7 +78,7 @@ public final class Manifests {
                                     all.get(WRITTEN) instanceof Value.Secret ? new Value.Secret(written) : written))
                     .or(() -> shown);
             if (read.isEmpty()) {
-                return thing;
+                return resource;
             }
             found.put(MANIFEST, read.get());
         }

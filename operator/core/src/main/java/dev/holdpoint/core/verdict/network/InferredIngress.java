@@ -51,7 +51,7 @@ public final class InferredIngress {
         Map<String, Set<String>> old = of(before);
         List<String> opened = new ArrayList<>();
         // Of a firewall that the catalog knows it says what lets in.
-        boolean told = facts.traits().doors().stream().anyMatch(door -> IngressRules.isOf(door, after))
+        boolean told = facts.traits().ingresses().stream().anyMatch(ingress -> IngressRules.isOf(ingress, after))
                 || (facts.known() && facts.holds() == Holds.NETWORK);
         of(after).forEach((path, words) -> {
             Set<String> was = old.getOrDefault(path, Set.of());
@@ -85,9 +85,9 @@ public final class InferredIngress {
         return prefixes.isEmpty() ? Cidrs.Reach.LITTLE : Cidrs.reach(prefixes);
     }
 
-    private static Map<String, Set<String>> of(Value thing) {
+    private static Map<String, Set<String>> of(Value resource) {
         InferredIngress sources = new InferredIngress();
-        sources.enter("", thing);
+        sources.enter("", resource);
         return sources.found;
     }
 

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Set;
 
 /** One block of a door, and the thing that it stands in. */
-record IngressBlock(Value inside, Value thing) {
+record IngressBlock(Value inside, Value resource) {
     /** No prefix and no port, so it counts as all of them. */
     static final String UNKNOWN = "known only after apply";
 
@@ -21,7 +21,7 @@ record IngressBlock(Value inside, Value thing) {
                     + words(name.substring(dash + 1)).getFirst());
         }
         List<String> words = new ArrayList<>();
-        (name.startsWith(OUTSIDE) ? thing.at(name.substring(1)) : inside.at(name))
+        (name.startsWith(OUTSIDE) ? resource.at(name.substring(1)) : inside.at(name))
                 .forEach(value -> collect(value, words));
         return words.isEmpty() ? List.of(Traits.ABSENT) : words;
     }

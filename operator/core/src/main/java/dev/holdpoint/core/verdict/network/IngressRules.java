@@ -88,35 +88,36 @@ public final class IngressRules {
         }
     }
 
-    /** @param thing without marks of what is sensitive */
-    public static IngressRules of(ComparisonBudget effort, List<Traits.Door> doors, Value thing) {
+    /** @param resource without marks of what is sensitive */
+    public static IngressRules of(ComparisonBudget effort, List<Traits.Ingress> ingresses, Value resource) {
         IngressRules found = new IngressRules(effort);
-        if (!thing.isEmpty()) {
-            doors.forEach(door -> blocks(door, thing).forEach(block -> found.read(door, block)));
+        if (!resource.isEmpty()) {
+            ingresses.forEach(ingress -> blocks(ingress, resource).forEach(block -> found.read(ingress, block)));
         }
         return found;
     }
 
     /** What was open before, of doors that are for no more things now: what is open to the world is news to those others. */
-    public static IngressRules before(ComparisonBudget effort, List<Traits.Door> doors, Value before, Value after) {
+    public static IngressRules before(
+            ComparisonBudget effort, List<Traits.Ingress> ingresses, Value before, Value after) {
         return of(
                 effort,
-                doors.stream()
-                        .filter(door -> !reachesMore(door.to(), before, after))
+                ingresses.stream()
+                        .filter(ingress -> !reachesMore(ingress.to(), before, after))
                         .toList(),
                 before);
     }
 
     private static boolean reachesMore(List<String> to, Value before, Value after) {
-        List<String> old = things(to, before);
-        List<String> now = things(to, after);
+        List<String> old = resources(to, before);
+        List<String> now = resources(to, after);
         return !old.isEmpty() && (now.isEmpty() || !(Frozen.set(old).containsAll(now) || Cidrs.within(now, old)));
     }
 
     /** None where a door is for all. */
-    private static List<String> things(List<String> to, Value thing) {
-        List<String> things = new IngressBlock(thing, thing).set(to);
-        return things.contains(ANY) || things.contains(WHOLE_NETWORK) ? List.of() : things;
+    private static List<String> resources(List<String> to, Value resource) {
+        List<String> resources = new IngressBlock(resource, resource).set(to);
+        return resources.contains(ANY) || resources.contains(WHOLE_NETWORK) ? List.of() : resources;
     }
 
     /** Several things that are one door. */
@@ -174,16 +175,16 @@ public final class IngressRules {
         });
     }
 
-    private static List<IngressBlock> blocks(Traits.Door door, Value thing) {
-        if (door.in().isEmpty()) {
-            return List.of(new IngressBlock(thing, thing));
+    private static List<IngressBlock> blocks(Traits.Ingress ingress, Value resource) {
+        if (ingress.in().isEmpty()) {
+            return List.of(new IngressBlock(resource, resource));
         }
         List<IngressBlock> blocks = new ArrayList<>();
-        for (Value value : thing.at(door.in())) {
+        for (Value value : resource.at(ingress.in())) {
             switch (value) {
-                case Value.Many(var items) -> items.forEach(item -> blocks.add(new IngressBlock(item, thing)));
-                case Value.Fields f -> blocks.add(new IngressBlock(f, thing));
-                case Value.Unknown u -> blocks.add(new IngressBlock(u, thing));
+                case Value.Many(var items) -> items.forEach(item -> blocks.add(new IngressBlock(item, resource)));
+                case Value.Fields f -> blocks.add(new IngressBlock(f, resource));
+                case Value.Unknown u -> blocks.add(new IngressBlock(u, resource));
                 case Value.Null n -> {}
                 case Value.Flag f -> {}
                 case Value.Digits d -> {}
@@ -195,34 +196,36 @@ public final class IngressRules {
     }
 
     /** Whether a block of a thing lets anybody in at all: others deny, or are about the way out. */
-    static boolean lets(Traits.Door door, Value block, Value thing) {
-        return door.when().entrySet().stream()
-                .allMatch(condition -> new IngressBlock(block, thing).meets(condition.getKey(), condition.getValue()));
+    static boolean lets(Traits.Ingress ingress, Value block, Value resource) {
+        return ingress.when().entrySet().stream()
+                .allMatch(
+                        condition -> new IngressBlock(block, resource).meets(condition.getKey(), condition.getValue()));
     }
 
     /** Whether a thing has such doors at all: of all manifests only a few kinds do. */
-    static boolean isOf(Traits.Door door, Value thing) {
-        return door.when().entrySet().stream()
+    static boolean isOf(Traits.Ingress ingress, Value resource) {
+        return ingress.when().entrySet().stream()
                 .filter(condition -> condition.getKey().startsWith(IngressBlock.OUTSIDE))
-                .allMatch(condition -> new IngressBlock(thing, thing).meets(condition.getKey(), condition.getValue()));
+                .allMatch(condition ->
+                        new IngressBlock(resource, resource).meets(condition.getKey(), condition.getValue()));
     }
 
-    private void read(Traits.Door door, IngressBlock block) {
-        if (cut || !affords(door, block)) {
+    private void read(Traits.Ingress ingress, IngressBlock block) {
+        if (cut || !affords(ingress, block)) {
             cut = true;
             return;
         }
-        boolean lets = lets(door, block.inside(), block.thing());
-        List<String> set = block.set(door.sources());
+        boolean lets = lets(ingress, block.inside(), block.resource());
+        List<String> set = block.set(ingress.sources());
         boolean open = set.isEmpty()
-                && !door.unless().isEmpty()
-                && door.unless().stream().noneMatch(block::has);
+                && !ingress.unless().isEmpty()
+                && ingress.unless().stream().noneMatch(block::has);
         List<String> sources = open ? List.of(ANY) : set;
         if (!lets || sources.isEmpty()) {
             return;
         }
-        List<String> protocols = door.protocol().isEmpty() ? List.of("") : block.words(door.protocol());
-        List<String> ports = block.set(door.ports());
+        List<String> protocols = ingress.protocol().isEmpty() ? List.of("") : block.words(ingress.protocol());
+        List<String> ports = block.set(ingress.ports());
         if (protocols.size() > 1 && !effort.allows((double) STEPS * protocols.size() * ports.size())) {
             cut = true;
             return;
@@ -237,8 +240,8 @@ public final class IngressRules {
     }
 
     /** What stands beside the blocks is read once for each of them. */
-    private boolean affords(Traits.Door door, IngressBlock block) {
-        int words = Stream.of(door.sources(), door.ports(), door.when().keySet())
+    private boolean affords(Traits.Ingress ingress, IngressBlock block) {
+        int words = Stream.of(ingress.sources(), ingress.ports(), ingress.when().keySet())
                 .flatMap(Collection::stream)
                 .filter(name -> name.startsWith(IngressBlock.OUTSIDE))
                 .mapToInt(name -> block.words(name).size())

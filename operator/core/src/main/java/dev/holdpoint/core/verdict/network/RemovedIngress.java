@@ -15,24 +15,24 @@ public final class RemovedIngress {
     private RemovedIngress() {}
 
     /** @param now the thing afterwards */
-    public static Value of(List<Traits.Door> doors, Value thing, Value now) {
-        Value left = thing;
-        for (Traits.Door door : doors) {
-            if (door.in().isEmpty()) {
-                left = without(door, left, thing);
+    public static Value of(List<Traits.Ingress> ingresses, Value resource, Value now) {
+        Value left = resource;
+        for (Traits.Ingress ingress : ingresses) {
+            if (ingress.in().isEmpty()) {
+                left = without(ingress, left, resource);
             } else if (left instanceof Value.Fields(var entries)
-                    && entries.get(door.in()) instanceof Value.Many(var blocks)) {
+                    && entries.get(ingress.in()) instanceof Value.Many(var blocks)) {
                 Set<Value> still =
-                        now.at(door.in()).getFirst() instanceof Value.Many(var items) ? Frozen.set(items) : Set.of();
+                        now.at(ingress.in()).getFirst() instanceof Value.Many(var items) ? Frozen.set(items) : Set.of();
                 if (still.isEmpty()) {
                     // Nobody comes in any more: a site that was meant for everybody is closed.
                     continue;
                 }
                 Map<String, Value> others = new TreeMap<>(entries);
                 others.put(
-                        door.in(),
+                        ingress.in(),
                         new Value.Many(blocks.stream()
-                                .map(block -> still.contains(block) ? block : without(door, block, thing))
+                                .map(block -> still.contains(block) ? block : without(ingress, block, resource))
                                 .filter(block -> !block.isEmpty())
                                 .toList()));
                 left = new Value.Fields(others);
@@ -42,14 +42,14 @@ public final class RemovedIngress {
     }
 
     /** Nothing is left of a block that let nobody else in. */
-    private static Value without(Traits.Door door, Value block, Value thing) {
-        if (!(block instanceof Value.Fields(var entries)) || !IngressRules.lets(door, block, thing)) {
+    private static Value without(Traits.Ingress ingress, Value block, Value resource) {
+        if (!(block instanceof Value.Fields(var entries)) || !IngressRules.lets(ingress, block, resource)) {
             return block;
         }
         Map<String, Value> rest = new TreeMap<>(entries);
-        door.sources().forEach(name -> rest.computeIfPresent(name, (source, value) -> withoutWorld(value)));
+        ingress.sources().forEach(name -> rest.computeIfPresent(name, (source, value) -> withoutWorld(value)));
         boolean others = rest.entrySet().stream()
-                .filter(one -> !door.ports().contains(one.getKey()))
+                .filter(one -> !ingress.ports().contains(one.getKey()))
                 .map(Map.Entry::getValue)
                 .anyMatch(value -> value.equals(YES) || (value instanceof Value.Many && !value.isEmpty()));
         return rest.equals(entries) ? block : others ? new Value.Fields(rest) : Value.nothing();

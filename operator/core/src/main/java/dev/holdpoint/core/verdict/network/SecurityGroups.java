@@ -42,11 +42,11 @@ public final class SecurityGroups {
 
     /** A plan keeps no values of what stays as it is. What moves has them, so the state is never asked by a new address. */
     private static Optional<String> id(CheckInput seen, PlannedAction action) {
-        Optional<ResourceIdentity> thing =
+        Optional<ResourceIdentity> resource =
                 action.effect() == Effect.NOOP && seen.registered() instanceof StateFacts.At at
-                        ? Optional.ofNullable(at.state().things().get(action.address()))
+                        ? Optional.ofNullable(at.state().resources().get(action.address()))
                         : ResourceIdentity.of(action.type(), action.before());
-        return thing.map(ResourceIdentity::id).filter(id -> !id.isEmpty());
+        return resource.map(ResourceIdentity::id).filter(id -> !id.isEmpty());
     }
 
     /**
@@ -56,8 +56,8 @@ public final class SecurityGroups {
      */
     public boolean isNewOr(DeclaredResource.Named name, Set<String> joined) {
         return name.attribute().equals("id")
-                && old.containsKey(name.thing())
-                && !nameless.contains(name.thing())
-                && joined.containsAll(old.get(name.thing()));
+                && old.containsKey(name.resource())
+                && !nameless.contains(name.resource())
+                && joined.containsAll(old.get(name.resource()));
     }
 }

@@ -145,7 +145,7 @@ public final class StateDifference {
                 .filter(one ->
                         !was.attributes().get(one).equals(now.attributes().get(one)))
                 .findFirst();
-        if (!isSameThing(was.thing(), now.thing(), newer || facts.newVersion())) {
+        if (!isSameResource(was.resource(), now.resource(), newer || facts.newVersion())) {
             contradictions.put(address, "the plan file's state calls it by another id than the registered one.");
         } else if (isDeposed(address) || was.attributes().equals(now.attributes())) {
             return;
@@ -168,7 +168,8 @@ public final class StateDifference {
      * @param newer in another form: some providers then write an id in another case, or a thing under another type; or a type
      *     whose next version, made outside, is the same thing with a longer name
      */
-    private static boolean isSameThing(Optional<ResourceIdentity> was, Optional<ResourceIdentity> now, boolean newer) {
+    private static boolean isSameResource(
+            Optional<ResourceIdentity> was, Optional<ResourceIdentity> now, boolean newer) {
         return was.isEmpty()
                 || (now.isPresent()
                         && (was.get().is(now.get())

@@ -206,8 +206,8 @@ class LiftTest {
                 .seen();
     }
 
-    private static StateFacts state(Map<String, ResourceIdentity> things) {
-        return new StateFacts.At(new RegisteredState("l", 7, things.keySet(), things, Map.of(), Set.of()), true);
+    private static StateFacts state(Map<String, ResourceIdentity> resources) {
+        return new StateFacts.At(new RegisteredState("l", 7, resources.keySet(), resources, Map.of(), Set.of()), true);
     }
 
     /** A policy makes a type heavier; no guard lets go of it for that. */

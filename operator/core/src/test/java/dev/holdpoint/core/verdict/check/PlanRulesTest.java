@@ -124,8 +124,8 @@ class PlanRulesTest {
         for (String name : List.of("states", "others")) {
             Cases gate = new Cases()
                     .living("bucket.states")
-                    .with(thing("bucket.states", "bucket", Effect.NOOP, "id", "states"))
-                    .with(thing("bucket_policy.new", "bucket_policy", Effect.CREATE, "of", name));
+                    .with(resource("bucket.states", "bucket", Effect.NOOP, "id", "states"))
+                    .with(resource("bucket_policy.new", "bucket_policy", Effect.CREATE, "of", name));
             assertThat(rules(gate.judge()).contains("ask gate-touched"))
                     .as(name)
                     .isEqualTo(name.equals("states"));
@@ -268,7 +268,7 @@ class PlanRulesTest {
                 List.of(because));
     }
 
-    private static PlannedAction thing(String address, String type, Effect effect, String name, String value) {
+    private static PlannedAction resource(String address, String type, Effect effect, String name, String value) {
         Value fields = Value.Fields.of(fields(name, new Value.Text(value)));
         return new PlannedAction(
                 address,

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /** On a real API server with the real rules, each call made by the identity that may make it. */
 @ExtendWith(ClusterExtension.class)
-class KubeStateCustodyTest implements StateCustodyContract {
+class KubeStateStoreTest implements StateStoreContract {
     private static final AtomicInteger STACKS = new AtomicInteger();
 
     private TestCluster test;
@@ -53,13 +53,13 @@ class KubeStateCustodyTest implements StateCustodyContract {
         runs.add(pod);
         return new Scene(
                 stack,
-                custody(pod),
+                stateStore(pod),
                 pod.getMetadata().getUid(),
-                custody(pods.role("attestor")),
-                custody(pods.role("controller")));
+                stateStore(pods.role("attestor")),
+                stateStore(pods.role("controller")));
     }
 
-    private StateStore custody(Pod pod) {
+    private StateStore stateStore(Pod pod) {
         return new KubeStateStore(pods.client(pod), Clock.systemUTC(), Cipher.NONE);
     }
 

@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Custody in this process, for tests that need no cluster. Keeps the port's contract. */
-public final class MemoryCustody implements StateStore {
+public final class MemoryStateStore implements StateStore {
     private static final KubernetesSerialization COPIES = new KubernetesSerialization();
 
     private final Map<String, StackState> states = new HashMap<>();

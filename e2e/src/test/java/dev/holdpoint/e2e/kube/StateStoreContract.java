@@ -17,7 +17,7 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 /** What every custody of states keeps, the one in memory and the one on a real API server. */
-interface StateCustodyContract {
+interface StateStoreContract {
     /** One stack that nobody has used yet, as those see it who work on it. */
     record Scene(String stack, StateStore pod, String podUid, StateStore attestor, StateStore reader) {
         StackState now() {
