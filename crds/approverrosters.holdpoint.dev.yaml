@@ -50,6 +50,26 @@ spec:
                       maxItems: 8
                       type: array
                       x-kubernetes-list-type: atomic
+                    forgeAccounts:
+                      description: The accounts with which the agent opens pull requests.
+                      items:
+                        properties:
+                          forge:
+                            description: "The forge's address without https://, such as git.example.com."
+                            maxLength: 253
+                            pattern: "^[a-z0-9][-a-z0-9.]*(:[0-9]+)?(/[-A-Za-z0-9._~]+)*$"
+                            type: string
+                          id:
+                            description: The account's numeric id on that forge.
+                            minimum: 1.0
+                            type: integer
+                        required:
+                        - forge
+                        - id
+                        type: object
+                      maxItems: 8
+                      type: array
+                      x-kubernetes-list-type: atomic
                     owners:
                       description: People on this roster who are responsible for the agent. They cannot approve its changes.
                       items:

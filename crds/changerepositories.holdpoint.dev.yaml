@@ -57,7 +57,7 @@ spec:
                     - Gitea
                     type: string
                   url:
-                    description: "The repository's web page, as https://HOST/OWNER/NAME. Needed only when spec.url is an ssh URL."
+                    description: "The repository's web page. Needed when spec.url is an ssh URL, and for a GitLab under a path, whose end is marked by two slashes: https://HOST/PATH//GROUP/NAME."
                     maxLength: 512
                     pattern: "^https://[^ @?#]+$"
                     type: string

@@ -173,6 +173,43 @@ spec:
                     - message: "holdpoint/F1: this names nothing that was pushed; give ref (a branch under agents/), commit, or both (a commit of that branch)"
                       rule: has(self.ref) || has(self.commit)
                       reason: FieldValueForbidden
+                  pullRequest:
+                    description: An ordinary pull request. Set by the operator.
+                    properties:
+                      allowedBy:
+                        description: "Forge id of the approver who allowed this commit to be planned. Needed for a fork, and for an author or pusher who is not on the roster."
+                        minimum: 1.0
+                        type: integer
+                      branch:
+                        description: The pull request's branch. Absent for a fork.
+                        maxLength: 255
+                        type: string
+                      commit:
+                        description: The commit whose edits are planned.
+                        maxLength: 40
+                        pattern: "^[0-9a-f]{40}$"
+                        type: string
+                      number:
+                        description: The pull request's number on the forge.
+                        minimum: 1.0
+                        type: integer
+                      pushers:
+                        description: Forge ids of the accounts that pushed to the pull request. They cannot approve.
+                        items:
+                          type: integer
+                        maxItems: 100
+                        type: array
+                        x-kubernetes-list-type: atomic
+                      ref:
+                        description: The forge's ref for the pull request's head.
+                        maxLength: 64
+                        pattern: "^refs/(pull|merge-requests)/[0-9]+/head$"
+                        type: string
+                    required:
+                    - commit
+                    - number
+                    - ref
+                    type: object
                   state:
                     description: An uploaded state to import into a stack that has none. Set by `holdpoint state import`.
                     properties:
@@ -194,10 +231,21 @@ spec:
                     - digest
                     - secrets
                     type: object
+                  unapplied:
+                    description: Unapplied commits on the base branch. Set by the operator.
+                    properties:
+                      commit:
+                        description: The commit of the base branch at which the unapplied edits were found.
+                        maxLength: 40
+                        pattern: "^[0-9a-f]{40}$"
+                        type: string
+                    required:
+                    - commit
+                    type: object
                 type: object
                 x-kubernetes-validations:
                 - message: "holdpoint/F1: a change has one source; give exactly one of source.git (a pushed branch), source.files (inline edits) or source.state (an import)"
-                  rule: "(has(self.git) ? 1 : 0) + (has(self.files) ? 1 : 0) + (has(self.state) ? 1 : 0) == 1"
+                  rule: "(has(self.git) ? 1 : 0) + (has(self.files) ? 1 : 0) + (has(self.state) ? 1 : 0) + (has(self.pullRequest) ? 1 : 0) + (has(self.unapplied) ? 1 : 0) == 1"
                   reason: FieldValueForbidden
                 - message: "holdpoint/F1: inline edits hold 256 KiB in all; push a branch with the edits and name it in source.git"
                   rule: "!has(self.files) || self.files.map(f, size(f.?content.orValue('')) + size(f.?contentBase64.orValue(''))).sum() <= 350000"

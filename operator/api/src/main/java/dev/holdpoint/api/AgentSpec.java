@@ -23,4 +23,8 @@ public final class AgentSpec {
     @Size(max = 8)
     @JsonPropertyDescription("Email addresses in the agent's commits.")
     public List<@Size(max = 320) String> emails;
+
+    @Size(max = 8)
+    @JsonPropertyDescription("The accounts with which the agent opens pull requests.")
+    public List<ForgeAccountSpec> forgeAccounts;
 }

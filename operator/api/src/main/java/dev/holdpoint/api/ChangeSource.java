@@ -6,10 +6,11 @@ import io.fabric8.generator.annotation.Size;
 import io.fabric8.generator.annotation.ValidationRule;
 import java.util.List;
 
-/** What a change consists of: exactly one of a pushed branch, inline files or an uploaded state. */
+/** What a change consists of: exactly one of its fields. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 @ValidationRule(
-        value = "(has(self.git) ? 1 : 0) + (has(self.files) ? 1 : 0) + (has(self.state) ? 1 : 0) == 1",
+        value = "(has(self.git) ? 1 : 0) + (has(self.files) ? 1 : 0) + (has(self.state) ? 1 : 0)"
+                + " + (has(self.pullRequest) ? 1 : 0) + (has(self.unapplied) ? 1 : 0) == 1",
         message =
                 "holdpoint/F1: a change has one source; give exactly one of source.git (a pushed branch), source.files (inline edits) or source.state (an import)")
 @ValidationRule(
@@ -27,4 +28,10 @@ public final class ChangeSource {
 
     @JsonPropertyDescription("An uploaded state to import into a stack that has none. Set by `holdpoint state import`.")
     public StateSource state;
+
+    @JsonPropertyDescription("An ordinary pull request. Set by the operator.")
+    public PullRequestSource pullRequest;
+
+    @JsonPropertyDescription("Unapplied commits on the base branch. Set by the operator.")
+    public UnappliedSource unapplied;
 }

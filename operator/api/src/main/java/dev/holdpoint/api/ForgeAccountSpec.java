@@ -7,7 +7,7 @@ import io.fabric8.generator.annotation.Pattern;
 import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
 
-/** A person's account on a forge. Accounts are named by id, because a user name can be changed or taken over. */
+/** A person's or agent's account on a forge. Accounts are named by id, because a user name can be changed or taken over. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public final class ForgeAccountSpec {
     @Required

@@ -16,6 +16,6 @@ public final class ForgeSpec {
     @Pattern("^https://[^ @?#]+$")
     @Size(max = 512)
     @JsonPropertyDescription(
-            "The repository's web page, as https://HOST/OWNER/NAME. Needed only when spec.url is an ssh URL.")
+            "The repository's web page. Needed when spec.url is an ssh URL, and for a GitLab under a path, whose end is marked by two slashes: https://HOST/PATH//GROUP/NAME.")
     public String url;
 }

@@ -124,4 +124,9 @@ public final class StackSpec {
     @JsonPropertyDescription(
             "Count makes the forge's Approve and Request changes buttons count. By default only signed tags do.")
     public ForgeReviews forgeReviews;
+
+    @Size(max = 2)
+    @JsonPropertyDescription(
+            "Events for which Holdpoint opens a change itself. PullRequest: an ordinary pull request edits the stack's inputs. BaseBranch: the base branch has commits that were never applied.")
+    public List<StackTrigger> triggers;
 }

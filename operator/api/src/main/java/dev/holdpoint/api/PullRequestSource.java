@@ -1,0 +1,43 @@
+package dev.holdpoint.api;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import io.fabric8.generator.annotation.Min;
+import io.fabric8.generator.annotation.Pattern;
+import io.fabric8.generator.annotation.Required;
+import io.fabric8.generator.annotation.Size;
+import java.util.List;
+
+/** One commit of an ordinary pull request. Only the operator creates changes with this source. */
+@JsonInclude(JsonInclude.Include.NON_NULL)
+public final class PullRequestSource {
+    @Required
+    @Min(1)
+    @JsonPropertyDescription("The pull request's number on the forge.")
+    public Long number;
+
+    @Required
+    @Pattern("^refs/(pull|merge-requests)/[0-9]+/head$")
+    @Size(max = 64)
+    @JsonPropertyDescription("The forge's ref for the pull request's head.")
+    public String ref;
+
+    @Required
+    @Pattern("^[0-9a-f]{40}$")
+    @Size(max = 40)
+    @JsonPropertyDescription("The commit whose edits are planned.")
+    public String commit;
+
+    @Size(max = 255)
+    @JsonPropertyDescription("The pull request's branch. Absent for a fork.")
+    public String branch;
+
+    @Size(max = 100)
+    @JsonPropertyDescription("Forge ids of the accounts that pushed to the pull request. They cannot approve.")
+    public List<Long> pushers;
+
+    @Min(1)
+    @JsonPropertyDescription(
+            "Forge id of the approver who allowed this commit to be planned. Needed for a fork, and for an author or pusher who is not on the roster.")
+    public Long allowedBy;
+}

@@ -1,0 +1,7 @@
+package dev.holdpoint.api;
+
+/** An event for which Holdpoint itself opens a change. */
+public enum StackTrigger {
+    PullRequest,
+    BaseBranch
+}
