@@ -109,13 +109,22 @@ spec:
                 maxLength: 8192
                 minLength: 1
                 type: string
+              replace:
+                description: "Addresses of resource instances to replace, as for `terraform plan -replace`. These replacements need no entry in intent."
+                items:
+                  maxLength: 512
+                  type: string
+                maxItems: 64
+                type: array
+                x-kubernetes-list-type: atomic
               requester:
                 description: Kubernetes user name of the creator of this object.
                 maxLength: 253
                 minLength: 1
                 type: string
               source:
-                description: The edits.
+                default: {}
+                description: The edits. Leave it out for a change that only replaces resources.
                 properties:
                   files:
                     description: "Inline edits: at most 64 files and 256 KiB in all."
@@ -243,7 +252,7 @@ spec:
                 type: object
                 x-kubernetes-validations:
                 - message: "holdpoint/F1: a change has one source; give exactly one of source.git (a pushed branch), source.files (inline edits) or source.state (an import)"
-                  rule: "(has(self.git) ? 1 : 0) + (has(self.files) ? 1 : 0) + (has(self.state) ? 1 : 0) + (has(self.pullRequest) ? 1 : 0) + (has(self.unapplied) ? 1 : 0) == 1"
+                  rule: "(has(self.git) ? 1 : 0) + (has(self.files) ? 1 : 0) + (has(self.state) ? 1 : 0) + (has(self.pullRequest) ? 1 : 0) + (has(self.unapplied) ? 1 : 0) <= 1"
                   reason: FieldValueForbidden
                 - message: "holdpoint/F1: inline edits hold 256 KiB in all; push a branch with the edits and name it in source.git"
                   rule: "!has(self.files) || self.files.map(f, size(f.?content.orValue('')) + size(f.?contentBase64.orValue(''))).sum() <= 350000"
@@ -281,10 +290,16 @@ spec:
             required:
             - reasoning
             - requester
-            - source
             - stacks
             - title
             type: object
+            x-kubernetes-validations:
+            - message: "holdpoint/F1: a change needs edits or a replacement; give source.git (a pushed branch), source.files (inline edits) or replace (resource addresses)"
+              rule: has(self.source.git) || has(self.source.files) || has(self.source.state) || has(self.source.pullRequest) || has(self.source.unapplied) || (has(self.replace) && size(self.replace) > 0)
+              reason: FieldValueForbidden
+            - message: "holdpoint/F1: a state import replaces no resource; leave out replace"
+              rule: '!has(self.source.state) || !has(self.replace) || size(self.replace) == 0'
+              reason: FieldValueForbidden
           status:
             properties:
               approval:
@@ -764,7 +779,7 @@ spec:
         type: object
         x-kubernetes-validations:
         - message: "holdpoint/F1: a change is immutable once created; set spec.withdrawal and create a new one"
-          rule: self.spec.title == oldSelf.spec.title && self.spec.reasoning == oldSelf.spec.reasoning && self.spec.stacks == oldSelf.spec.stacks && has(self.spec.baseBranch) == has(oldSelf.spec.baseBranch) && (!has(self.spec.baseBranch) || self.spec.baseBranch == oldSelf.spec.baseBranch) && self.spec.source == oldSelf.spec.source && has(self.spec.intent) == has(oldSelf.spec.intent) && (!has(self.spec.intent) || self.spec.intent == oldSelf.spec.intent) && self.spec.requester == oldSelf.spec.requester && has(self.spec.supersedes) == has(oldSelf.spec.supersedes) && (!has(self.spec.supersedes) || self.spec.supersedes == oldSelf.spec.supersedes) && (!has(oldSelf.spec.withdrawal) || (has(self.spec.withdrawal) && self.spec.withdrawal == oldSelf.spec.withdrawal))
+          rule: self.spec.title == oldSelf.spec.title && self.spec.reasoning == oldSelf.spec.reasoning && self.spec.stacks == oldSelf.spec.stacks && has(self.spec.baseBranch) == has(oldSelf.spec.baseBranch) && (!has(self.spec.baseBranch) || self.spec.baseBranch == oldSelf.spec.baseBranch) && self.spec.source == oldSelf.spec.source && has(self.spec.replace) == has(oldSelf.spec.replace) && (!has(self.spec.replace) || self.spec.replace == oldSelf.spec.replace) && has(self.spec.intent) == has(oldSelf.spec.intent) && (!has(self.spec.intent) || self.spec.intent == oldSelf.spec.intent) && self.spec.requester == oldSelf.spec.requester && has(self.spec.supersedes) == has(oldSelf.spec.supersedes) && (!has(self.spec.supersedes) || self.spec.supersedes == oldSelf.spec.supersedes) && (!has(oldSelf.spec.withdrawal) || (has(self.spec.withdrawal) && self.spec.withdrawal == oldSelf.spec.withdrawal))
           reason: FieldValueForbidden
         - message: "holdpoint/F2: this phase does not follow the one before; Holdpoint itself moves a change, see its message"
           rule: "!has(self.status) || !has(self.status.phase) ? (!has(oldSelf.status) || !has(oldSelf.status.phase)) : (!has(oldSelf.status) || !has(oldSelf.status.phase)) ? self.status.phase == 'Pending' : self.status.phase == oldSelf.status.phase || self.status.phase in {'Pending': ['Open', 'Refused', 'Withdrawn', 'Superseded', 'Expired'],'Open': ['Planning', 'Refused', 'Withdrawn', 'Superseded', 'Expired'],'Planning': ['AwaitingApproval', 'Refused', 'Failed', 'Withdrawn', 'Superseded', 'Expired'],'Refused': ['Planning', 'Withdrawn', 'Superseded', 'Expired'],'AwaitingApproval': ['Approved', 'Rejected', 'Planning', 'Withdrawn', 'Superseded', 'Expired'],'Rejected': ['Planning', 'Withdrawn', 'Superseded', 'Expired'],'Approved': ['Applying', 'Failed', 'Planning', 'Withdrawn', 'Superseded', 'Expired'],'Applying': ['Applied', 'Failed'],'Applied': [], 'Failed': [], 'Withdrawn': [], 'Superseded': [], 'Expired': []}[oldSelf.status.phase]"

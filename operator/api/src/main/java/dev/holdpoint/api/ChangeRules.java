@@ -12,6 +12,8 @@ final class ChangeRules {
             + " && has(self.spec.baseBranch) == has(oldSelf.spec.baseBranch)"
             + " && (!has(self.spec.baseBranch) || self.spec.baseBranch == oldSelf.spec.baseBranch)"
             + " && self.spec.source == oldSelf.spec.source"
+            + " && has(self.spec.replace) == has(oldSelf.spec.replace)"
+            + " && (!has(self.spec.replace) || self.spec.replace == oldSelf.spec.replace)"
             + " && has(self.spec.intent) == has(oldSelf.spec.intent)"
             + " && (!has(self.spec.intent) || self.spec.intent == oldSelf.spec.intent)"
             + " && self.spec.requester == oldSelf.spec.requester"
@@ -19,6 +21,11 @@ final class ChangeRules {
             + " && (!has(self.spec.supersedes) || self.spec.supersedes == oldSelf.spec.supersedes)"
             + " && (!has(oldSelf.spec.withdrawal) || (has(self.spec.withdrawal)"
             + " && self.spec.withdrawal == oldSelf.spec.withdrawal))";
+
+    /** F1: a spec has a source or names a resource to replace. */
+    static final String ASKS_FOR_WORK = "has(self.source.git) || has(self.source.files) || has(self.source.state)"
+            + " || has(self.source.pullRequest) || has(self.source.unapplied)"
+            + " || (has(self.replace) && size(self.replace) > 0)";
 
     /** F2: legal edges only, starting at Pending; ends stay. */
     static final String LEGAL_EDGES = "!has(self.status) || !has(self.status.phase)"

@@ -6,11 +6,11 @@ import io.fabric8.generator.annotation.Size;
 import io.fabric8.generator.annotation.ValidationRule;
 import java.util.List;
 
-/** What a change consists of: exactly one of its fields. */
+/** What a change consists of: one of its fields, or none if the change only replaces resources. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 @ValidationRule(
         value = "(has(self.git) ? 1 : 0) + (has(self.files) ? 1 : 0) + (has(self.state) ? 1 : 0)"
-                + " + (has(self.pullRequest) ? 1 : 0) + (has(self.unapplied) ? 1 : 0) == 1",
+                + " + (has(self.pullRequest) ? 1 : 0) + (has(self.unapplied) ? 1 : 0) <= 1",
         message =
                 "holdpoint/F1: a change has one source; give exactly one of source.git (a pushed branch), source.files (inline edits) or source.state (an import)")
 @ValidationRule(

@@ -2,13 +2,22 @@ package dev.holdpoint.api;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import io.fabric8.generator.annotation.Default;
 import io.fabric8.generator.annotation.Pattern;
 import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
+import io.fabric8.generator.annotation.ValidationRule;
 import java.util.List;
 
 /** What an agent asks for. Immutable, but for a one-way withdrawal. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
+@ValidationRule(
+        value = ChangeRules.ASKS_FOR_WORK,
+        message =
+                "holdpoint/F1: a change needs edits or a replacement; give source.git (a pushed branch), source.files (inline edits) or replace (resource addresses)")
+@ValidationRule(
+        value = "!has(self.source.state) || !has(self.replace) || size(self.replace) == 0",
+        message = "holdpoint/F1: a state import replaces no resource; leave out replace")
 public final class ChangeSpec {
     @Required
     @Size(min = 1, max = 200)
@@ -30,9 +39,14 @@ public final class ChangeSpec {
     @JsonPropertyDescription("Must be the repository's base branch, which is the default.")
     public String baseBranch;
 
-    @Required
-    @JsonPropertyDescription("The edits.")
-    public ChangeSource source;
+    @Default("{}")
+    @JsonPropertyDescription("The edits. Leave it out for a change that only replaces resources.")
+    public ChangeSource source = new ChangeSource();
+
+    @Size(max = 64)
+    @JsonPropertyDescription("Addresses of resource instances to replace, as for `terraform plan -replace`. These"
+            + " replacements need no entry in intent.")
+    public List<@Size(max = 512) String> replace;
 
     @JsonPropertyDescription(
             "The effects that the plan is expected to have. Without it, any delete, replace or forget is" + " refused.")
