@@ -59,13 +59,17 @@ final class BareRepository implements AutoCloseable {
         List<String> words = new ArrayList<>(List.of("git"));
         words.addAll(List.of(arguments));
         Command command = Command.of(words).in(folder);
-        return new Command(words, folder, NO_USER_SETTINGS, command.limit()).run().strip();
+        return new Command(words, folder, NO_USER_SETTINGS, command.limit())
+                .run()
+                .strip();
     }
 
     /** The commit of a full ref name. */
     Optional<String> at(String ref) {
         try {
-            return Optional.ofNullable(repository.exactRef(ref)).map(Ref::getObjectId).map(ObjectId::name);
+            return Optional.ofNullable(repository.exactRef(ref))
+                    .map(Ref::getObjectId)
+                    .map(ObjectId::name);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -134,7 +138,9 @@ final class BareRepository implements AutoCloseable {
             cgi.put("PATH_INFO", service);
             cgi.put("REMOTE_USER", user);
             cgi.put("REQUEST_METHOD", request.method());
-            cgi.put("QUERY_STRING", Optional.ofNullable(request.uri().getRawQuery()).orElse(""));
+            cgi.put(
+                    "QUERY_STRING",
+                    Optional.ofNullable(request.uri().getRawQuery()).orElse(""));
             cgi.put("CONTENT_LENGTH", String.valueOf(request.body().length));
             request.header("Content-Type").ifPresent(type -> cgi.put("CONTENT_TYPE", type));
             request.header("Content-Encoding").ifPresent(coding -> cgi.put("HTTP_CONTENT_ENCODING", coding));
@@ -155,7 +161,9 @@ final class BareRepository implements AutoCloseable {
         head.lines().map(line -> line.split(": ", 2)).forEach(header -> headers.put(header[0], header[1]));
         String status = headers.containsKey("Status") ? headers.remove("Status") : "200";
         return new Response(
-                Integer.parseInt(status.substring(0, 3)), headers, Arrays.copyOfRange(cgi, head.length() + 4, cgi.length));
+                Integer.parseInt(status.substring(0, 3)),
+                headers,
+                Arrays.copyOfRange(cgi, head.length() + 4, cgi.length));
     }
 
     @Override

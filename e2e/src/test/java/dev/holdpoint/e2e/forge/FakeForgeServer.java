@@ -2,11 +2,11 @@ package dev.holdpoint.e2e.forge;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.holdpoint.app.adapter.git.Trust;
 import dev.holdpoint.e2e.cluster.Authority;
 import dev.holdpoint.e2e.cluster.TextFile;
 import dev.holdpoint.e2e.forge.LoopbackServer.Request;
 import dev.holdpoint.e2e.forge.LoopbackServer.Response;
+import dev.holdpoint.git.Trust;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -19,12 +19,12 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.Queue;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
@@ -87,7 +87,8 @@ final class FakeForgeServer implements AutoCloseable {
         this.now = start;
         this.api = api;
         authority = new Authority(folder.resolve("tls"));
-        https = new LoopbackServer(authority.server("forge", List.of("127.0.0.1")).tls(), this::answer);
+        https = new LoopbackServer(
+                authority.server("forge", List.of("127.0.0.1")).tls(), this::answer);
     }
 
     /** Host and port, as a roster names the forge. */
@@ -134,7 +135,9 @@ final class FakeForgeServer implements AutoCloseable {
     }
 
     List<Account> accounts() {
-        return accounts.values().stream().sorted((one, other) -> Long.compare(one.id, other.id)).toList();
+        return accounts.values().stream()
+                .sorted((one, other) -> Long.compare(one.id, other.id))
+                .toList();
     }
 
     /** @param expires {@link Instant#MAX} for never */
@@ -201,7 +204,8 @@ final class FakeForgeServer implements AutoCloseable {
         if (hosted == null) {
             return Response.empty(404);
         }
-        if (request.uri().toString().endsWith("git-receive-pack") && !token.get().mayPush()) {
+        if (request.uri().toString().endsWith("git-receive-pack")
+                && !token.get().mayPush()) {
             return Response.empty(403);
         }
         return service.equals("/git-receive-pack")

@@ -46,9 +46,12 @@ final class LoopbackServer implements AutoCloseable {
 
         Map<String, String> query() {
             Map<String, String> query = new LinkedHashMap<>();
-            for (String pair : uri.getRawQuery() == null ? new String[0] : uri.getRawQuery().split("&")) {
+            for (String pair : uri.getRawQuery() == null
+                    ? new String[0]
+                    : uri.getRawQuery().split("&")) {
                 String[] parts = pair.split("=", 2);
-                query.put(URLDecoder.decode(parts[0], UTF_8), parts.length < 2 ? "" : URLDecoder.decode(parts[1], UTF_8));
+                query.put(
+                        URLDecoder.decode(parts[0], UTF_8), parts.length < 2 ? "" : URLDecoder.decode(parts[1], UTF_8));
             }
             return query;
         }
@@ -65,7 +68,8 @@ final class LoopbackServer implements AutoCloseable {
 
         /** @param body a JSON node, or maps and lists */
         static Response json(int status, Object body) {
-            return new Response(status, Map.of(), JSON.valueToTree(body).toString().getBytes(UTF_8))
+            return new Response(
+                            status, Map.of(), JSON.valueToTree(body).toString().getBytes(UTF_8))
                     .with("Content-Type", "application/json; charset=utf-8");
         }
 

@@ -1,9 +1,9 @@
 package dev.holdpoint.forge;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.holdpoint.core.text.Excerpt;
+import dev.holdpoint.forge.ResponseCache.RawResponse;
 import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.ports.Unavailable;
 import java.io.IOException;
@@ -17,50 +17,95 @@ import java.security.cert.CertificateException;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.ZonedDateTime;
-import java.time.format.DateTimeFormatter;
-import java.time.format.DateTimeParseException;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 
 /**
- * JSON over HTTPS to one forge. Follows no redirect, so the token goes nowhere else; limits the time and size of a response; and
- * sends nothing while the forge has asked us to wait.
+ * JSON over HTTPS to one forge. Follows no redirect, so the token goes nowhere else; limits the time and size of a response; repeats
+ * a GET with its ETag; and sends nothing while the forge has asked us to wait.
  */
 final class RestClient {
+    /** The largest page that GitHub and GitLab serve. */
+    private static final int PAGE_SIZE = 100;
+
+    private static final int MAX_PAGES = 100;
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
     private static final int MAX_RESPONSE = 16 << 20;
-    private static final Duration USUAL_PAUSE = Duration.ofSeconds(30);
-    private static final Duration LONGEST_PAUSE = Duration.ofHours(1);
+    private static final Pattern NEXT_PAGE = Pattern.compile("<[^>?]*\\?([-\\w.~%&=+:,/]+)>\\s*;\\s*rel=\"next\"");
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private final HttpClient http;
     private final String root;
-    private final String authorization;
+    private final Credentials credentials;
+    private final Map<String, String> headers;
     private final String permissions;
-    private final Clock clock;
-    private volatile Instant pausedUntil = Instant.MIN;
+    private final RateLimit rateLimit;
+    private final ResponseCache cache = new ResponseCache();
+
+    /**
+     * The header that authenticates a request.
+     *
+     * @param prefix the text before the token, such as {@code "Bearer "}
+     * @param token asked before each request
+     */
+    record Credentials(String header, String prefix, Supplier<String> token) {
+        private String value() {
+            String current = token.get();
+            if (!current.matches("[!-~]+")) {
+                throw new Stalled(
+                        "the forge token is empty or contains spaces or control characters; correct it in the role's Git Secret");
+            }
+            return prefix + current;
+        }
+    }
 
     /**
      * @param root the API's URL, without a slash at the end
-     * @param authorization the value of the Authorization header
      * @param permissions what an administrator must check when the token is refused
      */
-    RestClient(String root, String authorization, Optional<SSLContext> trust, String permissions, Clock clock) {
+    RestClient(String root, Credentials credentials, Optional<SSLContext> trust, String permissions, Clock clock) {
+        this(root, credentials, Map.of("Accept", "application/json"), trust, permissions, clock);
+    }
+
+    /** @param headers sent with every request */
+    RestClient(
+            String root,
+            Credentials credentials,
+            Map<String, String> headers,
+            Optional<SSLContext> trust,
+            String permissions,
+            Clock clock) {
         HttpClient.Builder builder =
                 HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(TIMEOUT);
         trust.ifPresent(builder::sslContext);
         this.http = builder.build();
         this.root = root;
-        this.authorization = authorization;
+        this.credentials = credentials;
+        this.headers = headers;
         this.permissions = permissions;
-        this.clock = clock;
+        this.rateLimit = new RateLimit(root, clock);
+    }
+
+    RestClient(String root, String authorization, Optional<SSLContext> trust, String permissions, Clock clock) {
+        this(
+                root,
+                new Credentials("Authorization", "token ", () -> authorization.substring(6)),
+                trust,
+                permissions,
+                clock);
     }
 
     /** A response with status 2xx, or with a status that the caller expects. */
@@ -71,12 +116,45 @@ final class RestClient {
 
         /** The forge's own clock. */
         Optional<Instant> date() {
-            return headers.firstValue("Date").flatMap(RestClient::date);
+            return headers.firstValue("Date").flatMap(RateLimit::date);
+        }
+
+        /** The forge's own clock, for a caller that cannot do without it. */
+        Instant requiredDate() {
+            return date().orElseThrow(() -> new Stalled(
+                    "the forge's responses have no Date header; let the proxy in front of it pass that on"));
         }
 
         /** The forge's explanation of an error, as one short line. */
         String message() {
-            return Excerpt.marked(body.path("message").asText("").replaceAll("\\p{Cntrl}+", " "), 200);
+            String text = Stream.of("/message", "/errors/0/message", "/error", "/error_description")
+                    .map(body::at)
+                    .filter(part -> !part.isMissingNode() && !part.isNull())
+                    .map(part -> part.isValueNode() ? part.asText() : part.toString())
+                    .collect(Collectors.joining(": "));
+            return Excerpt.marked(text.replaceAll("\\p{Cntrl}+", " "), 200);
+        }
+
+        /** The path of a list's next page. Only the link's query is used, so a link cannot lead to another host or path. */
+        Optional<String> nextPage(String path) {
+            Matcher next = NEXT_PAGE.matcher(String.join(",", headers.allValues("Link")));
+            if (next.find()) {
+                return Optional.of(withoutQuery(path) + "?" + next.group(1));
+            }
+            if (headers.allValues("Link").stream().anyMatch(link -> link.contains("rel=\"next\""))) {
+                throw new Stalled("the forge's link to the next page of " + withoutQuery(path)
+                        + " cannot be read; let the proxy in front of it pass the Link header unchanged");
+            }
+            return Optional.empty();
+        }
+
+        /** The rows of a list. */
+        List<JsonNode> rows() {
+            if (!body.isArray()) {
+                throw new Stalled("the forge's response has no usable list; check that spec.forge.type of the"
+                        + " ChangeRepository names this forge's software");
+            }
+            return body.valueStream().toList();
         }
     }
 
@@ -84,78 +162,90 @@ final class RestClient {
         return send("GET", path, null, expected);
     }
 
+    /** Every row of a list whose pages are joined by Link headers. */
+    List<JsonNode> all(String path) {
+        return allIfReadable(path).orElseThrow();
+    }
+
+    /** Like {@link #all}, but empty when the forge answers with one of these error statuses. */
+    Optional<List<JsonNode>> allIfReadable(String path, int... expected) {
+        List<JsonNode> rows = new ArrayList<>();
+        String page =
+                path.contains("per_page=") ? path : path + (path.contains("?") ? "&" : "?") + "per_page=" + PAGE_SIZE;
+        for (int count = 0; count < MAX_PAGES; count++) {
+            Response response = get(page, expected);
+            if (!response.ok()) {
+                return Optional.empty();
+            }
+            rows.addAll(response.rows());
+            Optional<String> next = response.nextPage(path);
+            if (next.isEmpty()) {
+                if (response.body().size() >= PAGE_SIZE) {
+                    // A full page keeps its ETag when a row is added behind it, and a 304 has no Link.
+                    cache.remove(page);
+                }
+                return Optional.of(rows);
+            }
+            page = next.get();
+        }
+        throw new Stalled("the forge's list " + withoutQuery(path) + " has more than " + MAX_PAGES
+                + " pages; withdraw the change and open a new one");
+    }
+
     /**
      * @param body sent as JSON; null for none
      * @param expected error statuses that the caller handles itself
      */
     Response send(String method, String path, Map<String, ?> body, int... expected) {
-        if (clock.instant().isBefore(pausedUntil)) {
-            throw rateLimited();
-        }
-        Response response = exchange(request(method, path, body));
+        rateLimit.check();
+        Response response = exchange(method, path, body);
+        rateLimit.observe(response);
         int status = response.status();
-        if (status == 429
-                || (status == 403
-                        && response.headers().firstValue("Retry-After").isPresent())) {
-            pausedUntil = clock.instant().plus(pause(response));
-            throw rateLimited();
-        }
         if (response.ok() || Arrays.stream(expected).anyMatch(one -> one == status)) {
             return response;
         }
+        throw refusal(method, path, response);
+    }
+
+    /** The exception for an error response. */
+    RuntimeException refusal(String method, String path, Response response) {
+        int status = response.status();
         if (status >= 500 || status == 408) {
-            throw new Unavailable("the forge at " + root + " answers with HTTP " + status + "; Holdpoint retries");
+            return new Unavailable("the forge at " + root + " answers with HTTP " + status + "; Holdpoint retries");
         }
         String message = response.message();
-        throw new Stalled("the forge at " + root + " answers " + method + " " + path.replaceFirst("\\?.*", "")
-                + " with HTTP " + status
-                + (message.isEmpty() ? "" : " (" + message + ")") + "; "
-                + (status / 100 == 3 ? "correct the repository's URL in the ChangeRepository" : permissions));
+        return new Stalled(
+                "the forge at " + root + " answers " + method + " " + withoutQuery(path)
+                        + " with HTTP " + status
+                        + (message.isEmpty() ? "" : " (" + message + ")") + "; "
+                        + (status / 100 == 3 ? "correct the repository's URL in the ChangeRepository" : permissions),
+                status == 401 ? new Unauthorized() : null);
     }
 
-    private Unavailable rateLimited() {
-        return new Unavailable(
-                "the forge at " + root + " limits Holdpoint's request rate; Holdpoint retries when the limit ends");
+    /** The cause of a {@link Stalled} when the forge does not know the token. */
+    static final class Unauthorized extends Exception {}
+
+    private static String withoutQuery(String path) {
+        return path.replaceFirst("\\?.*", "");
     }
 
-    /** Retry-After is a number of seconds or a date (RFC 9110, 10.2.3). */
-    private Duration pause(Response response) {
-        Duration asked = response.headers()
-                .firstValue("Retry-After")
-                .flatMap(after -> after.matches("[0-9]{1,9}")
-                        ? Optional.of(Duration.ofSeconds(Long.parseLong(after)))
-                        : date(after)
-                                .map(end -> Duration.between(response.date().orElseGet(clock::instant), end)))
-                .orElse(USUAL_PAUSE);
-        return asked.compareTo(LONGEST_PAUSE) > 0 ? LONGEST_PAUSE : asked;
-    }
-
-    private static Optional<Instant> date(String text) {
-        try {
-            return Optional.of(ZonedDateTime.parse(text, DateTimeFormatter.RFC_1123_DATE_TIME)
-                    .toInstant());
-        } catch (DateTimeParseException e) {
-            return Optional.empty();
+    private Response exchange(String method, String path, Map<String, ?> body) {
+        HttpRequest.Builder request =
+                HttpRequest.newBuilder(URI.create(root + path)).header(credentials.header(), credentials.value());
+        headers.forEach(request::header);
+        if (body == null) {
+            request.method(method, HttpRequest.BodyPublishers.noBody());
+        } else {
+            String json = JSON.valueToTree(body).toString();
+            request.header("Content-Type", "application/json")
+                    .method(method, HttpRequest.BodyPublishers.ofString(json));
         }
-    }
-
-    private HttpRequest request(String method, String path, Map<String, ?> body) {
-        HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(root + path))
-                .header("Authorization", authorization)
-                .header("Accept", "application/json");
-        return body == null
-                ? request.method(method, HttpRequest.BodyPublishers.noBody()).build()
-                : request.header("Content-Type", "application/json")
-                        .method(
-                                method,
-                                HttpRequest.BodyPublishers.ofString(
-                                        JSON.valueToTree(body).toString()))
-                        .build();
+        return parse(method.equals("GET") ? cache.get(path, request, this::fetch) : fetch(request.build()));
     }
 
     /** The client's own timeout ends when the headers arrive, so a body that trickles needs this one. */
-    private Response exchange(HttpRequest request) {
-        FutureTask<Response> task = new FutureTask<>(() -> read(request));
+    private RawResponse fetch(HttpRequest request) {
+        FutureTask<RawResponse> task = new FutureTask<>(() -> read(request));
         Thread.ofVirtual().start(task);
         try {
             return task.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
@@ -187,7 +277,7 @@ final class RestClient {
         return new Unavailable("the forge at " + root + " does not answer; Holdpoint retries", cause);
     }
 
-    private Response read(HttpRequest request) throws IOException, InterruptedException {
+    private RawResponse read(HttpRequest request) throws IOException, InterruptedException {
         HttpResponse<InputStream> response = http.send(request, HttpResponse.BodyHandlers.ofInputStream());
         byte[] bytes;
         try (InputStream in = response.body()) {
@@ -197,17 +287,21 @@ final class RestClient {
             throw new Stalled("the forge's response to " + request.uri().getPath() + " is larger than "
                     + (MAX_RESPONSE >> 20) + " MiB; delete the oversized comments or reviews");
         }
+        return new RawResponse(response.statusCode(), response.headers(), bytes);
+    }
+
+    private Response parse(RawResponse response) {
         try {
-            return new Response(response.statusCode(), JSON.readTree(bytes), response.headers());
-        } catch (JsonProcessingException e) {
-            if (response.statusCode() / 100 == 2) {
+            return new Response(response.status(), JSON.readTree(response.body()), response.headers());
+        } catch (IOException e) {
+            if (response.status() / 100 == 2) {
                 throw new Stalled(
                         root
                                 + " does not answer with JSON; check spec.forge of the ChangeRepository, and any login page in"
                                 + " front of the forge",
                         e);
             }
-            return new Response(response.statusCode(), JSON.missingNode(), response.headers());
+            return new Response(response.status(), JSON.missingNode(), response.headers());
         }
     }
 }
