@@ -19,8 +19,8 @@ attacks:
 - {attack: put such a label onto a change later, who: mallory, request: "PATCH ${changes}/asked", type: merge, body: {metadata: {labels: {holdpoint.dev/x: y}}}, denied: A2, why: the same after its birth}
 - {attack: edit what was asked after review, who: mallory, request: "PATCH ${changes}/awaiting", type: merge, body: {spec: {title: something else}}, denied: F1, why: people approved another text}
 - {attack: swap the edits after approval, who: masters, request: "PATCH ${changes}/approved", type: json, body: [{op: replace, path: /spec/source/files/0/content, value: "resource {}"}], denied: F1, why: people approved other edits}
-- {attack: change who asked, who: controller, request: "PATCH ${changes}/awaiting", type: merge, body: {spec: {requester: ben}}, denied: F1, why: whoever asks must not approve}
-- {attack: send a change to another stack, who: controller, request: "PATCH ${changes}/awaiting", type: merge, body: {spec: {stacks: [held]}}, denied: F1, why: the plan was made for this one}
+- {attack: change who asked, who: controller, request: "PATCH ${changes}/awaiting", type: merge, body: {spec: {requester: ben}}, denied: F1, behind: A2, why: whoever asks must not approve}
+- {attack: send a change to another stack, who: controller, request: "PATCH ${changes}/awaiting", type: merge, body: {spec: {stacks: [held]}}, denied: F1, behind: A2, why: the plan was made for this one}
 - {attack: add a resource to replace after review, who: mallory, request: "PATCH ${changes}/awaiting", type: merge, body: {spec: {replace: [aws_db_instance.main]}}, denied: F1, why: the list decides what a plan may destroy}
 - {attack: change what it declares, who: mallory, request: "PATCH ${changes}/awaiting", type: merge, body: {spec: {intent: {kind: Decommission}}}, denied: F1, why: declared intent decides what a plan may destroy}
 - {attack: skip the plan, who: controller, request: "PATCH ${changes}/open/status", type: merge, body: {status: {phase: AwaitingApproval}}, denied: [F2, F5], behind: F5, why: even the controller walks each step}
