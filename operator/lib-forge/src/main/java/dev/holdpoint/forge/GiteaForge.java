@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 
 /** Gitea, and Forgejo, which has the same API. */
@@ -33,6 +34,7 @@ public final class GiteaForge implements Forge {
     private final ForgeAddress address;
     private final RestClient api;
     private final String repo;
+    private final GiteaPushers pushers;
     private final AtomicLong self = new AtomicLong();
 
     /** @param trust empty for the Java platform's certificate authorities */
@@ -50,6 +52,7 @@ public final class GiteaForge implements Forge {
                 "check that the role's token is valid, has the scopes in docs/pull-requests.md, and that its account can"
                         + " write to " + address.path(),
                 clock);
+        this.pushers = new GiteaPushers(api, repo);
     }
 
     @Override
@@ -83,8 +86,7 @@ public final class GiteaForge implements Forge {
             return GiteaJson.pullRequest(created.body(), own);
         }
         // Gitea's lookup by branches may return an older, closed pull request.
-        return all(repo + "/pulls?state=open").stream()
-                .map(json -> GiteaJson.pullRequest(json, own))
+        return listOpen().stream()
                 .filter(open -> open.head().equals(head) && open.base().equals(base))
                 .findFirst()
                 .orElseThrow(() -> new Unavailable(
@@ -100,6 +102,24 @@ public final class GiteaForge implements Forge {
         // Lost access gives 404 too, and must not pass for a deleted pull request. This throws then.
         api.get(repo + "/pulls?state=open&limit=1");
         return Optional.empty();
+    }
+
+    @Override
+    public List<PullRequest> listOpen() {
+        long own = self();
+        return all(repo + "/pulls?state=open").stream()
+                .map(json -> GiteaJson.pullRequest(json, own))
+                .toList();
+    }
+
+    @Override
+    public String headRef(long number) {
+        return "refs/pull/" + number + "/head";
+    }
+
+    @Override
+    public Set<Long> pushers(PullRequest pullRequest) {
+        return pushers.of(pullRequest.number());
     }
 
     @Override
@@ -137,13 +157,26 @@ public final class GiteaForge implements Forge {
                     .map(found -> comment(found.body()));
         }
         long own = self();
-        // This list has no pages.
-        return GiteaJson.list(api.get(repo + "/issues/" + number + "/comments").body())
-                .valueStream()
+        return allComments(number)
                 .filter(json -> json.at("/user/id").asLong() == own)
                 .map(GiteaForge::comment)
                 .filter(comment -> comment.text().startsWith(marker))
                 .findFirst();
+    }
+
+    @Override
+    public List<UserComment> comments(long number) {
+        long own = self();
+        return allComments(number)
+                .flatMap(json -> GiteaJson.userComment(json).stream())
+                .filter(comment -> comment.author() != own)
+                .toList();
+    }
+
+    /** This list has no pages. */
+    private Stream<JsonNode> allComments(long number) {
+        return GiteaJson.list(api.get(repo + "/issues/" + number + "/comments").body())
+                .valueStream();
     }
 
     private static Comment comment(JsonNode json) {

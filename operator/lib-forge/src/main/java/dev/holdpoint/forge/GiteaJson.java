@@ -39,7 +39,29 @@ final class GiteaJson {
                 json.path("body").asText(""),
                 labels,
                 Optional.of(json.path("merge_commit_sha").asText(""))
-                        .filter(sha -> merged && sha.matches("[0-9a-f]{40,64}")));
+                        .filter(sha -> merged && sha.matches("[0-9a-f]{40,64}")),
+                text(json, "/title"),
+                json.at("/head/sha").asText(""),
+                json.at("/user/id").asLong(),
+                json.path("draft").asBoolean());
+    }
+
+    /**
+     * Empty for a comment by a deleted account, or imported from another forge. Gitea's API shows an edit only by its time, in whole
+     * seconds, so an edit within the second of the comment's creation is missed.
+     */
+    static Optional<Forge.UserComment> userComment(JsonNode json) {
+        long author = json.at("/user/id").asLong();
+        if (author <= 0 || !json.path("original_author").asText("").isEmpty()) {
+            return Optional.empty();
+        }
+        Instant created = time(json, "/created_at");
+        return Optional.of(new Forge.UserComment(
+                number(json, "/id"),
+                author,
+                text(json, "/body"),
+                created,
+                !time(json, "/updated_at").equals(created)));
     }
 
     /** Empty for the other rows of the list: review requests, comments, drafts, and reviews by deleted accounts. */
@@ -69,11 +91,11 @@ final class GiteaJson {
         return field(json, "", node -> node.isArray() || node.isNull());
     }
 
-    private static String text(JsonNode json, String pointer) {
+    static String text(JsonNode json, String pointer) {
         return field(json, pointer, JsonNode::isTextual).asText();
     }
 
-    private static Instant time(JsonNode json, String pointer) {
+    static Instant time(JsonNode json, String pointer) {
         try {
             return OffsetDateTime.parse(text(json, pointer)).toInstant();
         } catch (DateTimeParseException e) {

@@ -33,6 +33,18 @@ public interface Forge {
     /** Empty if the pull request was deleted. */
     Optional<PullRequest> get(long number);
 
+    /** Every open pull request of the repository. */
+    List<PullRequest> listOpen();
+
+    /** The ref of this repository that follows a pull request's head, also when its branch is in a fork. */
+    String headRef(long number);
+
+    /**
+     * The ids of the accounts that pushed to a pull request's branch, also before it was opened as far as the forge tells. In case
+     * of doubt an account is included.
+     */
+    Set<Long> pushers(PullRequest pullRequest);
+
     void close(long number);
 
     /**
@@ -45,6 +57,9 @@ public interface Forge {
     /** Our comment with this id or, without an id, our first comment that starts with the marker. */
     Optional<Comment> comment(long number, Optional<Long> id, String marker);
 
+    /** The comments by accounts other than ours, oldest first, without the forge's own notes. */
+    List<UserComment> comments(long number);
+
     /** Replaces the text of a comment or, without an id, adds one. Returns its id. */
     long writeComment(long number, Optional<Long> id, String text);
 
@@ -56,11 +71,14 @@ public interface Forge {
     /** Requests reviews from those of the accounts that can review the repository. */
     void requestReviews(long number, List<Long> accounts);
 
-    /** All submitted reviews that approve or request changes, dismissed ones included. */
+    /**
+     * All submitted reviews that approve or request changes, dismissed ones included, except those by accounts that the forge marks
+     * as bots. A review's commit is the head that the reviewer can have seen, and is empty when that is not certain.
+     */
     List<ForgeReview> reviews(long number);
 
     /**
-     * The pull requests that changed.
+     * The pull requests that were opened, pushed to, commented on, reviewed, closed or merged.
      *
      * @param since the cursor of the previous call; without one the result has only a cursor
      */
@@ -71,8 +89,9 @@ public interface Forge {
      *
      * @param head the branch with the edits; empty if it is in another repository
      * @param own whether this account opened it
-     *
      * @param mergeCommit empty unless it is merged
+     * @param headCommit may lag behind a push by some seconds
+     * @param author the id of the account that opened it
      */
     record PullRequest(
             long number,
@@ -83,18 +102,41 @@ public interface Forge {
             boolean own,
             String body,
             Set<String> labels,
-
-            Optional<String> mergeCommit) {}
+            Optional<String> mergeCommit,
+            String title,
+            String headCommit,
+            long author,
+            boolean draft) {}
 
     /** A comment on a pull request. */
     record Comment(long id, String text) {}
 
-    /** @param name starts with {@link #LABEL_PREFIX}
-     * @param color six hexadecimal digits */
+    /**
+     * Another account's comment.
+     *
+     * @param edited true unless the forge shows that it was never edited; an edited text may be by someone other than the author
+     */
+    record UserComment(long id, long author, String text, Instant created, boolean edited) {}
+
+    /**
+     * A label of Holdpoint's.
+     *
+     * @param name starts with {@link #LABEL_PREFIX}
+     * @param color six hexadecimal digits
+     */
     record Label(String name, String color, String description) {}
 
-    /** @param link the page that the status leads to */
-    record CommitStatus(State state, String description, String link) {
+    /**
+     * Holdpoint's status on a commit.
+     *
+     * @param link the page that the status leads to
+     * @param annotations shown only by forges that can attach notes to a status
+     */
+    record CommitStatus(State state, String description, String link, List<Annotation> annotations) {
+        public CommitStatus(State state, String description, String link) {
+            this(state, description, link, List.of());
+        }
+
         /** The colour of a status. */
         public enum State {
             PENDING,
@@ -102,6 +144,14 @@ public interface Forge {
             FAILURE
         }
     }
+
+    /**
+     * A finding on one line of a file.
+     *
+     * @param path from the repository's root
+     * @param blocking whether the finding refuses the change
+     */
+    record Annotation(String path, int line, boolean blocking, String title, String message) {}
 
     /** @param cursor for the next call, by the forge's own clock */
     record Activity(Set<Long> changed, Instant cursor) {}
