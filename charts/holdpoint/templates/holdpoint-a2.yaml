@@ -39,15 +39,32 @@ spec:
             && oldObject.?metadata.?annotations[k] != object.metadata.?annotations[k])
           || object.metadata.?labels.orValue({}).exists(k, k.startsWith('holdpoint.dev/')
             && oldObject.?metadata.?labels[k] != object.metadata.?labels[k])
+    - name: pullRequest
+      expression: object.spec.source.?pullRequest.hasValue()
+    - name: unapplied
+      expression: object.spec.source.?unapplied.hasValue()
   validations:
     - expression: |-
         request.operation != 'CREATE'
           || object.spec.requester == request.userInfo.username
-          || (variables.controller && object.spec.requester.matches('^forge:[^:]+:[^:]+$'))
+          || (variables.controller && object.spec.requester.matches('^forge:.+:[^:]+$'))
       message: "holdpoint/A2: spec.requester must be your own user name, as `kubectl auth whoami` prints it; write that one"
       reason: Forbidden
     - expression: request.operation != 'CREATE' || variables.controller || !object.spec.requester.startsWith('forge:')
       message: "holdpoint/A2: requesters of the form forge:… are for pushed branches, written by the controller; leave the field to it"
+      reason: Forbidden
+    - expression: request.operation != 'CREATE' || variables.controller || !(variables.pullRequest || variables.unapplied)
+      message: "holdpoint/A2: only Holdpoint creates changes with source.pullRequest or source.unapplied; use source.git or source.files"
+      reason: Forbidden
+    - expression: |-
+        request.operation != 'CREATE' || !variables.controller
+          || (object.spec.requester.startsWith('forge:') ? variables.pullRequest : variables.unapplied)
+      message: "holdpoint/A2: the controller creates a change only for a pull request, in its author's name, or for unapplied commits, in its own; create other changes as an agent"
+      reason: Forbidden
+    - expression: |-
+        request.operation != 'UPDATE' || !variables.controller
+          || ((variables.pullRequest || variables.unapplied) && has(object.spec.withdrawal))
+      message: "holdpoint/A2: the controller updates a change only to withdraw one that it created; ask the requester to set spec.withdrawal"
       reason: Forbidden
     - expression: "variables.controller || (size(object.metadata.?ownerReferences.orValue([])) == 0 && size(object.metadata.?finalizers.orValue([])) == 0)"
       message: "holdpoint/A2: a change has no ownerReferences and no finalizers; leave them out"

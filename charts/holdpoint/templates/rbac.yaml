@@ -47,6 +47,22 @@ roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: holdpoint-contr
 subjects:
 - {kind: ServiceAccount, name: controller, namespace: holdpoint-system}
 ---
+# It opens changes for pull requests and unapplied commits, and withdraws those (policy A2).
+apiVersion: rbac.authorization.k8s.io/v1
+kind: Role
+metadata: {annotations: {helm.sh/resource-policy: keep}, name: holdpoint-controller, namespace: holdpoint-agents}
+rules:
+- apiGroups: [holdpoint.dev]
+  resources: [infrastructurechanges]
+  verbs: [create, update, patch]
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata: {annotations: {helm.sh/resource-policy: keep}, name: holdpoint-controller, namespace: holdpoint-agents}
+roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: holdpoint-controller}
+subjects:
+- {kind: ServiceAccount, name: controller, namespace: holdpoint-system}
+---
 # Secrets are read one by one: no list and no watch, so that no cache holds state bytes.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role

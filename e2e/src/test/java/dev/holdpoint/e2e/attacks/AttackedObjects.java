@@ -13,6 +13,7 @@ import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.StackState;
 import dev.holdpoint.api.StackStateStatus;
 import dev.holdpoint.api.StateVersion;
+import dev.holdpoint.api.UnappliedSource;
 import dev.holdpoint.e2e.cluster.ClientIdentity;
 import dev.holdpoint.e2e.cluster.PaperPods;
 import dev.holdpoint.e2e.cluster.RunJobs;
@@ -412,6 +413,12 @@ final class AttackedObjects {
         }));
         walk("second", second);
         cast.mallory().resource(ChangeObjects.of("foreign", "mallory", "shop")).create();
+        InfrastructureChange unapplied =
+                ChangeObjects.of("unapplied", "system:serviceaccount:holdpoint-system:controller", "shop");
+        unapplied.getSpec().source.files = null;
+        unapplied.getSpec().source.unapplied = new UnappliedSource();
+        unapplied.getSpec().source.unapplied.commit = ChangeStates.HEAD;
+        client("controller").resource(unapplied).create();
     }
 
     private record Step(String who, Consumer<ChangeStatus> edit) {}

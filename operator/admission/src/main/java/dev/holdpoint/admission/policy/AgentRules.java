@@ -36,23 +36,30 @@ final class AgentRules {
                 .when("is-an-agent", agent);
     }
 
-    /** A2: who asks is who is asked about. */
+    /**
+     * A2: spec.requester must equal the authenticated user. Only the controller creates changes for pull requests and unapplied
+     * commits, and it creates and withdraws no others.
+     */
     static AdmissionPolicy trueIdentity() {
         return AdmissionPolicy.always(
                 "a2",
                 "a change in somebody else's name, or one that plants metadata for later",
                 List.of(new Resources(Cel.GROUP, List.of("infrastructurechanges"), List.of("CREATE", "UPDATE"))),
-                List.of(Cel.controller(), new Named("reserved", """
+                List.of(
+                        Cel.controller(),
+                        new Named("reserved", """
                                 object.metadata.?annotations.orValue({}).exists(k, k.startsWith('holdpoint.dev/')
                                     && oldObject.?metadata.?annotations[k] != object.metadata.?annotations[k])
                                   || object.metadata.?labels.orValue({}).exists(k, k.startsWith('holdpoint.dev/')
-                                    && oldObject.?metadata.?labels[k] != object.metadata.?labels[k])""")),
+                                    && oldObject.?metadata.?labels[k] != object.metadata.?labels[k])"""),
+                        new Named("pullRequest", "object.spec.source.?pullRequest.hasValue()"),
+                        new Named("unapplied", "object.spec.source.?unapplied.hasValue()")),
                 List.of(
                         new Validation(
                                 """
                                 request.operation != 'CREATE'
                                   || object.spec.requester == request.userInfo.username
-                                  || (variables.controller && object.spec.requester.matches('^forge:[^:]+:[^:]+$'))""",
+                                  || (variables.controller && object.spec.requester.matches('^forge:.+:[^:]+$'))""",
                                 "holdpoint/A2: spec.requester must be your own user name, as `kubectl auth whoami`"
                                         + " prints it; write that one"),
                         new Validation(
@@ -60,6 +67,23 @@ final class AgentRules {
                                         + " || !object.spec.requester.startsWith('forge:')",
                                 "holdpoint/A2: requesters of the form forge:… are for pushed branches, written by the"
                                         + " controller; leave the field to it"),
+                        new Validation(
+                                "request.operation != 'CREATE' || variables.controller"
+                                        + " || !(variables.pullRequest || variables.unapplied)",
+                                "holdpoint/A2: only Holdpoint creates changes with source.pullRequest or"
+                                        + " source.unapplied; use source.git or source.files"),
+                        new Validation(
+                                """
+                                request.operation != 'CREATE' || !variables.controller
+                                  || (object.spec.requester.startsWith('forge:') ? variables.pullRequest : variables.unapplied)""",
+                                "holdpoint/A2: the controller creates a change only for a pull request, in its author's"
+                                        + " name, or for unapplied commits, in its own; create other changes as an agent"),
+                        new Validation(
+                                """
+                                request.operation != 'UPDATE' || !variables.controller
+                                  || ((variables.pullRequest || variables.unapplied) && has(object.spec.withdrawal))""",
+                                "holdpoint/A2: the controller updates a change only to withdraw one that it created;"
+                                        + " ask the requester to set spec.withdrawal"),
                         new Validation(
                                 "variables.controller || (" + Cel.none("ownerReferences") + " && "
                                         + Cel.none("finalizers") + ")",
