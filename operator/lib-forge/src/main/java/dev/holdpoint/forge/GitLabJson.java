@@ -1,0 +1,92 @@
+package dev.holdpoint.forge;
+
+import static dev.holdpoint.forge.GitLabText.CLOSING_WORDS;
+import static dev.holdpoint.forge.GitLabText.QUICK_ACTIONS;
+import static dev.holdpoint.forge.JsonFields.number;
+import static dev.holdpoint.forge.JsonFields.text;
+import static dev.holdpoint.forge.JsonFields.time;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.holdpoint.api.PullRequestState;
+import dev.holdpoint.ports.Forge;
+import java.time.Instant;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Reads GitLab's merge requests and notes. */
+final class GitLabJson {
+    private GitLabJson() {}
+
+    /** @param self the id of our own account */
+    static Forge.PullRequest pullRequest(JsonNode json, long self) {
+        PullRequestState state = state(json);
+        return new Forge.PullRequest(
+                number(json, "/iid"),
+                text(json, "/web_url"),
+                state,
+                isFork(json) ? "" : text(json, "/source_branch"),
+                text(json, "/target_branch"),
+                author(json) == self,
+                QUICK_ACTIONS.unescape(
+                        CLOSING_WORDS.unescape(json.path("description").asText(""))),
+                json.path("labels").valueStream().map(JsonNode::asText).collect(Collectors.toSet()),
+                Stream.of("merge_commit_sha", "squash_commit_sha")
+                        .map(field -> json.path(field).asText(""))
+                        .filter(sha -> state == PullRequestState.Merged && sha.matches("[0-9a-f]{40,64}"))
+                        .findFirst(),
+                text(json, "/title"),
+                head(json),
+                author(json),
+                flag(json, "/draft"));
+    }
+
+    /** A merge request is "locked" while GitLab merges it, and open again if that fails. */
+    static PullRequestState state(JsonNode mergeRequest) {
+        return switch (text(mergeRequest, "/state")) {
+            case "opened", "locked" -> PullRequestState.Open;
+            case "merged" -> PullRequestState.Merged;
+            default -> PullRequestState.Closed;
+        };
+    }
+
+    /** The head of the latest diff version, which follows a push a moment later. Empty if the branch never existed. */
+    static String head(JsonNode mergeRequest) {
+        return mergeRequest.path("sha").asText("");
+    }
+
+    /** The source project is null once the fork is deleted. */
+    static boolean isFork(JsonNode mergeRequest) {
+        return mergeRequest.path("source_project_id").asLong() != number(mergeRequest, "/target_project_id");
+    }
+
+    static long author(JsonNode json) {
+        return number(json, "/author/id");
+    }
+
+    static Instant created(JsonNode json) {
+        return time(json, "/created_at");
+    }
+
+    static Forge.Comment comment(JsonNode note) {
+        return new Forge.Comment(number(note, "/id"), QUICK_ACTIONS.unescape(text(note, "/body")));
+    }
+
+    /** GitLab shows no time of an edit, only that of any update, which a reaction causes too. */
+    static Forge.UserComment userComment(JsonNode note) {
+        return new Forge.UserComment(
+                number(note, "/id"),
+                author(note),
+                text(note, "/body"),
+                created(note),
+                !time(note, "/updated_at").equals(created(note)));
+    }
+
+    static boolean flag(JsonNode json, String pointer) {
+        return JsonFields.field(json, pointer, JsonNode::isBoolean).asBoolean();
+    }
+
+    static List<JsonNode> list(JsonNode json, String pointer) {
+        return JsonFields.field(json, pointer, JsonNode::isArray).valueStream().toList();
+    }
+}
