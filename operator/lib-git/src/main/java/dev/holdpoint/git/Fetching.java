@@ -38,19 +38,11 @@ final class Fetching {
     }
 
     /**
-     * Lists the refs of the scope and fetches those that are nobody's guests, and them alone: what is kept of others
-     * goes.
+     * Lists the refs of the scope and fetches those that are wanted, by name and object id.
+     *
+     * @param keepOthers whether objects that were kept before and are not wanted now stay
      */
-    SortedMap<String, String> own(RefScope scope) throws IOException {
-        return fetch(scope, (name, id) -> !RefScope.isGuest(name), false);
-    }
-
-    /** Lists the refs of the scope and fetches those that are wanted, by name and object id; what was kept stays. */
-    SortedMap<String, String> untrustedRefs(RefScope scope, BiPredicate<String, String> wanted) throws IOException {
-        return fetch(scope, wanted, true);
-    }
-
-    private SortedMap<String, String> fetch(RefScope scope, BiPredicate<String, String> wanted, boolean keepOthers)
+    SortedMap<String, String> fetch(RefScope scope, BiPredicate<String, String> wanted, boolean keepOthers)
             throws IOException {
         try (FetchConnection connection = transport.openFetch(scope.specs())) {
             SortedMap<String, Ref> advertised = advertised(connection.getRefs(), scope);
@@ -91,8 +83,13 @@ final class Fetching {
             }
         }
         if (others.size() > most) {
-            throw new Stalled("The remote " + remote.shown() + " has " + others.size()
-                    + " branches and tags that no agent pushed; at most " + most + " are read. Delete old ones.");
+            throw new Stalled("The remote " + remote.shown() + " has " + others.size() + " refs below "
+                    + String.join(
+                            ", ",
+                            scope.prefixes().stream()
+                                    .filter(it -> !it.equals(RefScope.AGENTS))
+                                    .toList())
+                    + "; at most " + most + " are read. Delete old ones.");
         }
         agents.entrySet().stream().limit(most).forEach(agent -> others.put(agent.getKey(), agent.getValue()));
         return others;

@@ -40,6 +40,7 @@ public final class JGitRepository implements Repository, AutoCloseable {
     /** All of it, and what is written here. */
     private final QuarantineStore local;
 
+    private final TrustedRefs trustedRefs;
     private final UntrustedRefs untrustedRefs;
 
     private final LocalReading reading;
@@ -74,8 +75,13 @@ public final class JGitRepository implements Repository, AutoCloseable {
             throw new Stalled("The cache folder of " + remote.shown() + " cannot be written.", e);
         }
         this.repacker = new Repacker(own, clock);
-        this.reading = new LocalReading(local::current, remote);
-        this.untrustedRefs = new UntrustedRefs(remote, local, this::ask, scope);
+        // Below the quarantine's folder, which is emptied at each start.
+        LargeFiles files = new LargeFiles(
+                folder.resolve("guests"), own, gitTransport, remote.limits().object());
+        LargeFiles.Search search = (ref, came, mostBytes) -> locally(() -> files.in(ref, came, mostBytes));
+        this.trustedRefs = new TrustedRefs(remote, own, scope, this::fetchTrusted, search);
+        this.untrustedRefs = new UntrustedRefs(remote, local, this::ask, scope, search);
+        this.reading = new LocalReading(local::current, remote, trustedRefs::whyMissing);
     }
 
     @Override
@@ -107,13 +113,15 @@ public final class JGitRepository implements Repository, AutoCloseable {
 
     private Refs ask() {
         return locally(() -> {
-            SortedMap<String, String> listed = gitTransport.talk(
-                    own,
-                    remote.limits().transfer(),
-                    (transport, session) -> new Fetching(transport, own, remote).own(scope));
+            Refs listed = trustedRefs.fetch();
             repacker.whenDue();
             return untrustedRefs.refs(listed);
         });
+    }
+
+    @Override
+    public boolean lists(String ref) {
+        return scope.holds(ref);
     }
 
     @Override
@@ -126,12 +134,25 @@ public final class JGitRepository implements Repository, AutoCloseable {
         return locally(() -> untrustedRefs.holding(seen, where, commit, tip -> contains(tip, commit)));
     }
 
+    private UntrustedRefs.Came fetchTrusted(BiPredicate<String, String> wanted, boolean keepOthers) {
+        return fetchInto(own, scope, wanted, keepOthers, remote.limits().transfer());
+    }
+
     private UntrustedRefs.Came ask(RefScope about, BiPredicate<String, String> wanted, long mostBytes) {
-        BoundedRepository into = local.current();
-        long most = Math.min(mostBytes, remote.limits().transfer());
+        return fetchInto(
+                local.current(),
+                about,
+                wanted,
+                true,
+                Math.min(mostBytes, remote.limits().transfer()));
+    }
+
+    private UntrustedRefs.Came fetchInto(
+            BoundedRepository into, RefScope about, BiPredicate<String, String> wanted, boolean keepOthers, long most) {
         return locally(() -> gitTransport.talk(into, most, (transport, session) -> {
             try {
-                return new UntrustedRefs.Came.All(new Fetching(transport, into, remote).untrustedRefs(about, wanted));
+                return new UntrustedRefs.Came.All(
+                        new Fetching(transport, into, remote).fetch(about, wanted, keepOthers));
             } catch (TransportException e) {
                 if (TransportFailures.isTooLarge(e)) {
                     return new UntrustedRefs.Came.TooLarge();
@@ -166,7 +187,8 @@ public final class JGitRepository implements Repository, AutoCloseable {
     private PushResult lostOr(PushResult.Denied denied, List<RefMove> moves) {
         Refs now = fetch();
         return moves.stream()
-                .filter(move -> !now.at(move.ref()).equals(move.seen()))
+                .filter(move ->
+                        !locally(() -> untrustedRefs.pointsAt(now, move.ref())).equals(move.seen()))
                 .map(move -> (PushResult) new PushResult.LeaseLost(move.ref()))
                 .findFirst()
                 .orElse(denied);

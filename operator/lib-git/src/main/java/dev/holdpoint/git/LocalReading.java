@@ -16,6 +16,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.eclipse.jgit.errors.IncorrectObjectTypeException;
 import org.eclipse.jgit.errors.LargeObjectException;
@@ -38,8 +39,14 @@ final class LocalReading {
     private final Supplier<BoundedRepository> where;
     private final GitRemote remote;
 
-    /** @param where the objects lie now */
-    LocalReading(Supplier<BoundedRepository> where, GitRemote remote) {
+    private final Function<String, Optional<String>> whyMissing;
+
+    /**
+     * @param where the objects lie now
+     * @param whyMissing by object id, the limit that kept an object from being fetched
+     */
+    LocalReading(Supplier<BoundedRepository> where, GitRemote remote, Function<String, Optional<String>> whyMissing) {
+        this.whyMissing = whyMissing;
         this.where = where;
         this.remote = remote;
     }
@@ -53,6 +60,11 @@ final class LocalReading {
     private <T> T read(Reading<T> reading) {
         try (ObjectReader reader = where.get().newObjectReader()) {
             return reading.with(reader);
+        } catch (MissingObjectException e) {
+            throw whyMissing
+                    .apply(e.getObjectId().name())
+                    .map(why -> new Stalled("In " + remote.shown() + ", " + why + ". Delete that branch.", e))
+                    .orElseGet(() -> unusable(remote, e));
         } catch (IOException e) {
             throw unusable(remote, e);
         }

@@ -58,6 +58,11 @@ public final class RecentRefs implements Repository {
     }
 
     @Override
+    public boolean lists(String ref) {
+        return source.lists(ref);
+    }
+
+    @Override
     public UntrustedRef bring(Refs seen, String ref) {
         return source.bring(seen, ref);
     }
@@ -76,7 +81,7 @@ public final class RecentRefs implements Repository {
             done = result instanceof PushResult.Done;
             return result;
         } finally {
-            pushed(done ? moves : List.of(), done);
+            pushed(moves.stream().filter(move -> lists(move.ref())).toList(), done);
         }
     }
 

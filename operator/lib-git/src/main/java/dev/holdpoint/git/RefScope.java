@@ -18,12 +18,25 @@ public record RefScope(List<String> names, List<String> prefixes) {
     /** Branches that agents may push. */
     static final String AGENTS = HEADS + "agents/";
 
+    /** Holdpoint's own branches, one for each change. */
+    private static final String CHANGES = HEADS + "holdpoint/";
+
     /** All branches and tags. */
     public static final RefScope ALL = new RefScope(List.of(), List.of(HEADS, TAGS));
 
     public RefScope {
         names = List.copyOf(names);
         prefixes = List.copyOf(prefixes);
+    }
+
+    /**
+     * What the operator and the attestor poll: the base branch, the ledger, the branches and approval tags of all changes,
+     * modules, and the names of agents' branches. Any other ref is fetched only when a change names it.
+     */
+    public static RefScope ofRole(String baseBranch) {
+        return new RefScope(
+                List.of(HEADS + baseBranch, LedgerFolder.BRANCH),
+                List.of(CHANGES, Repository.MODULES, AGENTS, TAGS + "holdpoint/"));
     }
 
     /** What one change needs: the base branch, the ledger, its own branch, its votes, and modules that its stack may list. */
@@ -51,6 +64,11 @@ public record RefScope(List<String> names, List<String> prefixes) {
 
     boolean holds(String ref) {
         return names.contains(ref) || prefixes.stream().anyMatch(ref::startsWith);
+    }
+
+    /** Whether nothing can be done without this ref. The branch of a change or a module concerns only some changes. */
+    boolean requires(String ref) {
+        return names.contains(ref) || !(isGuest(ref) || ref.startsWith(CHANGES) || ref.startsWith(Repository.MODULES));
     }
 
     List<RefSpec> specs() {

@@ -18,7 +18,7 @@ import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 
 /**
- * Keeps refs that many may push (branches of agents, tags) from standing in everybody's way. A branch of an agent is
+ * Keeps refs that many may push (branches of agents, pull requests, tags) from standing in everybody's way. A branch is
  * brought when a change needs it. Tags are brought together; when they are more than is read, they by halves, until those
  * that are too much are known by name. Who was too much is told so and not asked for again while nothing changed. Safe for
  * many threads.
@@ -33,6 +33,10 @@ final class UntrustedRefs {
     private final QuarantineStore store;
     private final Line line;
     private final RefScope scope;
+    private final LargeFiles.Search largeFiles;
+
+    /** By object id of a ref that is refused: its large files. */
+    private final Map<String, List<String>> culprits = new ConcurrentHashMap<>();
 
     /** By object id: how many bytes it could have brought when it was too much. */
     private final Map<String, Long> tooMuch = new ConcurrentHashMap<>();
@@ -40,7 +44,8 @@ final class UntrustedRefs {
     /** What may come is measured and comes under it, so that many passes at once do not each take all of it. */
     private final ReentrantLock one = new ReentrantLock();
 
-    UntrustedRefs(GitRemote remote, QuarantineStore store, Line line, RefScope scope) {
+    UntrustedRefs(GitRemote remote, QuarantineStore store, Line line, RefScope scope, LargeFiles.Search largeFiles) {
+        this.largeFiles = largeFiles;
         this.remote = remote;
         this.store = store;
         this.line = line;
@@ -66,8 +71,9 @@ final class UntrustedRefs {
         record TooLarge() implements Came {}
     }
 
-    /** @param listed all refs of the scope, of which those that are no guests were read */
-    Refs refs(SortedMap<String, String> listed) throws IOException {
+    /** @param trusted all refs of the scope, of which those that are no guests were read */
+    Refs refs(Refs trusted) throws IOException {
+        SortedMap<String, String> listed = trusted.byName();
         Set<String> tags = new HashSet<>();
         listed.forEach((name, id) -> {
             if (name.startsWith(RefScope.TAGS)) {
@@ -85,13 +91,10 @@ final class UntrustedRefs {
             tags.removeAll(store.current().kept());
         }
         SortedMap<String, String> read = new TreeMap<>();
-        SortedMap<String, String> unread = new TreeMap<>();
+        SortedMap<String, String> unread = new TreeMap<>(trusted.unread());
         for (Map.Entry<String, String> ref : listed.entrySet()) {
             boolean missing = ref.getKey().startsWith(RefScope.TAGS) && tags.contains(ref.getValue());
-            (missing ? unread : read)
-                    .put(
-                            ref.getKey(),
-                            missing ? words(remote.limits().untrustedRefs().each()) : ref.getValue());
+            (missing ? unread : read).put(ref.getKey(), missing ? words(ref.getKey(), ref.getValue()) : ref.getValue());
         }
         return new Refs(read, unread);
     }
@@ -138,18 +141,18 @@ final class UntrustedRefs {
         long allowance = store.allowance();
         long before = tooMuch.getOrDefault(id, 0L);
         if (before >= allowance) {
-            return tooMuch(before);
+            return tooMuch(ref, id, before);
         }
         return switch (line.ask(RefScope.only(ref), (name, now) -> name.equals(ref), allowance)) {
             case Came.All all -> here(id, Optional.ofNullable(all.refs().get(ref)));
-            case Came.TooMany many -> tooMuch(id, many, allowance);
-            case Came.TooLarge large -> tooMuch(id, large, allowance);
+            case Came.TooMany many -> tooMuch(ref, id, many, allowance);
+            case Came.TooLarge large -> tooMuch(ref, id, large, allowance);
         };
     }
 
     /** Whoever has no list of agents' branches, or not all of it, asks where this one points before anything of it comes. */
-    private Optional<String> pointsAt(Refs seen, String ref) throws IOException {
-        Optional<String> told = seen.at(ref);
+    Optional<String> pointsAt(Refs seen, String ref) throws IOException {
+        Optional<String> told = scope.holds(ref) ? seen.at(ref) : Optional.empty();
         return told.isPresent()
                 ? told
                 : Optional.ofNullable(names(RefScope.only(ref)).get(ref));
@@ -180,25 +183,26 @@ final class UntrustedRefs {
         return new UntrustedRef.Here(told);
     }
 
-    private UntrustedRef tooMuch(String id, Came came, long allowance) {
+    private UntrustedRef tooMuch(String ref, String id, Came came, long allowance) {
         remember(id, came, allowance);
-        return tooMuch(came instanceof Came.TooLarge ? Long.MAX_VALUE : allowance);
+        return tooMuch(ref, id, came instanceof Came.TooLarge ? Long.MAX_VALUE : allowance);
     }
 
     /** Only who exceeds what one may have is refused; for want of room beside others it waits. */
-    private UntrustedRef tooMuch(long allowed) {
+    private UntrustedRef tooMuch(String ref, String id, long allowed) {
         long each = remote.limits().untrustedRefs().each();
         if (allowed < each) {
-            throw new Unavailable("Branches of agents take "
+            throw new Unavailable(Pushing.words(ref, "") + " must wait. Branches of agents and pull requests take "
                     + (remote.limits().untrustedRefs().together() - allowed)
                     + " bytes or more of those that they may have together. Delete old ones; it is tried again.");
         }
-        return new UntrustedRef.TooMuch(words(each));
+        return new UntrustedRef.TooMuch(words(ref, id));
     }
 
     private void remember(String id, Came came, long allowance) {
         if (tooMuch.size() >= MAX_REMEMBERED) {
             tooMuch.clear();
+            culprits.clear();
         }
         tooMuch.put(id, came instanceof Came.TooLarge ? Long.MAX_VALUE : allowance);
     }
@@ -248,9 +252,15 @@ final class UntrustedRefs {
         };
     }
 
-    private String words(long allowance) {
-        return "it brings more than is read (" + remote.limits().object() + " bytes in one object, " + allowance
-                + " in all, of the " + remote.limits().untrustedRefs().together()
-                + " that branches of agents and tags may have together)";
+    /** Searches for the large files once for each refused id. */
+    private String words(String ref, String id) {
+        long each = remote.limits().untrustedRefs().each();
+        List<String> files = culprits.get(id);
+        if (files == null) {
+            Came came = tooMuch.getOrDefault(id, 0L) == Long.MAX_VALUE ? new Came.TooLarge() : new Came.TooMany();
+            files = tooMuch.containsKey(id) ? largeFiles.in(ref, came, each) : List.of();
+            culprits.put(id, files);
+        }
+        return LargeFiles.sentence(ref, files, remote.limits(), each);
     }
 }

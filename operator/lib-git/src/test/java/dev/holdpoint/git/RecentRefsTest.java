@@ -32,6 +32,7 @@ class RecentRefsTest {
             (proxy, method, arguments) -> switch (method.getName()) {
                 case "fetch" -> fetch();
                 case "push" -> pushed;
+                case "lists" -> !arguments[0].equals("refs/heads/feature");
                 default -> throw new IllegalStateException(method.getName());
             });
     private final RecentRefs recent = new RecentRefs(source, Duration.ofSeconds(1), () -> now);
@@ -42,6 +43,13 @@ class RecentRefsTest {
         }
         fetches++;
         return new Refs(new TreeMap<>(Map.of("refs/heads/gone", "a", "refs/heads/main", "b")));
+    }
+
+    @Test
+    void a_push_to_a_branch_that_is_not_polled_does_not_appear_in_the_refs() {
+        recent.fetch();
+        recent.push(List.of(new RefMove("refs/heads/feature", Optional.of("a"), Optional.of("c"))));
+        assertThat(recent.fetch().at("refs/heads/feature")).isEmpty();
     }
 
     @Test

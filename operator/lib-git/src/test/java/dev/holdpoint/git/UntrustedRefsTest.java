@@ -9,6 +9,7 @@ import dev.holdpoint.ports.UntrustedRef;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -52,7 +53,7 @@ class UntrustedRefsTest {
         GitRemote.Limits limits =
                 new GitRemote.Limits(Duration.ZERO, Duration.ZERO, 4 * EACH, EACH, 5, limits(together));
         GitRemote remote = new GitRemote("https://git", Optional.empty(), Optional.empty(), Optional.empty(), limits);
-        return new UntrustedRefs(remote, store, this::answer, RefScope.ALL);
+        return new UntrustedRefs(remote, store, this::answer, RefScope.ALL, (ref, came, most) -> List.of());
     }
 
     private UntrustedRefs.Came answer(RefScope about, BiPredicate<String, String> wanted, long mostBytes) {
@@ -93,7 +94,8 @@ class UntrustedRefsTest {
                 new GitRemote("https://git", Optional.empty(), Optional.empty(), Optional.empty(), full()),
                 store,
                 this::answer,
-                RefScope.of("main", "payments", "chg"));
+                RefScope.of("main", "payments", "chg"),
+                (ref, came, most) -> List.of());
 
         assertThatThrownBy(() -> untrustedRefs.holding(NOTHING_LISTED, "refs/heads/agents/", TIP, tip -> true))
                 .isInstanceOf(Unavailable.class)

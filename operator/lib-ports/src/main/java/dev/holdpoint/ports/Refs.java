@@ -11,7 +11,8 @@ import java.util.TreeMap;
  * The refs of a remote at one moment.
  *
  * @param byName full name to object id, an annotated tag by the id of the tag object
- * @param unread refs of others that point at more than is read, with what was too much; they are in nobody's way
+ * @param unread refs that exceed a size limit, each with the reason. Such a tag is missing from {@code byName}; such a
+ *     branch is listed there, but its objects cannot be read.
  */
 public record Refs(SortedMap<String, String> byName, SortedMap<String, String> unread) {
     public Refs {

@@ -22,18 +22,28 @@ public interface Repository {
     int MAX_TOUCHED = 100_000;
 
     /**
-     * Reads the remote's refs now, uncached, and fetches all that they point at, but for the branches of agents: whose
-     * content is needed, is brought by {@link #bring} or {@link #holding}.
+     * Reads the refs that this process {@link #lists} now, uncached, and fetches all that they point at, except for the
+     * branches of agents. Those are fetched by {@link #bring} or {@link #holding}.
      */
     Refs fetch();
 
-    /** Brings what the branch of an agent points at. */
+    /** Whether {@link #fetch} reports a ref of this full name. People's branches and pull requests are not listed. */
+    default boolean lists(String ref) {
+        return true;
+    }
+
+    /**
+     * Fetches what one ref points at, within the size budget for untrusted refs. A ref that is not listed is looked up at the
+     * remote on each call.
+     *
+     * @param ref full name of any branch, or of a pull request's head such as {@code refs/pull/7/head}
+     */
     UntrustedRef bring(Refs seen, String ref);
 
     /**
      * Brings a commit that a branch holds now; what an old cache holds is none.
      *
-     * @param where full name of that branch, or with a slash at its end a prefix of the names of some
+     * @param where full name of a ref as for {@link #bring}, or with a slash at its end a prefix of the names of some
      */
     UntrustedRef holding(Refs seen, String where, String commit);
 
@@ -81,6 +91,6 @@ public interface Repository {
     /** The annotated tags that the fetch saw below a prefix of full ref names; lightweight tags are left out. */
     List<SignedTag> tags(Refs seen, String prefix);
 
-    /** Moves refs at the remote, all or none; each with a lease on what was seen. */
+    /** Moves refs at the remote, all or none; each with a lease on what was seen. The refs need not be listed. */
     PushResult push(List<RefMove> moves);
 }

@@ -99,9 +99,14 @@ final class Adapters {
             UnaryOperator<Repository> view,
             Function<ChangeRepository, RefScope> scope,
             GitRemote.Limits limits) {
-        /** All refs, as a role reads them. */
+        /** The refs that a role polls. */
         Git(GitLogin login, Path folder, UnaryOperator<Repository> view) {
-            this(Optional.of(login), folder, view, spec -> RefScope.ALL, GitRemote.Limits.USUAL);
+            this(
+                    Optional.of(login),
+                    folder,
+                    view,
+                    spec -> RefScope.ofRole(spec.getSpec().baseBranch),
+                    GitRemote.Limits.USUAL);
         }
     }
 
@@ -169,9 +174,10 @@ final class Adapters {
                         git.scope().apply(spec)));
     }
 
-    /** Another URL or another proof of the remote is another repository. */
+    /** Another URL, proof of the remote or base branch is another local copy. */
     private static String key(ChangeRepository spec) {
-        String identity = spec.getSpec().url + "\n" + spec.getSpec().caBundle + "\n" + spec.getSpec().hostKey;
+        String identity = spec.getSpec().url + "\n" + spec.getSpec().caBundle + "\n" + spec.getSpec().hostKey + "\n"
+                + spec.getSpec().baseBranch;
         return Sha256.of(identity.getBytes(StandardCharsets.UTF_8)).shortName(20);
     }
 }

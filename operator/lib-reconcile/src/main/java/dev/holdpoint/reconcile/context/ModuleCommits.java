@@ -22,6 +22,7 @@ final class ModuleCommits {
         Repository repository = context.repository();
         Set<String> heads = Stream.concat(
                         Stream.of(context.baseRef()), context.refs().below(Repository.MODULES).stream())
+                .filter(ref -> !context.refs().unread().containsKey(ref))
                 .flatMap(ref -> context.refs().at(ref).stream())
                 .collect(Collectors.toSet());
         boolean held = heads.contains(module.commit)
@@ -29,8 +30,17 @@ final class ModuleCommits {
         if (!held) {
             throw new Stalled("the stack " + context.stack() + " lists the module " + module.name + " at the commit "
                     + module.commit + ", which neither the base branch nor one below modules/ holds; push it:"
-                    + " git push REPOSITORY " + module.commit + ":" + Repository.MODULES + module.name);
+                    + " git push REPOSITORY " + module.commit + ":" + Repository.MODULES + module.name
+                    + skipped(context));
         }
         return repository.tree(module.commit, Objects.requireNonNullElse(module.path, ""));
+    }
+
+    /** The commit may be on a branch that exceeds a size limit. */
+    private static String skipped(ChangeContext context) {
+        return context.refs().unread().entrySet().stream()
+                .filter(ref -> ref.getKey().startsWith(Repository.MODULES))
+                .map(ref -> ". Not searched: " + ref.getValue())
+                .collect(Collectors.joining());
     }
 }

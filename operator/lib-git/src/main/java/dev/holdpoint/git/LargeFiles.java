@@ -1,0 +1,119 @@
+package dev.holdpoint.git;
+
+import dev.holdpoint.git.UntrustedRefs.Came;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import org.eclipse.jgit.errors.TransportException;
+import org.eclipse.jgit.lib.Constants;
+import org.eclipse.jgit.lib.NullProgressMonitor;
+import org.eclipse.jgit.lib.ObjectId;
+import org.eclipse.jgit.lib.Ref;
+import org.eclipse.jgit.revwalk.ObjectWalk;
+import org.eclipse.jgit.revwalk.RevObject;
+import org.eclipse.jgit.transport.FetchConnection;
+import org.eclipse.jgit.transport.FilterSpec;
+import org.eclipse.jgit.transport.Transport;
+import org.eclipse.jgit.util.FileUtils;
+
+/**
+ * Names the files that make a ref exceed a limit. A pack does not say which path an object has, so the ref is fetched once
+ * more into a temporary folder, with a filter that leaves large blobs out. The blobs that are then missing are the answer.
+ */
+final class LargeFiles {
+    private static final int MOST_NAMED = 3;
+
+    /** When only the sum is over a limit, files of this size or more are named. */
+    private static final long LARGE = 1 << 20;
+
+    private final Path folder;
+    private final BoundedRepository own;
+    private final GitTransport transport;
+    private final long objectLimit;
+
+    /** Finds the large files of a ref. */
+    @FunctionalInterface
+    interface Search {
+        /**
+         * @param came how the fetch of the ref ended
+         * @param mostBytes that the search may download
+         * @return path and blob id of the first few; empty when there is none or the server cannot filter
+         */
+        List<String> in(String ref, Came came, long mostBytes);
+    }
+
+    /** @param folder parent of the temporary folders */
+    LargeFiles(Path folder, BoundedRepository own, GitTransport transport, long objectLimit) {
+        this.folder = folder;
+        this.own = own;
+        this.transport = transport;
+        this.objectLimit = objectLimit;
+    }
+
+    /** The reason why a ref is not fetched, without a full stop. */
+    static String sentence(String ref, List<String> files, GitRemote.Limits limits, long inAll) {
+        return Pushing.words(ref, "") + " brings more than is read (" + limits.object() + " bytes in one object, "
+                + inAll + " in all)"
+                + (files.isEmpty()
+                        ? "; list its large files with git rev-list --objects --filter=blob:limit=1m"
+                                + " --filter-print-omitted"
+                        : "; its history contains the large " + (files.size() == 1 ? "file " : "files ")
+                                + String.join(", ", files));
+    }
+
+    /** See {@link Search#in}. */
+    List<String> in(String ref, Came came, long mostBytes) throws IOException {
+        long from = came instanceof Came.TooLarge ? objectLimit + 1 : Math.min(LARGE, mostBytes);
+        Path temporary = Files.createTempDirectory(folder, "search-");
+        try (BoundedRepository into = BoundedRepository.over(temporary, own, List.of())) {
+            return transport.talk(into, mostBytes, (line, session) -> {
+                try {
+                    return fetchWithout(line, into, ref, from);
+                } catch (TransportException e) {
+                    // The server has no filters, or the small files alone are too much. The ref is refused either way.
+                    return List.of();
+                }
+            });
+        } finally {
+            FileUtils.delete(temporary.toFile(), FileUtils.RECURSIVE);
+        }
+    }
+
+    private List<String> fetchWithout(Transport line, BoundedRepository into, String ref, long from)
+            throws IOException {
+        line.setFilterSpec(FilterSpec.fromFilterLine("blob:limit=" + from));
+        try (FetchConnection connection = line.openFetch(RefScope.only(ref).specs())) {
+            Ref tip = connection.getRef(ref);
+            if (tip == null) {
+                return List.of();
+            }
+            connection.fetch(NullProgressMonitor.INSTANCE, List.of(tip), Set.of(), null);
+            return missingBlobs(into, tip.getObjectId());
+        }
+    }
+
+    private List<String> missingBlobs(BoundedRepository in, ObjectId tip) throws IOException {
+        List<String> files = new ArrayList<>();
+        try (ObjectWalk walk = new ObjectWalk(in)) {
+            walk.setRetainBody(false);
+            walk.markStart(walk.parseAny(tip));
+            for (String known : own.kept()) {
+                walk.markUninteresting(walk.parseAny(ObjectId.fromString(known)));
+            }
+            // The walk yields trees and blobs only after its last commit.
+            walk.forEach(commit -> {});
+            for (RevObject next = walk.nextObject();
+                    next != null && files.size() < MOST_NAMED;
+                    next = walk.nextObject()) {
+                if (next.getType() == Constants.OBJ_BLOB
+                        && !walk.getObjectReader().has(next)) {
+                    files.add(Pushing.words(walk.getPathString(), "") + " (blob " + next.name() + ")");
+                }
+            }
+        }
+        return files;
+    }
+}
