@@ -1,6 +1,9 @@
 package dev.holdpoint.e2e.cluster;
 
-/** What {@code dev up} puts on a cluster, in this order. Safe to repeat: a second {@code dev up} installs again. */
+/**
+ * The steps by which {@code dev up} installs software on a cluster, in order. They are idempotent: a second
+ * {@code dev up} installs again.
+ */
 public interface ClusterInstallation {
     /** For a cluster that gets nothing. */
     ClusterInstallation NOTHING = new ClusterInstallation() {

@@ -5,7 +5,7 @@ import dev.holdpoint.e2e.cluster.TextFile;
 import dev.holdpoint.e2e.install.Release;
 import java.nio.file.Path;
 
-/** The coding agent: a service account that somebody bound to cluster-admin. */
+/** The demo's coding agent: a service account that is bound to cluster-admin. */
 final class DemoAgent {
     static final String USER = "system:serviceaccount:holdpoint-agents:claude";
 

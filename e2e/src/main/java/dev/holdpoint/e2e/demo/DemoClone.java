@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A person's clone of the repository, driven by plain {@code git}. */
+/** A demo approver's clone of the repository, driven by the {@code git} command. */
 public final class DemoClone {
     /** Some machines set it for everybody, and it beats what a clone's configuration says. */
     private static final String AUTHORITY = "GIT_SSL_CAINFO";

@@ -10,16 +10,16 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * The place where the demo happens: a cluster with Holdpoint on it, a Git server, people with keys.
+ * The demo's environment: a cluster with Holdpoint installed, a Git server, and approvers with keys.
  *
- * @param kubectl the program
+ * @param kubectl the kubectl binary
  * @param people folder with the people's keys
  * @param passwords folder with the Git server's passwords, one file per user
- * @param gitUrl of the repository
+ * @param gitUrl the repository's URL
  * @param rosterRoot fingerprint of the first roster, as the installation pins it
- * @param engine the engine's binary, for the agent's own laptop
+ * @param engine the engine's binary, for the agent's local plans
  * @param holdpoint how to start the command on this machine
- * @param aws the fake AWS that the estate stands on; empty where it is made of what is built into the engine
+ * @param aws the fake AWS that the demo stack uses; empty if the stack has only the engine's built-in resources
  */
 public record DemoSite(
         LocalCluster cluster,

@@ -8,7 +8,7 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 
-/** The current state of the shop, put together from its Secrets by whoever may read them and has the key. */
+/** Reads the demo stack's current state from its Secrets. The caller needs access to them and the decryption key. */
 final class DemoState {
     private DemoState() {}
 

@@ -2,7 +2,7 @@ package dev.holdpoint.e2e.git;
 
 import java.util.Optional;
 
-/** What a user of the Git server may push. Everybody with a password may read. */
+/** The push permissions of a user of the local Git server. Every user with a password may read. */
 public enum GitRole {
     /** Branches of changes, merges to the base branch, deleting the tags of ended changes. */
     OPERATOR,

@@ -5,5 +5,5 @@ import dev.holdpoint.reconcile.context.RoundJudge;
 import dev.holdpoint.reconcile.context.RoundReader;
 import dev.holdpoint.reconcile.runs.RunReports;
 
-/** What the parts of the attestor share. */
+/** The collaborators that the attestor's classes share. */
 record AttestorDependencies(ChangeBranch branches, RoundReader rounds, RunReports reports, RoundJudge judge) {}

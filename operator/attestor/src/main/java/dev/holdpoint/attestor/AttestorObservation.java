@@ -9,7 +9,10 @@ import dev.holdpoint.reconcile.context.RoundJudge;
 import dev.holdpoint.review.derive.Preview;
 import java.util.Optional;
 
-/** What one pass of the attestor saw: what is decided on, and the things themselves for the step that comes of it. */
+/**
+ * The data that one reconcile of the attestor read: the snapshot to decide on, and the objects needed to execute the
+ * resulting step.
+ */
 record AttestorObservation(
         AttestSnapshot snapshot,
         InfrastructureChange change,

@@ -15,7 +15,7 @@ import dev.holdpoint.reconcile.runs.RunReports;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** What the attestor's own render runs get and hand over. */
+/** Serves assignments to the attestor's own render runs and accepts their results. */
 final class AttestorRunApi implements RunApi {
     private final Ports ports;
     private final Changes changes;

@@ -30,7 +30,7 @@ import dev.holdpoint.reconcile.watch.PollSources;
 import dev.holdpoint.settings.PendingSettings;
 import java.util.function.Function;
 
-/** The attestor, put together. */
+/** Constructs the attestor from its parts. */
 public final class AttestorWiring {
     private final ChangeReconciler reconciler;
     private final RunApi desk;

@@ -13,7 +13,7 @@ import dev.holdpoint.reconcile.context.OnBase;
 import dev.holdpoint.reconcile.context.StateView;
 import java.util.Optional;
 
-/** What the ledger says of a change that has ended. */
+/** Builds the ledger entry for a change that has ended. */
 final class EndEntries {
     private EndEntries() {}
 

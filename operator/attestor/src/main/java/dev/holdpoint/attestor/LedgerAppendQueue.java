@@ -16,10 +16,12 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Whose turn it is to append to a ledger. Each entry names the one before it, so of many passes that append after the same
- * history one wins and the others have read and judged in vain: an agent with hundreds of refused changes would keep
- * everybody's votes waiting. Whoever finds a ledger taken ends its pass and is woken when its turn has come; no thread is
- * blocked, and what people wait for goes first. For use by several threads, with one pass a change at a time.
+ * Serializes appends to each ledger. An entry names its predecessor, so when several reconciles append to the same
+ * history, one wins and the work of the others is wasted: an agent with hundreds of refused changes would delay
+ * everyone's approvals.
+ *
+ * <p>A reconcile that finds the ledger taken returns, and is triggered again when its turn comes. No thread blocks, and
+ * entries that people wait for go first. Thread-safe, given at most one reconcile per change at a time.
  */
 final class LedgerAppendQueue {
     /** How long a ledger is kept for the one that was woken, whose pass may wait for others to end and reads first. */

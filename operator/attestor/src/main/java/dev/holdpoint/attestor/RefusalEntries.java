@@ -12,7 +12,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** What the ledger says of a round that was refused: what the operator wrote into status and branch, as it is. */
+/**
+ * Builds the ledger entry for a refused round. It copies, unverified, what the operator wrote to the status and the
+ * branch.
+ */
 final class RefusalEntries {
     /** For a status that names no rule, or nothing that can be one. */
     private static final String UNNAMED = "unnamed";

@@ -15,8 +15,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a plan alone tells of standing rules. Who signed them and how often they were used stands in the ledger, so none of this
- * makes {@code check} say that nobody needs to be asked.
+ * Explains how auto-approval rules relate to a plan, judging by the plan alone. Their signers and use counts are in the
+ * ledger, so these remarks never make {@code check} report that no approval is required.
  */
 record AutoApprovalRemarks(List<SpecFile<PolicySpec>> policies, Optional<StackSpec> stack, Instant now) {
 

@@ -50,7 +50,10 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** The plan and what it is judged by, as files on one machine: the options that {@code check} and {@code review} share. */
+/**
+ * The command-line options that {@code check} and {@code review} share: local files with the plan and the settings to
+ * judge it by.
+ */
 final class PlanOptions {
     private static final int MOST_BYTES = 256 << 20;
     private static final Pattern NAME = Pattern.compile("[a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?");

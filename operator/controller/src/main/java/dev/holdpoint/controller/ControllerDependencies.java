@@ -5,7 +5,7 @@ import dev.holdpoint.reconcile.context.ChangeBranch;
 import dev.holdpoint.reconcile.context.RoundReader;
 import dev.holdpoint.reconcile.runs.RunReports;
 
-/** What the parts of the controller share. */
+/** The collaborators that the controller's classes share. */
 record ControllerDependencies(
         ChangeBranch branches,
         RoundReader rounds,

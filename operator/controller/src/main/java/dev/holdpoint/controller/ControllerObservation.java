@@ -9,8 +9,8 @@ import dev.holdpoint.review.derive.RoundSources;
 import java.util.Optional;
 
 /**
- * What one pass of the controller saw: the snapshot that is decided on, and the things themselves for the step that
- * comes of it.
+ * The data that one reconcile of the controller read: the snapshot to decide on, and the objects needed to execute the
+ * resulting step.
  */
 record ControllerObservation(
         ControllerSnapshot snapshot,

@@ -40,8 +40,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What the controller's run pods get and hand over. What a plan run was given is remembered until it delivers; after a
- * restart nobody remembers, the delivery is unwanted and the run is tried again.
+ * Serves assignments to the controller's run pods and accepts their results. A plan run's inputs are kept in memory
+ * until it delivers. After a restart they are lost, so the delivery is rejected as unwanted and the run is retried.
  */
 final class ControllerRunApi implements RunApi {
     private static final Logger LOG = LoggerFactory.getLogger(ControllerRunApi.class);

@@ -28,7 +28,7 @@ import dev.holdpoint.reconcile.watch.ChangePoller;
 import dev.holdpoint.reconcile.watch.ForgePoller;
 import dev.holdpoint.reconcile.watch.PollSources;
 
-/** The controller, put together. */
+/** Constructs the controller from its parts. */
 public final class ControllerWiring {
     private final ChangeReconciler reconciler;
     private final ChangeReconciler pullRequests;

@@ -17,7 +17,7 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** The other changes on the same stack: who stands in front. */
+/** Finds the other changes on the same stack that a change must wait for. */
 final class StackQueue {
     /** How long the attestor may take from the number to the mark; seconds are usual. */
     private static final Duration TO_MARK = Duration.ofMinutes(3);

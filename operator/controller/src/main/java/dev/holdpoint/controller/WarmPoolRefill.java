@@ -11,9 +11,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Has runs stand by for the next round: after a refusal an agent soon comes back with a better version. Where people
- * decide next it has time, and they wait for other runs: first for the attestor's, and when they have approved for the
- * apply.
+ * Decides when to refill a stack's warm pool. It refills soon after a refusal, because the agent will return with a
+ * better version. It refills later when approvers act next, because they are waiting for other runs: first the
+ * attestor's render run, then the apply.
  */
 final class WarmPoolRefill {
     private static final Duration SOON = Duration.ofSeconds(3);

@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** One X25519 private key as people have it in a file. */
+/** An X25519 private key, parsed from a PEM file. */
 record DecryptionKey(byte[] scalar, byte[] publicBytes) {
     private static final Pattern PEM =
             Pattern.compile("-----BEGIN PRIVATE KEY-----([A-Za-z0-9+/=\\s]+)-----END PRIVATE KEY-----");

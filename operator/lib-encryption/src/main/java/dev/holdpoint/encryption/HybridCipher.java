@@ -21,11 +21,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Public-key encryption (HPKE, RFC 9180: X25519, HKDF-SHA256, AES-256-GCM) by Tink, so that an apply run can close the state
- * that it stores and open none. Each closed text names its key, so former ones still open.
+ * Public-key encryption with Tink (HPKE, RFC 9180: X25519, HKDF-SHA256, AES-256-GCM), so that an apply run can encrypt
+ * the state that it stores but decrypt none. Each ciphertext names its key, so older ones remain readable after a key
+ * rotation.
  *
- * <p>Which key closes is installed with the rules, and not a matter of what lies in a Secret: with a key of somebody else in its
- * place, states would be lost.
+ * <p>The encryption key is chosen by the installed admission policies, not by the contents of a Secret: if someone
+ * substituted their own key, states would be lost.
  */
 public final class HybridCipher implements Cipher {
     private final Optional<HybridEncrypt> closing;

@@ -7,9 +7,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The addresses in one raw commit. Everything between angle brackets in a line about a person counts, so that no trick
- * of spelling keeps an author's address out of the chain that may not approve. A person without an address counts as the
- * empty one, whom nobody stands behind.
+ * Extracts the email addresses of a raw commit's author, committer and co-authors. Everything in angle brackets on such
+ * a line counts, so no unusual spelling can keep an author off the list of those who may not approve. A person without
+ * an address counts as the empty address, which belongs to nobody on the roster.
  */
 final class CommitAddresses {
     private static final Pattern LINE =

@@ -14,7 +14,7 @@ import org.eclipse.jgit.transport.Transport;
 import org.eclipse.jgit.transport.TransportHttp;
 import org.eclipse.jgit.transport.URIish;
 
-/** Conversations with one remote, one at a time. */
+/** Runs fetches and pushes against one Git remote, one at a time. */
 final class GitTransport implements AutoCloseable {
     private final GitRemote remote;
     private final URI url;

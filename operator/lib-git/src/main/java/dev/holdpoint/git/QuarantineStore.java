@@ -14,10 +14,12 @@ import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
 /**
- * The objects of guests, and what this process writes itself, on top of the remote's own objects. They have one budget
- * together, measured on the disk, replaced ones included. When half of it is used, a new generation begins, into which
- * guests that are still needed are brought again; the one before stays readable until the next, so no pass loses what it
- * reads. Whoever brings much takes a quarter of what is left at most: small branches find a place beside large ones.
+ * An object store for untrusted refs and for the objects that this process writes, layered over the remote's trusted
+ * objects. All of them share one budget, measured on disk, including replaced objects.
+ *
+ * <p>When half of the budget is used, a new generation starts, and refs that are still needed are fetched into it
+ * again. The previous generation stays readable until the next one starts, so no reconcile loses objects that it is
+ * reading. One fetch may use at most a quarter of the remaining space, so small branches still fit beside large ones.
  */
 final class QuarantineStore implements AutoCloseable {
     /** Passes end long before. */

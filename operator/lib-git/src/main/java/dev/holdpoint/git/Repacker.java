@@ -8,9 +8,9 @@ import org.eclipse.jgit.api.errors.JGitInternalException;
 import org.eclipse.jgit.lib.NullProgressMonitor;
 
 /**
- * Puts a long-lived process's packs together now and then, beside its work. Each fetch makes a pack; JGit wants to tidy up
- * when there are fifty, and leaves those of the last hour where they are, since somebody may read them. Asked after every
- * fetch, it did so in every fetch of a busy hour: seconds each, while votes waited.
+ * Repacks a long-lived process's repository periodically, in the background. Each fetch creates a pack. JGit wants to
+ * repack at fifty packs, but keeps those of the last hour because they may be in use. Left to check after every fetch,
+ * it would repack in every fetch of a busy hour, for seconds each, while approvals wait.
  */
 final class Repacker implements AutoCloseable {
     /** Passes end long before, so what was put together may go then. */

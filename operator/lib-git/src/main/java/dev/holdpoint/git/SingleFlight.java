@@ -6,8 +6,8 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 
 /**
- * One look for all who asked before it began: nobody gets an answer that is older than the question, and fifty who ask at
- * once cost two looks, not fifty. For use by several threads.
+ * Shares one execution of a read among all callers that arrived before it began. No caller gets a result older than its
+ * call, and fifty concurrent callers cause two reads instead of fifty. Thread-safe.
  */
 final class SingleFlight<T> {
     private final ReentrantLock looking = new ReentrantLock();

@@ -13,7 +13,7 @@ import org.eclipse.jgit.errors.TooLargeObjectInPackException;
 import org.eclipse.jgit.errors.TooLargePackException;
 import org.eclipse.jgit.errors.TransportException;
 
-/** Who must act when a conversation with the remote fails. Messages name the remote, never a credential. */
+/** Classifies a failed fetch or push by who must act. Messages name the remote and never a credential. */
 final class TransportFailures {
     private static final int UNAUTHORIZED = 401;
     private static final int FORBIDDEN = 403;

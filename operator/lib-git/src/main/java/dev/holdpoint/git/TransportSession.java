@@ -22,8 +22,8 @@ import org.eclipse.jgit.transport.http.HttpConnectionFactory;
 import org.eclipse.jgit.transport.http.JDKHttpConnection;
 
 /**
- * One fetch or push: ends when too much came or it took too long, however slowly the remote drips. Over HTTPS it trusts
- * what the settings say, and keeps the last status (JGit tells it in prose only).
+ * One fetch or push, aborted at a size or time limit however slowly the remote sends. Over HTTPS it trusts the
+ * certificates from the settings, and records the last status code, which JGit reports only in message text.
  */
 final class TransportSession implements HttpConnectionFactory {
     private final Optional<SSLSocketFactory> trust;

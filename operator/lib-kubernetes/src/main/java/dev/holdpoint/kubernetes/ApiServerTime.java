@@ -15,8 +15,8 @@ import java.util.Optional;
 import java.util.function.LongSupplier;
 
 /**
- * Hears the time from answers of the API server that come anyway: each has a header {@code Date} (RFC 9110, 6.6.1). In between it
- * goes on by a count of nanoseconds, which nobody sets.
+ * Tracks the API server's time from the {@code Date} header (RFC 9110, 6.6.1) of responses to ordinary requests.
+ * Between responses it advances by the monotonic clock, which nobody can set.
  */
 public final class ApiServerTime implements Interceptor, ServerTime {
     private static final long KEPT = Duration.ofMinutes(1).toNanos();

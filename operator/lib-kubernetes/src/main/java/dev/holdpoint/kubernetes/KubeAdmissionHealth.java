@@ -8,7 +8,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 
-/** Reads the Lease that the canary renews after each look; rule G4 lets nobody else write it. */
+/** Reads the Lease that the canary renews after each probe. Admission policy G4 lets nobody else write it. */
 public final class KubeAdmissionHealth implements AdmissionHealth {
     /** Name of the Lease in holdpoint-system. */
     public static final String LEASE = "holdpoint-canary";

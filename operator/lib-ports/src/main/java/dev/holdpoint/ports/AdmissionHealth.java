@@ -3,8 +3,8 @@ package dev.holdpoint.ports;
 import java.util.Optional;
 
 /**
- * Whether the API server's rules are in force, as the canary saw it last. An apply rests on them: while one is off, nothing
- * is granted and no order is claimed.
+ * Reports whether the admission policies are in force, according to the canary's last probe. Applies depend on them:
+ * while one is off, nothing is granted and no order is claimed.
  */
 @FunctionalInterface
 public interface AdmissionHealth {

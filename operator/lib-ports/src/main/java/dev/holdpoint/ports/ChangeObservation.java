@@ -7,12 +7,12 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * What a change says of its need for plans.
+ * The fields of a change that determine whether its plans are still needed.
  *
- * @param phase empty before anybody looked at it
- * @param plan name of the plan that its status speaks of, which may be that of an earlier round
- * @param order that it was approved as
- * @param recorded whether its end stands in the ledger
+ * @param phase empty before the first reconcile
+ * @param plan name of the plan in its status, which may be from an earlier round
+ * @param order its order number, once approved
+ * @param recorded whether the ledger records its end
  */
 public record ChangeObservation(
         String uid, Optional<Phase> phase, int round, Optional<String> plan, Optional<Long> order, boolean recorded) {

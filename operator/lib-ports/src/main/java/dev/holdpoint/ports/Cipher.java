@@ -2,7 +2,7 @@ package dev.holdpoint.ports;
 
 import java.nio.charset.StandardCharsets;
 
-/** Closes states and plans before they are stored, so that whoever can read them where they lie learns nothing. */
+/** Encrypts states and plans before they are stored, so that read access to the storage reveals nothing. */
 public interface Cipher {
     /** For an installation without a key: what is stored is as safe as Secrets are there. */
     Cipher NONE = new Cipher() {

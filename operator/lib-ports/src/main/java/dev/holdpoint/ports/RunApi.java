@@ -5,8 +5,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The side of a role (operator or attestor) that its run pods talk to: it gives a pod its assignment and takes its
- * product. Who asks was proven by TokenReview before a call gets here.
+ * The API that a role (operator or attestor) serves to its run pods: a pod fetches its assignment and delivers its
+ * result. TokenReview has authenticated the pod before a call arrives here.
  */
 public interface RunApi {
     /** Most bytes of one product that goes over the line: plan, rendering, or a state; as much as custody keeps of one. */

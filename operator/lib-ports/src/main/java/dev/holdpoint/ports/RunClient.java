@@ -2,7 +2,7 @@ package dev.holdpoint.ports;
 
 import java.util.Optional;
 
-/** A run pod's line to the role that started it: {@link RunApi} as seen from inside the pod. */
+/** A run pod's client for the {@link RunApi} of the role that started it. */
 public interface RunClient {
     /**
      * What to do; empty when there is nothing for this pod any more. Waits as long as the role says that it is being

@@ -4,8 +4,8 @@ import dev.holdpoint.core.digest.Sha256;
 import java.net.URI;
 
 /**
- * Where the runs of a role hand over, for as long as this process lives: the key is made at start, so a run that an
- * earlier process started can't reach this one, and a new attempt is due.
+ * The address and TLS key at which a role serves its runs, valid for the life of the process. The key is generated at
+ * startup, so a run that an earlier process started cannot reach this one and must be retried.
  *
  * @param asker {@link #OPERATOR} or {@link #ATTESTOR}
  * @param address {@code https://ip:port} as pods reach it

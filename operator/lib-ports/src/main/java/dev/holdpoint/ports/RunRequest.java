@@ -6,15 +6,15 @@ import dev.holdpoint.core.digest.Sha256;
 import java.util.Optional;
 
 /**
- * One run to be started.
+ * A request to start one run.
  *
- * @param kind what for
- * @param asker the role that starts it and to whose address its pod hands over: operator or attestor
- * @param change whose change
+ * @param kind plan, render or apply
+ * @param asker the role that starts the run and receives its result: operator or attestor
+ * @param change the change that the run is for
  * @param stack name of the stack
- * @param spec its settings: engine, accounts, limits
+ * @param spec the stack's settings: engine, accounts, limits
  * @param settings digest of all settings in force, of which {@code spec} is a part
- * @param round of the change
+ * @param round the change's round
  * @param attempt from 1
  * @param plan digest of the plan; empty for a plan run
  * @param order number of the order; for an apply run only

@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Lock, fence and state versions of stacks. Every read is uncached; every write is one update of one StackState at the
- * version that was read, so whoever lost a race is told so.
+ * Stores each stack's lock, fence and state versions. Reads are never cached. Each write is one update of one
+ * StackState at the resource version that was read, so the loser of a race is told so.
  */
 public interface StateStore {
     /**

@@ -1,6 +1,9 @@
 package dev.holdpoint.ports;
 
-/** What an agent pushed, when somebody needs it: a fetch tells where such branches point and brings nothing of them. */
+/**
+ * The result of fetching an agent's branch on demand. An ordinary fetch lists such branches but downloads none of their
+ * objects.
+ */
 public sealed interface UntrustedRef {
     /** It is here now. */
     record Here(String commit) implements UntrustedRef {}

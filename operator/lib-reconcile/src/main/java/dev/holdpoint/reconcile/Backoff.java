@@ -5,9 +5,9 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * How long a change is left alone after something did not answer or an administrator must act: twice as long each time in a
- * row, to half a minute. Hundreds of changes would keep a remote that struggles from getting up. In memory alone: a process
- * that starts asks at once.
+ * The retry delay of a change after an outage, or while an administrator must act. It doubles with each consecutive
+ * failure, up to 30 seconds, so that hundreds of changes do not keep a struggling remote down. It is kept in memory
+ * only: a restarted process retries at once.
  */
 final class Backoff {
     private static final Duration LONGEST = Duration.ofSeconds(30);

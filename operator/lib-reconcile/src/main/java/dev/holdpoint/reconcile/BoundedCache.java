@@ -4,7 +4,10 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/** What is remembered by a name, as a desk does of its runs by their Jobs': a bounded number, the oldest goes first. */
+/**
+ * A thread-safe map of bounded size, for data such as a run's inputs by Job name. The oldest entry is evicted first, so
+ * a new entry is always kept.
+ */
 public final class BoundedCache<V> {
     private static final int MAX_ENTRIES = 1000;
 

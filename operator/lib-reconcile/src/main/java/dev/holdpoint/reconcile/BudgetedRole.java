@@ -3,7 +3,7 @@ package dev.holdpoint.reconcile;
 import dev.holdpoint.api.InfrastructureChange;
 import java.time.Duration;
 
-/** A role whose passes give back the {@link MemoryBudget} that they took, however they end. */
+/** Wraps a role so that each reconcile releases its share of the {@link MemoryBudget}, however it ends. */
 public record BudgetedRole(Role role, MemoryBudget memoryBudget) implements Role {
     @Override
     public String name() {

@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * The table from which the conditions of a change are computed, after kstatus: Ready is True only when the change is
- * applied, Reconciling while we work on it, Stalled when a person must act before it can move.
+ * Computes a change's conditions from its phase, following kstatus: Ready is True only once the change is applied,
+ * Reconciling while Holdpoint works on it, and Stalled while a person must act.
  */
 public final class ChangeConditions {
     private record Row(String ready, String reconciling, String stalled) {}

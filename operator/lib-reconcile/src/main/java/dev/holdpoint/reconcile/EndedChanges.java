@@ -8,9 +8,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 
 /**
- * Changes that were over when their last pass looked. They stay in the cluster for ever, so whatever moves in Git would
- * cost a pass for each of them, and every change moves the ledger several times. An edit of its own, its own branch and
- * its own tags still wake one. In memory alone: a process that starts looks at each once.
+ * The changes that had ended at their last reconcile. They stay in the cluster forever, so without this set every
+ * update in Git would reconcile all of them, and each change updates the ledger several times. An update to the change
+ * itself, its branch or its tags still triggers a reconcile. The set is in memory only: a restarted process reconciles
+ * each change once.
  */
 final class EndedChanges {
     private final Set<String> uids = ConcurrentHashMap.newKeySet();

@@ -14,7 +14,10 @@ import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.stream.Stream;
 
-/** Says in an Event what became of a change. No pass waits until it is written. */
+/**
+ * Records a Kubernetes Event when a change enters a new phase. Events are written in the background, so no reconcile
+ * waits for them.
+ */
 public final class EventRecorder {
     private static final String FORGED = "plan-forged";
 

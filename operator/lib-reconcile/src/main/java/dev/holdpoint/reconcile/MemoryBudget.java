@@ -6,9 +6,10 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
 /**
- * How much all passes together hold in memory. Dozens of them work at once, and a plan may have as many bytes as a role has
- * for all: an agent with a few such changes would end the role, which would start again and meet them again. Large ones wait
- * for each other; of small ones nobody notices it. A pass is one thread, from {@link #enter} to {@link #leave}.
+ * Limits the memory that concurrent reconciles use together. Dozens run at once, and one plan can be as large as the
+ * whole budget. Without a limit, a few such changes would crash the process, and again after each restart. Large plans
+ * wait for each other; small ones are unaffected. A reconcile runs on one thread, from {@link #enter} to
+ * {@link #leave}.
  */
 public final class MemoryBudget {
     /** A third of a role's heap; what is made of the bytes takes as much again. */

@@ -7,9 +7,9 @@ import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.javaoperatorsdk.operator.processing.event.source.informer.TransformingItemStore;
 
 /**
- * What is remembered of each change between its passes: who it is and for which stack. An agent may open hundreds of
- * changes and fill each with hundreds of kilobytes; a role that kept them whole would die of it, and again at each start.
- * Whoever needs more reads the change anew.
+ * The informer's cache of changes, pruned to each change's identity and stack. An agent may open hundreds of changes of
+ * hundreds of kilobytes each; caching them whole would crash the process, and again after each restart. Code that needs
+ * more reads the change from the API server.
  */
 public final class PrunedItemStore extends TransformingItemStore<InfrastructureChange> {
     public PrunedItemStore() {

@@ -3,7 +3,10 @@ package dev.holdpoint.reconcile;
 import java.time.Duration;
 import java.time.Instant;
 
-/** When to look again. Something that comes in wakes a change at once; these are for what nobody announces. */
+/**
+ * The delays until a change's next reconcile. Events trigger a reconcile at once; these delays cover what produces no
+ * event.
+ */
 public final class RequeueIntervals {
     /** After a step: the next pass sees what it did. */
     public static final Duration AT_ONCE = Duration.ofMillis(1);

@@ -6,10 +6,10 @@ import java.time.Duration;
 import java.util.concurrent.Executor;
 
 /**
- * What each role is made from.
+ * The clients and ports that each role is constructed from.
  *
- * @param watchInterval how often Git and settings are looked at for what nobody announces
- * @param beside does what no pass waits for, one after the other
+ * @param watchInterval how often Git and the settings are polled
+ * @param beside runs background tasks that no reconcile waits for, one at a time
  */
 public record RoleDependencies(
         KubernetesClient client,

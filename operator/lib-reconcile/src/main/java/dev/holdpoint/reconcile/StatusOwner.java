@@ -3,7 +3,7 @@ package dev.holdpoint.reconcile;
 import dev.holdpoint.core.flow.ApplyRun;
 import dev.holdpoint.core.flow.FlowPhase;
 
-/** The one role that writes what a change's status says, so that neither writes over the other. */
+/** The role that writes a change's status message in the current phase, so that the two never overwrite each other. */
 public enum StatusOwner {
     CONTROLLER,
     ATTESTOR;

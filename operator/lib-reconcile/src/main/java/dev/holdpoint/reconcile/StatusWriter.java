@@ -15,8 +15,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A role's only writer of a change's status. It replaces the status of exactly the version that was observed, so a
- * decision on an old observation is refused by the API server and made again.
+ * A role's only writer of a change's status. It updates exactly the resource version that was observed, so the API
+ * server rejects a decision based on stale data, and the decision is made again.
  */
 public final class StatusWriter {
     private static final Logger LOG = LoggerFactory.getLogger(StatusWriter.class);

@@ -7,11 +7,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What an apply rests on besides its own settings: that the API server's rules are in force, and that they and the programs
- * are a release that people signed for.
+ * The installation-wide conditions for an apply: the admission policies must be in force, and they and the image must
+ * belong to a release that people signed for.
  *
- * @param trouble with the rules, in words
- * @param installed the release, where it is known
+ * @param trouble what is wrong with the admission policies
+ * @param installed the installed release, if known
  */
 public record ApplyPreconditions(Optional<String> trouble, Optional<AdmissionHealth.Installed> installed) {
     /** @throws dev.holdpoint.ports.Unavailable if it cannot be known now */

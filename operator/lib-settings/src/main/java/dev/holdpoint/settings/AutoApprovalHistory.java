@@ -25,8 +25,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The standing rules of a policy with all that counts of them, from a ledger alone: who signed them, since when they stand and
- * how often they were used. A version that only repeats a rule makes it neither last longer nor be used more often.
+ * Reconstructs a policy's auto-approval rules from the ledger alone: who signed each, since when it is in force, and
+ * how often it was used. A new policy version that merely repeats a rule neither extends it nor resets its use count.
  */
 public final class AutoApprovalHistory {
     /** Nobody remembers for longer what they said yes to. */

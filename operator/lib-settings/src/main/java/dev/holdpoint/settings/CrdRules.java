@@ -11,8 +11,8 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * The validation rules of the settings' CRDs, each beside the same in Java: to start CEL takes longer than all the rest of {@code
- * check}. A rule whose text changes has none here, which a test tells.
+ * Java equivalents of the CEL validation rules in the settings' CRDs, because starting CEL takes longer than all the
+ * rest of {@code check}. They are looked up by the rule's text, so an edited rule has no equivalent, and a test fails.
  */
 final class CrdRules {
     /** Settings have these; the rules of a change are about its files, which no verdict on a plan reads. */

@@ -12,9 +12,9 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * What the API server would refuse in a spec that comes as a file, read from the very CRD that it has: types, ranges, lengths,
- * patterns and {@link CrdRules}. What a spec lacks is left to its reader, since no file needs a version or signatures to be judged
- * by. Source: Kubernetes, "Specifying a structural schema".
+ * Validates a spec from a file as the API server would, using the same CRD: types, ranges, lengths, patterns and
+ * {@link CrdRules}. Missing fields are left to the caller, because a local check needs no version or signatures.
+ * Source: Kubernetes, "Specifying a structural schema".
  */
 public final class CrdSchema {
     private final JsonNode spec;

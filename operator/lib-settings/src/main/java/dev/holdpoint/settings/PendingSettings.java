@@ -18,9 +18,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Which versions of settings are in force and not in the ledger yet. The attestor appends them one by one, in this
- * order, before it records any decision that rests on them: the roster first, because it says whose signatures count on
- * the others; then the repository, because it says whose signature counts on the ledger.
+ * Lists the versions of settings that are in force but not yet in the ledger. The attestor appends them one by one,
+ * before any decision that depends on them. The roster comes first, because it says whose signatures count on the
+ * others. The repository comes next, because it says whose signature counts on the ledger.
  */
 public final class PendingSettings {
     private final SettingsTexts texts;

@@ -21,8 +21,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Says whether the settings of a stack are in force. Missing is no, unsigned is no, two rosters are no: the answer is
- * either the whole set or one sentence that says what is missing and who can give it.
+ * Verifies that a stack's settings are in force. They are not if one is missing or unsigned, or if there are two
+ * rosters. The result is either the complete set, or one sentence that says what is missing and who can provide it.
  */
 public final class SettingsVerifier {
     private final SettingsSource source;

@@ -17,8 +17,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A run pod's line to its role that returns an assignment only when its downloaded providers are in the pod. While the pod
- * waits, it copies the packages that its stack used last, which are nearly always the right ones.
+ * A {@link RunClient} that returns an assignment only after copying its providers from the cache into the pod. While
+ * the pod waits, it prefetches the packages that its stack used last, which are nearly always the right ones.
  */
 public final class PackageRunClient implements RunClient {
     private static final Duration ASK_AGAIN = Duration.ofMillis(500);

@@ -5,9 +5,9 @@ import dev.holdpoint.api.PlanSpec;
 import java.util.List;
 
 /**
- * A stored plan without what is in it.
+ * The metadata of a stored plan, without its contents.
  *
- * @param version of the object that was read: whoever deletes it deletes this one or none
+ * @param version the resource version that was read; a delete applies only to this version
  * @param change as {@code namespace/name}
  * @param pieces names of the Secrets with its bytes
  */

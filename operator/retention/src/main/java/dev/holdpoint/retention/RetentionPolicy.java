@@ -10,11 +10,12 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Who may still need what is kept. Whatever is not known to be over is needed. What nobody needs is never needed again: rounds
- * only rise, and no change leaves its end; so a look that is a little old is harmless.
+ * Decides which stored plans and Secrets are still needed. Anything not known to be finished is needed. Unneeded data
+ * never becomes needed again, because rounds only increase and an ended change stays ended, so a slightly stale read is
+ * harmless.
  *
- * @param changes all that exist, by UID
- * @param granted UIDs of changes of which any grant stands
+ * @param changes all existing changes, by UID
+ * @param granted UIDs of the changes that have a grant
  */
 public record RetentionPolicy(
         Map<String, ChangeObservation> changes, List<StackObservation> stacks, Set<String> granted) {

@@ -6,7 +6,7 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * Whom a stack waits for.
+ * The change and the order that a stack is waiting for.
  *
  * @param holder the change that holds its lock, as {@code namespace/name}; empty text when the lock names none
  * @param unmerged the order whose edits are not merged yet

@@ -24,7 +24,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 
-/** What is kept and who may need it, read from the API server's storage and from no cache. */
+/** Reads the stored plans and Secrets, and the objects that may need them, from the API server without any cache. */
 final class StorageObservation {
     static final String SECRETS = "/api/v1/namespaces/" + Namespaces.STATE + "/secrets";
 

@@ -8,8 +8,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * For how long nobody has needed a thing. In memory alone: a process that starts waits anew, which only makes it longer. A desk
- * may be handing out a plan of the round before, and people may be looking at it.
+ * Tracks how long each stored object has been unneeded, for a grace period: a role may still be serving the previous
+ * round's plan, and people may be reading it. It is kept in memory only; a restart merely lengthens the wait.
  */
 public final class UnusedSince {
     private final Duration grace;

@@ -21,10 +21,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * Stands between the rendered plan and the engine. The order is asked for once in the life of a pod and "go" is said
- * once: both leave a mark in the companion's own volume before they are done, so a companion that starts again finds the
- * mark and says no. It takes up the lock that its pod holds, so that what a running engine posts is stored and its end
- * written. Whoever it cannot vouch for is left to the attestor, which waits until the pod is gone.
+ * The sidecar's handler for an apply run: it lets the engine start only after the gate has accepted the rendered plan.
+ * A pod claims its order once and gives the go-ahead once. Each is first marked in the sidecar's own volume, so a
+ * restarted sidecar finds the mark and refuses to repeat it.
+ *
+ * <p>A restarted sidecar takes over the lock that its pod holds, so that the running engine's states are stored and its
+ * outcome is written. A run that it cannot vouch for is left to the attestor, which waits until the pod is gone.
  */
 final class ApplyHandler implements RunHandler {
     private static final String ASKED = "asked";

@@ -13,11 +13,11 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The engine's binary, once the container with the engine's image has brought it. What is hashed and started is a copy
- * that only this container can write: the other image might change its file after it was looked at.
+ * The engine's binary, once the container with the engine's image has provided it. A copy that only this container can
+ * write is hashed and started, because the other image could replace its file after the check.
  *
- * @param digest SHA-256 in hexadecimal digits of the copy; empty where there is none
- * @param end how the run ends because there is none; empty otherwise
+ * @param digest the copy's SHA-256 in hexadecimal; empty if there is no copy
+ * @param end the run's result if there is no copy; otherwise empty
  */
 record EngineBinary(String digest, Optional<WrapperResult> end) {
     private static final long LOOK_AGAIN_MILLIS = 20;

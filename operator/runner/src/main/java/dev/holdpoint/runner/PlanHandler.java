@@ -13,7 +13,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 
-/** Hands over the plan, or why there is none: what the engine says of the configuration is a claim, redacted. */
+/**
+ * The sidecar's handler for a plan run: it delivers the plan, or the reason for failure. The engine's diagnostics are
+ * untrusted and are redacted.
+ */
 final class PlanHandler implements RunHandler {
     private static final int MAX_LOCK = 1 << 20;
 

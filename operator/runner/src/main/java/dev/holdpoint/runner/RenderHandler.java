@@ -6,7 +6,7 @@ import dev.holdpoint.ports.RunApi.Delivery;
 import dev.holdpoint.ports.RunPaths;
 import java.util.Optional;
 
-/** Hands over the plan as JSON, made from the plan file alone. */
+/** The sidecar's handler for a render run: it delivers the plan as JSON, rendered from the plan file alone. */
 final class RenderHandler implements RunHandler {
     private final RunPaths paths;
     private final RetryingRunClient runClient;

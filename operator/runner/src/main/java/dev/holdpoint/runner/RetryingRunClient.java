@@ -12,7 +12,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** Talks to the role that started the run, as often as it takes within a bound; repeating is harmless on that line. */
+/** Calls the role that started the run, retrying up to a time limit. All calls are safe to repeat. */
 final class RetryingRunClient {
     private static final Duration FIRST_PAUSE = Duration.ofMillis(100);
     private static final Duration LONGEST_PAUSE = Duration.ofSeconds(5);

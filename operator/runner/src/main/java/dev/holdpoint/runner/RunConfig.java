@@ -20,13 +20,13 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * What the companion tells the processes that start the engine: one {@code key=value} a line, so that they need no JSON
- * reader to start.
+ * The configuration that the sidecar writes for the processes that start the engine. It has one {@code key=value} per
+ * line, so that they start without a JSON parser.
  *
  * @param stop why there is nothing to do; empty when there is
- * @param port of the companion's loopback server
- * @param statePassword for the engine
- * @param controlToken for wrapper and render container; the engine never gets it
+ * @param port the port of the sidecar's loopback server
+ * @param statePassword the engine's password for the state backend
+ * @param controlToken for the wrapper and the render container; the engine never gets it
  * @param engineSha256 digest that the engine's binary must have
  * @param planSha256 digest that the plan file must have; empty in a plan run
  * @param stackPath folder of the stack in the tree; empty for the root

@@ -1,6 +1,9 @@
 package dev.holdpoint.runner;
 
-/** What a companion does when it hears from the other containers of its pod; one of them per kind of run. */
+/**
+ * Handles the requests that the sidecar gets from the other containers of its pod. Each kind of run has an
+ * implementation.
+ */
 interface RunHandler {
     /** The registered state and whether it may be written. */
     RunStateStore store();

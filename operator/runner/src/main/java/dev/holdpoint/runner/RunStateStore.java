@@ -3,7 +3,7 @@ package dev.holdpoint.runner;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** Where the endpoint's states lie. */
+/** The storage behind a run's HTTP state backend. */
 interface RunStateStore {
     /** The registered state; empty when there is none yet. */
     Optional<byte[]> state();

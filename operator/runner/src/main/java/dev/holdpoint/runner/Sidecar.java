@@ -20,9 +20,9 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * The one container of a run pod that holds tokens. It fetches the assignment, lays out the files, listens on loopback,
- * says that it is ready, and hands over what the engine's container leaves. Started again within a running pod it takes up
- * where it stood: same port, same credentials, and nothing is laid out twice.
+ * The only container of a run pod that has tokens. It fetches the assignment, writes the files, listens on loopback,
+ * signals readiness, and delivers the engine container's output. After a restart within the same pod it resumes with
+ * the same port and credentials, and does not write the files again.
  */
 public final class Sidecar implements AutoCloseable {
     private static final String BRIEF = "brief";

@@ -17,9 +17,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Reads files that the engine's container wrote. They may be anything: no link is followed on the way, only a regular
- * file is opened, and no more than was agreed is read. A symbolic link to the companion's token path once handed back
- * the token.
+ * Reads files that the engine's container wrote, which may be hostile. It follows no symbolic link on the path, opens
+ * only regular files, and enforces a size limit. Otherwise a link to the sidecar's token file would leak the token.
  */
 final class UntrustedFiles {
     private final Path volume;

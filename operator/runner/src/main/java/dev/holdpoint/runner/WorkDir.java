@@ -23,8 +23,9 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * Lays out a run's files before any container starts that runs code of the change: the tree from its bytes (never a
- * checkout), then what is the operator's own and wins over it: backend override, dependency lock, CLI configuration.
+ * Writes a run's files before any container runs code from the change. The tree is written from its bytes, never by a
+ * checkout. Holdpoint's own files follow and take precedence: the backend override, the dependency lock and the CLI
+ * configuration.
  */
 final class WorkDir {
     /** The engines' dependency lock; the stack's own, whatever the tree holds. */

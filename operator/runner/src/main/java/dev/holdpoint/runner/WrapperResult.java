@@ -3,12 +3,13 @@ package dev.holdpoint.runner;
 import dev.holdpoint.core.text.Excerpt;
 
 /**
- * How the work of a wrapper ended, as it says. In a plan pod the code of the change may have said it: a claim.
+ * The result that the engine wrapper reports. In a plan pod it is untrusted, because the change's code could have sent
+ * it.
  *
- * @param phase the last one that was entered: {@code start, init, plan, show, apply}
- * @param code exit code of the engine in it; -1 when the engine did not end by itself or never began
+ * @param phase the last phase entered: {@code start, init, plan, show, apply}
+ * @param code the engine's exit code in that phase; -1 if the engine never started or did not exit by itself
  * @param trouble why the wrapper itself stopped; empty when it did not
- * @param stalled whether that is for an administrator: it would stop again, for as long as the settings stay
+ * @param stalled whether an administrator must act: it would stop again until the settings change
  */
 record WrapperResult(String phase, int code, String trouble, boolean stalled) {
     /** Room for a provider's whole address, its two hashes and what to do. */

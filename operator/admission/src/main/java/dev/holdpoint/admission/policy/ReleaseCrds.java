@@ -9,7 +9,7 @@ import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The definitions of our kinds as this release has them: half of the rules are in them. */
+/** The CRDs of this release, read from the jar. They contain half of the validation rules. */
 public final class ReleaseCrds {
     /** Of the folder {@code crds/}, which the build puts into the jar. */
     private static final List<String> PLURALS = List.of(

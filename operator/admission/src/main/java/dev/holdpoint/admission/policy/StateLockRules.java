@@ -7,7 +7,10 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** L2 and L3: who may take, use and free the lock of a stack. What a lock is, is the kind's own rules (L1). */
+/**
+ * Admission policies L2 and L3: who may take, use and release a stack's lock. The CRD's validation rules (L1) define
+ * the lock's valid transitions.
+ */
 final class StateLockRules {
     private static final List<Resources> STATUS =
             List.of(new Resources(Cel.GROUP, List.of("stackstates/status"), List.of("CREATE", "UPDATE")));

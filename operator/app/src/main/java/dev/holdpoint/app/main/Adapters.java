@@ -51,7 +51,7 @@ import java.util.concurrent.Executors;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
-/** The adapters behind the ports of one process, each made once per repository. */
+/** Creates the adapters that implement a process's ports, once per repository. */
 final class Adapters {
     private static final Duration WATCH = Duration.ofSeconds(2);
 

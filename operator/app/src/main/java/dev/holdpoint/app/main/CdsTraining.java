@@ -11,8 +11,8 @@ import java.util.Comparator;
 import java.util.stream.Stream;
 
 /**
- * Runs the commands that people wait for, on nothing that matters and in silence. The launcher lets the JVM write an
- * archive of the classes that this loaded, so that the real commands map them instead of parsing them.
+ * The training run for class data sharing (CDS): runs the interactive commands on sample input, without output. The
+ * launcher has the JVM archive the loaded classes, so that real commands map them instead of parsing them.
  */
 final class CdsTraining {
     private static final String PLAN = """

@@ -4,8 +4,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Ends a role of which a thread died by an {@link Error}: the others would go on, probes would say that all is well, and what
- * that thread did would be done by nobody. Kubernetes starts the role again.
+ * Halts the process when a thread dies of an {@link Error}, so that Kubernetes restarts it. Otherwise the other threads
+ * would continue and the probes would pass, while the dead thread's work stayed undone.
  */
 final class FatalErrorHandler implements Thread.UncaughtExceptionHandler {
     private static final Logger LOG = LoggerFactory.getLogger(FatalErrorHandler.class);

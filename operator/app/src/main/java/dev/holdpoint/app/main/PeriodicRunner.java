@@ -13,8 +13,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A small role that looks at something again and again, and says in metrics what it saw. It is ready while its last look
- * worked; that is for whoever looks at the pod, and nothing else waits for it.
+ * The main loop of a small Deployment, such as the canary: runs a check at intervals and exports the result as metrics.
+ * The pod is ready while its last check succeeded. Readiness is only informational; nothing waits for it.
  */
 final class PeriodicRunner {
     private static final Logger LOG = LoggerFactory.getLogger(PeriodicRunner.class);

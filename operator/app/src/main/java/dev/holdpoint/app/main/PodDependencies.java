@@ -23,7 +23,7 @@ import io.fabric8.kubernetes.client.jdkhttp.JdkHttpClientFactory;
 import java.util.Map;
 import java.util.Optional;
 
-/** A run pod's outside, as its Job describes it in the environment. */
+/** The {@link RunDependencies} of a real run pod, configured by the environment variables of its Job. */
 final class PodDependencies implements RunDependencies {
     private final Map<String, String> environment;
 

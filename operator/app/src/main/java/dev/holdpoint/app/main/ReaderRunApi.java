@@ -6,8 +6,9 @@ import dev.holdpoint.ports.RunKind;
 import java.util.Optional;
 
 /**
- * Gives apply runs what they read votes and settings with, so that it lies in no Secret that a run mounts.
- * Other runs get nothing for Git. It is added here, at the edge: nothing that writes status, ledger or logs ever holds it.
+ * Adds the read-only Git credential, for reading approvals and settings, to the assignments of apply runs, so that no
+ * run mounts a Secret with it. Other runs get no Git credential. It is added in this outermost layer so that code that
+ * writes status, ledger or logs never has it.
  */
 record ReaderRunApi(RunApi desk, GitLogin reader) implements RunApi {
     @Override

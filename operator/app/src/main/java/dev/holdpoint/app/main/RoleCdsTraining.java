@@ -32,8 +32,8 @@ import org.eclipse.jgit.api.Git;
 import org.eclipse.jgit.api.errors.GitAPIException;
 
 /**
- * Speaks to an API server and a Git remote that are none, so that the archive of classes in the image has both clients. Every role
- * starts with them, and so does the gate of each apply.
+ * Calls a stub API server and a stub Git remote, so that the image's class data sharing archive contains both clients.
+ * Every role loads them at startup, and so does the gate of each apply.
  */
 final class RoleCdsTraining {
     private static final InetAddress LOOPBACK = InetAddress.getLoopbackAddress();

@@ -27,8 +27,8 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 
 /**
- * Plays a plan run and a render run in this process, on loopback, with an engine that does nothing. The build of the
- * image lets the JVM note the classes that this loads, because reviewers wait for the start of these pods.
+ * Executes a plan run and a render run in this process, on loopback, with a no-op engine. The image build adds the
+ * loaded classes to the class data sharing archive, because reviewers wait for these pods to start.
  */
 final class RunCdsTraining {
     private static final Path ENGINE = Path.of("/bin/true");

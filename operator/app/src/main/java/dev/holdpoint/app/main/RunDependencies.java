@@ -5,7 +5,10 @@ import dev.holdpoint.ports.RunClient;
 import dev.holdpoint.ports.RunPaths;
 import dev.holdpoint.runner.ApplyGate;
 
-/** What a companion needs from outside the pod. Its classes load in the companion alone, and the gate's in apply runs. */
+/**
+ * The sidecar's connections to the world outside its pod. Their classes load only in the sidecar, and the gate's only
+ * in apply runs.
+ */
 interface RunDependencies {
     /** The line to the role that started the run. */
     RunClient line(RunPaths paths);

@@ -29,9 +29,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Frees the lock of a stack whose change is gone from the cluster: rule D8 lets a failed change be deleted, and a merged one,
- * while their pod still holds the lock, and no pass of that change comes any more. What is done, and when, is what a pass
- * of the failed change would do.
+ * Releases the lock of a stack whose change has been deleted. Admission policy D8 allows deleting a failed or merged
+ * change while its pod still holds the lock, and that change is never reconciled again. This class takes the same
+ * steps, at the same times, as a reconcile of the failed change would.
  */
 public final class StaleLockReleaser {
     private static final Logger LOG = LoggerFactory.getLogger(StaleLockReleaser.class);

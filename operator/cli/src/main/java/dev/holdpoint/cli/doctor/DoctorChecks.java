@@ -34,7 +34,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** What {@code doctor} looks at, as whoever asks: a person with cluster-admin sees all of it. */
+/** The cluster checks of {@code doctor}. They run with the caller's credentials; a cluster-admin can see everything. */
 public final class DoctorChecks {
     private final KubernetesClient client;
     private final Clock clock;

@@ -40,9 +40,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Removes branches and votes of changes that somebody deleted before they were cleaned up, for which no pass ever comes again:
- * a repository with too many refs is read by nobody any more. A ref goes when it had no change at two looks, and pointed to the
- * same both times.
+ * Deletes the branches and approval tags of changes that were deleted before their cleanup and so are never reconciled
+ * again. Without it a repository would eventually exceed the ref limit and become unreadable. A ref is deleted when two
+ * consecutive scans find it without a change and with the same target.
  */
 public final class StaleRefCollector {
     private static final Logger LOG = LoggerFactory.getLogger(StaleRefCollector.class);

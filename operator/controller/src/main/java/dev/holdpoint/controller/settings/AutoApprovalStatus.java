@@ -14,8 +14,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What a policy's status says of its standing rules, where the API server could not judge them. One policy may stand in several
- * ledgers, so nothing that differs between them is said: how often a rule was used, reviews tell.
+ * Reports in a policy's status the problems of its auto-approval rules that the API server cannot validate. One policy
+ * can be in several ledgers, so the status omits whatever differs between them; reviews show how often a rule was used.
  */
 final class AutoApprovalStatus {
     private AutoApprovalStatus() {}

@@ -4,7 +4,10 @@ import dev.holdpoint.ports.AdmissionHealth;
 import dev.holdpoint.reconcile.ChangeConditions;
 import java.util.Optional;
 
-/** Says on each stack whether somebody reads states, plans or keys past every gate: no admission rule sees a read. */
+/**
+ * Computes each stack's {@code CustodyReadable} condition: whether anyone else can read the Secrets with states, plans
+ * or keys. Admission policies do not see reads, so they cannot prevent that.
+ */
 final class StorageReadable {
     private static final String TYPE = "CustodyReadable";
 

@@ -12,9 +12,9 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * The vote template, version 1: everything that one vote names, rendered byte for byte the same by everyone who derives
- * it. A vote's body must equal it but for the text after {@code Decision:} and {@code Answer-n:}, so that there is no
- * other change, round, repository, plan or state to replay a vote into.
+ * The text that an approver signs ({@code APPROVE.txt}, version 1). Every component derives the same bytes. A vote's
+ * body must equal it, except for the text after {@code Decision:} and {@code Answer-n:}, so a vote cannot be replayed
+ * for another change, round, repository, plan or state.
  *
  * @param round from 1
  * @param expires whole seconds

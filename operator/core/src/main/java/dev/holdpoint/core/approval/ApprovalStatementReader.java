@@ -10,7 +10,10 @@ import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
 
-/** Bytes of an {@code APPROVE.txt} to {@link ApprovalStatement}: whatever it reads must render to the very same bytes. */
+/**
+ * Parses an {@code APPROVE.txt} into an {@link ApprovalStatement}. It accepts only input that renders back to the same
+ * bytes.
+ */
 final class ApprovalStatementReader {
 
     private static final int MAX_BYTES = 8192;

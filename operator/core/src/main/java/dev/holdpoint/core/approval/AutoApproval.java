@@ -3,12 +3,12 @@ package dev.holdpoint.core.approval;
 import java.time.Instant;
 
 /**
- * The standing rule by which nobody had to be asked.
+ * Identifies the auto-approval rule that let a plan skip approval.
  *
  * @param policy name of the ChangePolicy that people signed
- * @param version of it
- * @param rule its name there
- * @param until the first moment at which it holds no longer
+ * @param version the policy's version
+ * @param rule the rule's name in the policy
+ * @param until the first instant at which the rule is no longer valid
  */
 public record AutoApproval(String policy, long version, String rule, Instant until) {
     /** For people. */

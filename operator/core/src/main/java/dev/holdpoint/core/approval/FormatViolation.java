@@ -1,8 +1,9 @@
 package dev.holdpoint.core.approval;
 
 /**
- * Input broke a rule of its format. Checked and package-private: every public door of this package catches it and
- * returns a value, so no hostile byte can throw past it. Carries no stack trace, as hostile input may come in numbers.
+ * Signals input that violates its format. It is checked and package-private: every public method of this package
+ * catches it and returns a value, so hostile input cannot cause an exception in the caller. It has no stack trace,
+ * because hostile input may come in bulk.
  */
 final class FormatViolation extends Exception {
     private static final long serialVersionUID = 1L;

@@ -9,9 +9,9 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * When settings are in force: enough signatures by people whom the roster in force lets sign settings. A roster comes
- * into force under the one before it (the rule that TUF uses for its root), the first one by all its members who sign and a
- * fingerprint pinned at installation.
+ * Decides whether settings are in force: they need enough signatures from people whom the current roster allows to sign
+ * settings. A new roster is verified against the previous one, as TUF does for its root. The first roster needs the
+ * signatures of all its signing members, and a fingerprint pinned at installation.
  */
 public final class SignaturePolicy {
 

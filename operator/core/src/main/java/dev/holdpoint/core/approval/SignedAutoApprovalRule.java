@@ -6,13 +6,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A standing rule as people signed it and as a ledger remembers it.
+ * An auto-approval rule with its signers and its use count from the ledger.
  *
- * @param cover names it, with the moment at which it ends
- * @param rule what it covers
+ * @param cover the rule's identity and expiry
+ * @param rule the plans that it covers
  * @param signers names on the roster, in order
- * @param used how many plans were approved by it since it was signed with this end
- * @param uses how many may be
+ * @param used how many plans it has approved since it was signed with this expiry
+ * @param uses how many plans it may approve
  */
 public record SignedAutoApprovalRule(
         AutoApproval cover, AutoApprovalRule rule, List<String> signers, int used, int uses) {

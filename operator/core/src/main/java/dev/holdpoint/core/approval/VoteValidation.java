@@ -11,7 +11,10 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** One pass over one tag: step after step, each relying on the ones before. The first failure ends it. */
+/**
+ * Validates one signed tag in a sequence of steps. Each step relies on the earlier ones, and the first failure ends the
+ * sequence.
+ */
 final class VoteValidation {
 
     static final String NAMESPACE = "git";

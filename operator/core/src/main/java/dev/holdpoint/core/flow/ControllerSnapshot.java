@@ -4,32 +4,32 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * What the controller saw in one pass, read from the world and never from memory. A product that is missing means that
- * an earlier stage is not done.
+ * The facts that the controller decides on in one reconcile, read from their sources and never from memory. A missing
+ * result means that an earlier phase is not finished.
  *
- * @param stage where the status says the change stands
+ * @param stage the phase in the change's status
  * @param round the current round, from 1
- * @param withdrawal the requester's reason, when taken back
+ * @param withdrawal the requester's reason, if the change was withdrawn
  * @param supersededBy the newer change that names this one, when there is one
- * @param failure how the apply run ended, when it did not end well
+ * @param failure how the apply run ended, if it failed
  * @param expires when the change ends, decided or not, unless it was applied
  * @param settings whether the settings are in force
  * @param source the edits and the branch
- * @param fixed whether the change can never have other edits: they stand in it, or it names one commit
- * @param basis whether the round's plan still stands on what it was made from
+ * @param fixed whether the edits can never change: they are inline, or the change names one commit
+ * @param basis whether the inputs of the round's plan are still current
  * @param plan the plan run
  * @param render the render run
- * @param rendersBefore other changes whose render run is under way, or may begin before this one's because their plan run
- *     began no later; of the controller's runs alone
+ * @param rendersBefore how many other changes have a render run under way, or may start one before this change because
+ *     their plan run began no later; counts only the controller's runs
  * @param judgement the verdict
- * @param previewed whether the signed preview commit of this very plan is the branch's head
- * @param lane whether the stack is free: for its order when it is approved, for a plan before that
+ * @param previewed whether the branch's head is the signed preview commit of exactly this plan
+ * @param lane whether the stack is free: for this change's order once it is approved, and for a plan before that
  * @param apply the apply run
  * @param merged whether the edits are on the base branch
- * @param cleaned whether branch and tags are gone
- * @param recorded whether the ledger holds the end of this change
- * @param rejected whether the ledger holds a reject of this round, which is over then
- * @param unrecordedRefusal whether the round was refused and the ledger does not hold that yet
+ * @param cleaned whether the branch and tags are deleted
+ * @param recorded whether the ledger records the end of this change
+ * @param rejected whether the ledger records a rejection of this round, which ends the round
+ * @param unrecordedRefusal whether the round was refused and the ledger does not record that yet
  */
 public record ControllerSnapshot(
         FlowPhase stage,

@@ -1,10 +1,10 @@
 package dev.holdpoint.core.flow;
 
 /**
- * What to do now, why in one sentence that a person reads in the status, and who must act next.
+ * A state machine's decision: the next step, the reason for it, and who must act.
  *
- * @param step the one effect of this pass
- * @param because one sentence
+ * @param step the only effect of this reconcile
+ * @param because one sentence for the change's status
  * @param next who must act for the change to move on
  */
 public record FlowDecision<S>(S step, String because, Actor next) {}

@@ -1,6 +1,6 @@
 package dev.holdpoint.core.flow;
 
-/** Where a change stands. The same names as the phases that the API server guards with transition rules. */
+/** The phase of a change. The names match the API's phases, whose transitions the API server validates. */
 public enum FlowPhase {
     NEW,
     PENDING,

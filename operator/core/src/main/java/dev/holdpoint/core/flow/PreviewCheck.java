@@ -1,6 +1,6 @@
 package dev.holdpoint.core.flow;
 
-/** What the attestor's own derivation says about the preview that lies in Git. */
+/** The result of comparing the preview commit in Git with the attestor's own derivation. */
 public sealed interface PreviewCheck {
     /** The plan is not rendered yet. */
     record None() implements PreviewCheck {}

@@ -1,6 +1,6 @@
 package dev.holdpoint.core.flow;
 
-/** Whether the stack is free for this change's order. */
+/** Whether a change's order is first in its stack's apply queue and the stack is free. */
 public sealed interface QueuePosition {
     /** Free, and this change is in front. */
     record Clear() implements QueuePosition {}

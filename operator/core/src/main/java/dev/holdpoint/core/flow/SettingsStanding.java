@@ -1,6 +1,6 @@
 package dev.holdpoint.core.flow;
 
-/** Whether the specs that decide what an approval means are in force. */
+/** Whether the settings that determine a change's approval requirements are signed and in force. */
 public sealed interface SettingsStanding {
     /** All are signed; {@code digest} names this very set. */
     record InForce(String digest) implements SettingsStanding {}

@@ -2,7 +2,7 @@ package dev.holdpoint.core.flow;
 
 import java.util.List;
 
-/** What is known about the edits that a change names, and its branch in Git. */
+/** The status of a change's edits and of its Git branch. */
 public sealed interface SourceStatus {
     /** Not a branch yet; the edits are fine. */
     record Unbuilt() implements SourceStatus {}

@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** The fields and attachments by which a vote's or review's entry names its round. */
+/** Converts a {@link VoteContext} to and from the fields and attachments of a vote's or review's ledger entry. */
 final class VoteContextRecord {
     private VoteContextRecord() {}
 

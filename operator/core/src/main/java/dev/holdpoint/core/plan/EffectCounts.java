@@ -1,8 +1,8 @@
 package dev.holdpoint.core.plan;
 
 /**
- * How many things have which effect. Each thing counts once by its main effect; imports and moves are counted besides,
- * also where they come together with an update.
+ * The number of resources with each effect. A resource counts once, by its main effect. Imports and moves are counted
+ * in addition, even when they come with an update.
  */
 public record EffectCounts(
         int create, int update, int replace, int delete, int forget, int read, int noop, int imported, int moved) {

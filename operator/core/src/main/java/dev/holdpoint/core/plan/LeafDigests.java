@@ -10,8 +10,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * What one attribute holds, as digests of its single values with their places: equal for equal content, and to be compared in
- * parts. No secret can be read from it, and a state of ten thousand things costs some megabytes.
+ * An attribute's value as digests of its leaf values and their paths. Equal values give equal digests, and parts can be
+ * compared. It reveals no secret, and a state with ten thousand resources takes a few megabytes.
  */
 public final class LeafDigests {
     /** Half of a SHA-256: nobody finds another value for a given one. */

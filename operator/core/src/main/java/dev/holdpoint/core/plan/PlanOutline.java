@@ -8,11 +8,12 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * What a plan file and its rendering both say: when the plan was made, and what it does to which thing. Two plans that
- * agree in it are one plan, as long as nobody forges one.
+ * The facts that both a plan file and its JSON rendering state: when the plan was made, and its effects on each
+ * resource. Two plans with the same outline are the same plan, unless one is forged.
  *
- * @param made moment in the engine's own words; empty for engines before 1.5, which do not say
- * @param effects all that happens at an address, in the order of {@link Effect}: a deposed copy shares it with its heir
+ * @param made the engine's timestamp; empty for engines before 1.5, which write none
+ * @param effects all effects at an address, in the order of {@link Effect}; a deposed object shares the address of its
+ *     replacement
  */
 public record PlanOutline(String made, Map<String, List<Effect>> effects) {
     public PlanOutline {

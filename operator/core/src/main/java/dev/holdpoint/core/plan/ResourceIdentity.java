@@ -5,12 +5,12 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * A real thing, whatever address a configuration gives it.
+ * Identifies a real resource, independently of its address in a configuration.
  *
  * @param type resource type
- * @param id as its provider calls it; empty where only its wide name is known
- * @param widely its name beyond one account and region ({@code arn}, {@code self_link}, an id that is a path); empty where it
- *     has none
+ * @param id the provider's id; empty if only the global name is known
+ * @param widely its global name, valid across accounts and regions ({@code arn}, {@code self_link}, an id that is a
+ *     path); empty if it has none
  */
 public record ResourceIdentity(String type, String id, String widely) {
     private static final List<String> WIDELY = List.of("arn", "self_link");

@@ -5,12 +5,12 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * One managed thing as a state holds it.
+ * One managed resource in a state.
  *
  * @param provider the provider's configuration that manages it, as {@code provider["registry/ns/name"].alias}
- * @param schema version of the form in which its attributes are stored
- * @param resource what it is; empty where its id is not known
- * @param attributes name → what it holds in {@link Canonical} form; what is empty is left out
+ * @param schema the schema version of its attributes
+ * @param resource its identity; empty if its id is unknown
+ * @param attributes name → value in {@link Canonical} form; empty values are omitted
  */
 public record StateResource(
         String provider, long schema, Optional<ResourceIdentity> resource, Map<String, LeafDigests> attributes) {

@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/** One configuration file that was understood. */
+/** A successfully parsed configuration file. */
 record ConfigurationFile(RepoPath path, Body body) {
     private static final Set<String> KINDS = Set.of("resource", "data", "ephemeral");
 

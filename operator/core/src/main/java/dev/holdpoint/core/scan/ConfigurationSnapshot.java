@@ -6,9 +6,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The configuration that an engine plans: each module call with the files that it loads for it.
+ * The configuration that an engine plans: each module call, with the files loaded for it.
  *
- * @param modules the calls' path, as {@code network.subnets}, empty for the root → the module
+ * @param modules modules by call path, such as {@code network.subnets}; the root's path is empty
  */
 public record ConfigurationSnapshot(SortedMap<String, Module> modules) {
     public ConfigurationSnapshot {

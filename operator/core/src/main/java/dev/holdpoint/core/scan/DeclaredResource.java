@@ -5,11 +5,12 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * What stands written in the tree for one resource. Plans list the words of an expression and not what is done with them, and
- * leave {@code dynamic} blocks out.
+ * A resource as the configuration files declare it. The plan is not enough: it lists an expression's references but not
+ * what is done with them, and omits {@code dynamic} blocks.
  *
  * @param set its attributes and blocks
- * @param names attribute → what it names, and nothing else; one whose value may be anything else is missing
+ * @param names attribute → the references that its value can be; an attribute whose value may be anything else is
+ *     omitted
  */
 public record DeclaredResource(Set<String> set, Map<String, Set<Named>> names) {
     /** Of a thing that stands nowhere. */

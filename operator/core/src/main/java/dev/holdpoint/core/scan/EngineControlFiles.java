@@ -6,9 +6,9 @@ import java.util.Locale;
 import java.util.Set;
 
 /**
- * Files by which a tree would steer the engine itself: its data folder, its plugin mirror, its command line settings, a
- * state beside the configuration (which {@code init} offers to migrate). The dependency lock may stay: existing
- * repositories have it, as they should, and a run replaces it with the stack's own lock before the engine starts.
+ * Scan rule against files that would control the engine itself: its data folder, its plugin mirror, its CLI
+ * configuration, or a local state (which {@code init} offers to migrate). The dependency lock file is allowed: existing
+ * repositories rightly have one, and a run replaces it with the stack's own before the engine starts.
  */
 final class EngineControlFiles implements ScanRule {
     private static final Set<String> FOLDERS = Set.of(".terraform", "terraform.d", "terraform.tfstate.d");

@@ -7,16 +7,16 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * What a stack allows its configuration to do.
+ * The stack's settings that the static scan enforces on its configuration.
  *
  * @param root folder of the root module in the tree; empty when the tree is the root module
- * @param providers sources as {@code hashicorp/aws}; empty when nobody said which (a scan without a stack), and then
- *     no provider is compared
- * @param provisioners may a provisioner, a connection or an action stand in the files, to be asked about
- * @param external may a data source that starts a program stand in the files, to be asked about
- * @param remoteStates those that may be read, as backend type, blank, address
- * @param modules from outside the tree that may be called
- * @param variables that the stack sets
+ * @param providers allowed sources, such as {@code hashicorp/aws}; empty in a scan without a stack, which checks no
+ *     providers
+ * @param provisioners whether provisioners, connections and actions are allowed, subject to approval
+ * @param external whether data sources that start a program are allowed, subject to approval
+ * @param remoteStates the remote states that may be read, each as backend type, space, address
+ * @param modules the modules from outside the tree that may be called
+ * @param variables the variables that the stack sets
  */
 public record ScanPolicy(
         String root,

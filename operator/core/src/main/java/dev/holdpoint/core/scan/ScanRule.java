@@ -1,6 +1,6 @@
 package dev.holdpoint.core.scan;
 
-/** One thing that a configuration may not do before its plan, or that is worth knowing about it. */
+/** One rule of the static scan, which runs before the plan. It forbids something in a configuration, or reports it. */
 interface ScanRule {
     /** Looks at everything, notes every sight. */
     void judge(Configuration all, Notes notes);

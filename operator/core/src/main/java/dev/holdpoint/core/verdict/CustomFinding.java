@@ -1,14 +1,14 @@
 package dev.holdpoint.core.verdict;
 
 /**
- * What a rule of a policy says of one thing that a plan changes. The rule itself was judged outside: it is written in a
- * language that core does not know.
+ * The result of a policy's custom rule for one changed resource. The rule is evaluated outside core, which cannot run
+ * CEL.
  *
- * @param rule its name
- * @param address of the thing; empty when the rule could not be used at all
- * @param refuse whether it refuses; else it asks
- * @param tier how much attention it asks for
- * @param saw what its author says, and how sure it is
- * @param remedy what its author says to do; may be empty
+ * @param rule the rule's name
+ * @param address the resource's address; empty if the rule is invalid
+ * @param refuse true to refuse the plan, false to require approval
+ * @param tier the tier that it requires
+ * @param saw the rule author's message, and how certain the match is
+ * @param remedy the rule author's advice; may be empty
  */
 public record CustomFinding(String rule, String address, boolean refuse, Tier tier, String saw, String remedy) {}

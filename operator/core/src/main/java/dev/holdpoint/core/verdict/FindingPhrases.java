@@ -5,7 +5,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Small turns of phrase that several rules share. */
+/** Formats lists, quotes and counts for the messages of several rules. */
 public final class FindingPhrases {
     private static final int SHOWN = 12;
     private static final int LONGEST_QUOTE = 80;

@@ -21,8 +21,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * What a Job and its pod say about a run. "Finished" is no success: only what was handed over counts (a companion whose
- * last hand-over failed still gave {@code Complete}).
+ * The status of a run, read from its Job and pod. A finished Job is not a success; only a delivered result counts. A
+ * Job can be {@code Complete} even though its sidecar's last delivery failed.
  */
 record JobObservation(Job job, Optional<Pod> pod, RunEndpoint desk) {
     /** Label that the job controller sets on pods. */

@@ -8,7 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 
-/** Where a run of each kind lives, and what it is called. */
+/** The namespace and Job name for each kind of run. */
 final class RunNames {
     /** The one account of all render runs: it may do nothing. */
     static final String RENDER_ACCOUNT = "render";

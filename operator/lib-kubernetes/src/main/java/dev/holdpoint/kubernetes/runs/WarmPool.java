@@ -14,8 +14,8 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Starts plan and render runs before a change needs them, and ends those that none needed. Most of the time from an ask to
- * its review is the start of two pods; whoever pushes a better version gets the next review without that.
+ * Starts plan and render pods before a change needs them, and deletes the unused ones. Most of the time from a request
+ * to its review is the startup of these two pods, so a revised change gets its review without that delay.
  */
 final class WarmPool {
     private final KubernetesClient client;

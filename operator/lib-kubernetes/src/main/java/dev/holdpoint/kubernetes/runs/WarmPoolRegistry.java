@@ -22,9 +22,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * Which runs stand by, and which change each was given to. A run never changes in the cluster (rule R1), so what it was
- * given to is known to this process alone, as the key of its desk is: nobody who writes labels can send a pod to another
- * change. Each works once.
+ * Tracks the runs in the warm pool and the change that each was assigned to. Runs are immutable in the cluster
+ * (admission policy R1), so only this process knows the assignment, just as only it has the endpoint's key. Editing
+ * labels cannot redirect a pod to another change. Each run is used once.
  */
 final class WarmPoolRegistry {
     /** How long runs stand by for a stack after somebody worked on it. */

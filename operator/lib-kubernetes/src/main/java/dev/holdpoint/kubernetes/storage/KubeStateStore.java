@@ -24,9 +24,9 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * State custody over the {@code StackState} of each stack, which carries the stack's name. What is checked here is checked
- * again by the kind's own rules (L1) and the admission policies (L2) inside the write: here it becomes a value, there
- * it would be an error.
+ * The {@link StateStore} backed by each stack's {@code StackState}, which has the stack's name. The CRD's validation
+ * rules (L1) and the admission policies (L2) repeat this class's checks on every write. Checking here first gives the
+ * caller a result instead of an API error.
  */
 public final class KubeStateStore implements StateStore {
     /** Another identity may note a ledger head at the same moment; that this happens five times in a row is no race. */

@@ -18,8 +18,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * How much all plans take. Counted anew twice a minute at most, and what this process stores meanwhile is added: nobody else
- * stores any. So an old count is never too small, and whoever has room by it does not wait for the next.
+ * Tracks the storage that all plans use. The total is recounted at most twice a minute, and plans that this process
+ * stores in between are added; nothing else stores plans. A stale total is therefore never too small, and a plan that
+ * fits under it need not wait for a recount.
  */
 final class PlanQuota {
     private static final Logger LOG = LoggerFactory.getLogger(PlanQuota.class);

@@ -10,10 +10,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * How much of the cluster's etcd is taken, of that which the installation gives to states and plans.
+ * The etcd space that states and plans use, compared with the installation's budget for them.
  *
- * @param budget bytes
- * @param taken bytes of each kind; all kinds are there
+ * @param budget in bytes
+ * @param taken bytes by kind; has an entry for every kind
  * @param stacks bytes of states and candidates, by stack
  */
 public record StorageUsage(long budget, Map<Kind, Long> taken, Map<String, Long> stacks) {

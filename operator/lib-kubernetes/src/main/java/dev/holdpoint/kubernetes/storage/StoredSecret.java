@@ -4,12 +4,12 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * One Secret of custody as its metadata says; what it holds is nobody's business here.
+ * The metadata of one Secret in state storage, without its contents.
  *
  * @param version see {@code PlanObservation.version}
- * @param bytes that it takes in etcd
- * @param changeUid whose plan it is a part of
- * @param stack whose state it is a part of
+ * @param bytes its size in etcd
+ * @param changeUid the change whose plan it is a part of
+ * @param stack the stack whose state it is a part of
  */
 public record StoredSecret(
         Kind kind,

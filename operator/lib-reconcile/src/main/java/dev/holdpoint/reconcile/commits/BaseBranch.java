@@ -8,11 +8,11 @@ import dev.holdpoint.ports.Stalled;
 import java.util.List;
 
 /**
- * Where a change shall go.
+ * The branch that a change is built on and merged into.
  *
  * @param branch short name of the repository's base branch
- * @param base commit of it that the change stands on
- * @param scope the folders that it may edit
+ * @param base the commit of that branch that the change is based on
+ * @param scope the folders that the change may edit
  */
 public record BaseBranch(String branch, String base, EditScope scope) {
     private static final String HEADS = "refs/heads/";

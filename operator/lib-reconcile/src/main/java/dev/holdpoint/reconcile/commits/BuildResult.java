@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** What became of building a change. */
+/** The result of building a change's commit from its edits. */
 public sealed interface BuildResult {
     /** Every objection to the edits. */
     record Refused(List<EditFinding> findings) implements BuildResult {

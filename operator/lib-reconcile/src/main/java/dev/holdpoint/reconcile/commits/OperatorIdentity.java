@@ -4,9 +4,9 @@ import dev.holdpoint.core.approval.SshSigner;
 import dev.holdpoint.ports.CommitDraft.Ident;
 
 /**
- * The operator as a committer.
+ * The operator's identity as a Git committer.
  *
  * @param ident name and address in its commits
- * @param signer signs all of them
+ * @param signer signs all its commits
  */
 public record OperatorIdentity(Ident ident, SshSigner signer) {}

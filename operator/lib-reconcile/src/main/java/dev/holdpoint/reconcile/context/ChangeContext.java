@@ -23,8 +23,8 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * The place where one change happens, read in this pass: its settings, its repository as it is now, the ledger and the
- * stack's state.
+ * The surroundings of one change, as read in this reconcile: its settings, the repository's current refs, the ledger
+ * and the stack's state.
  */
 public record ChangeContext(
         InfrastructureChange change,

@@ -14,7 +14,10 @@ import dev.holdpoint.review.derive.SettingsInForce;
 import dev.holdpoint.settings.SettingsVerifier;
 import java.util.Optional;
 
-/** Sets the scene of one pass. The repository is read before anything that depends on it; nothing is remembered. */
+/**
+ * Loads the {@link ChangeContext} for one reconcile. It reads the repository before anything that depends on it, and
+ * caches nothing.
+ */
 public final class ChangeContextLoader {
     private final Ports ports;
 

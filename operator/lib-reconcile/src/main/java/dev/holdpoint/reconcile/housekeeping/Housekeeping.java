@@ -7,7 +7,10 @@ import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What a role does besides its passes, in this order. One that fails comes again in the next round and keeps no other back. */
+/**
+ * Runs a role's background tasks in order. A task that fails is retried in the next cycle and does not block the
+ * others.
+ */
 public record Housekeeping(List<Task> all) implements Runnable {
     private static final Logger LOG = LoggerFactory.getLogger(Housekeeping.class);
 

@@ -16,9 +16,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Removes runs that nobody needs: those that have said all they had to say, and what is left of changes that somebody
- * deleted before they ended, for which no pass ever comes again. What is left is listed before the changes are, so the runs
- * of a change that was just made are never taken for it.
+ * Deletes runs that are no longer needed: those that have delivered everything, and those of changes that were deleted
+ * before they ended and so are never reconciled again. Runs are listed before changes, so the runs of a new change are
+ * never mistaken for orphans.
  */
 public final class OrphanedRunCollector {
     private static final Logger LOG = LoggerFactory.getLogger(OrphanedRunCollector.class);

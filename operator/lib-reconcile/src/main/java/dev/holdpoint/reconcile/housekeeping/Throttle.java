@@ -4,7 +4,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 
-/** Lets a chore that nobody waits for be done now and then; for one thread. */
+/** Limits a background task to one execution per interval. Not thread-safe. */
 public final class Throttle {
     private final Clock clock;
     private final Duration every;

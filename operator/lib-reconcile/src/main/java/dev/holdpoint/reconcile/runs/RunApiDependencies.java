@@ -4,5 +4,5 @@ import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.reconcile.context.RenderCache;
 import java.util.function.Consumer;
 
-/** What a role's desk keeps, and whom it wakes when something came in. */
+/** The stores that a role's {@code RunApi} writes to, and the callback that triggers a reconcile after a delivery. */
 public record RunApiDependencies(RenderCache renders, RunReports reports, Consumer<InfrastructureChange> wake) {}

@@ -19,8 +19,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * What runs told this role besides their product. Kept in memory: after a restart the run is tried
- * again and says the same.
+ * The reports that runs sent to this role besides their results, such as failures. They are kept in memory: after a
+ * restart, the run is retried and reports the same.
  */
 public final class RunReports {
     private static final int MAX_ENTRIES = 1000;

@@ -24,8 +24,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sees what nobody announces: refs that move in Git, settings and states that change. One look for all changes, so that
- * hundreds of idle changes cost one look. It only wakes; what is so, each pass reads for itself.
+ * Polls for updates that produce no event on a change: moved Git refs, and edited settings and states. One poll serves
+ * all changes, so hundreds of idle changes cost no more than one. It only triggers reconciles; each reconcile reads the
+ * facts itself.
  */
 public final class ChangePoller implements Runnable {
     private static final Logger LOG = LoggerFactory.getLogger(ChangePoller.class);

@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** What the watch looks through in the cluster. */
+/** The cluster reads that {@link ChangePoller} polls. */
 public final class PollSources {
     /** Namespace of all StackStates. */
     public static final String STATES = "holdpoint-state";

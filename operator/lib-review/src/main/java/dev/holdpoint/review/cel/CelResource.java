@@ -15,10 +15,10 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * One thing that a plan changes, as a rule sees it.
+ * A changed resource as the input of a custom rule's CEL expression.
  *
  * @param variables by name
- * @param unknown places of what is known only after apply
+ * @param unknown the paths of values that are known only after apply
  */
 record CelResource(Map<String, Object> variables, List<CelAttributePattern> unknown) {
     static final String RESOURCE = "resource";

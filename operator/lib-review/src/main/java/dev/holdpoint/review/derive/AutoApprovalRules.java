@@ -9,12 +9,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What is known of standing rules when a plan is judged; all of it stays as it is, so that each deriver writes the same
- * review. Whether the rule still holds at the moment of the apply is judged by whoever counts the votes.
+ * The auto-approval rules that apply when a plan is judged. These inputs never change afterwards, so every component
+ * derives the same review. Whether a rule is still valid at apply time is checked when votes are counted.
  *
- * @param signed of the policies in force, as the ledger had them when the plan was made
- * @param planned when that was
- * @param blind what only a reader of the change would notice, each as half a sentence
+ * @param signed the rules of the policies in force, as the ledger had them when the plan was made
+ * @param planned when the plan was made
+ * @param blind aspects of the change that only a human reader would notice, each as a clause
  */
 public record AutoApprovalRules(List<SignedAutoApprovalRule> signed, Instant planned, List<String> blind) {
     /** Where no policy has any. */

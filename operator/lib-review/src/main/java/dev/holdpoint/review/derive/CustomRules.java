@@ -6,7 +6,7 @@ import dev.holdpoint.core.verdict.input.CheckInput;
 import java.util.List;
 import java.util.Optional;
 
-/** Rules that stand in policies, in a language of their own. Pure; nobody is told yes by them. */
+/** Evaluates the custom rules in policies. Evaluation is pure, and a custom rule can never approve a plan. */
 public interface CustomRules {
     /** What they find in a plan. One that cannot be read refuses it. */
     List<CustomFinding> judge(List<PolicySpec> policies, CheckInput seen);

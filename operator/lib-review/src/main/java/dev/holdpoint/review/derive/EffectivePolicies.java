@@ -30,7 +30,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** What the specs say, in the words of the verdict. What is missing is read as the strict side. */
+/** Converts the settings' specs into the verdict's types. A missing value gets its strictest meaning. */
 public final class EffectivePolicies {
     private EffectivePolicies() {}
 

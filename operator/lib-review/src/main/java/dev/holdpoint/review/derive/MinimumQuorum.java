@@ -6,7 +6,7 @@ import dev.holdpoint.api.StackSpec;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What a stack keeps for itself counts like one more policy, and of several the strictest counts. */
+/** Treats a stack's {@code spec.floor} as one more policy. Of several policies, the strictest applies. */
 public final class MinimumQuorum {
     private MinimumQuorum() {}
 

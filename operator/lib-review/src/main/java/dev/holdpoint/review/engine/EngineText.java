@@ -6,7 +6,10 @@ import java.util.Arrays;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Text of the engine that may leave the companion: one short line of printable characters, without what looks secret. */
+/**
+ * Sanitizes engine output before it leaves the sidecar: one short line of printable characters, with anything that
+ * looks like a secret redacted.
+ */
 final class EngineText {
     /** Characters of the shortest value that is masked; a shorter one would occur by chance. */
     static final int SHORTEST_SECRET = 6;

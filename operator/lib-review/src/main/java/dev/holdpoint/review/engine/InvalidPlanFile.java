@@ -2,7 +2,10 @@ package dev.holdpoint.review.engine;
 
 import java.io.Serial;
 
-/** Why bytes are no plan file of ours; becomes a value at the door and leaves this package as nothing else. */
+/**
+ * Signals bytes that are not an acceptable plan file. This package's public methods convert it to a result, so it never
+ * leaves the package.
+ */
 final class InvalidPlanFile extends Exception {
     @Serial
     private static final long serialVersionUID = 1L;

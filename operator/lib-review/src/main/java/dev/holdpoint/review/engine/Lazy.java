@@ -9,8 +9,8 @@ import java.util.Arrays;
 import java.util.Set;
 
 /**
- * A value that is read when somebody asks for it. Engines write all that a thing holds before they say what of it is
- * sensitive, and in most plans most things stay as they are: nobody asks for theirs.
+ * A JSON value that is parsed on first use. Engines write all of a resource's values before saying which are sensitive,
+ * and most resources in most plans are unchanged, so their values are never needed.
  */
 final class Lazy {
     private final byte[] json;

@@ -2,7 +2,7 @@ package dev.holdpoint.review.text;
 
 import java.util.List;
 
-/** A page with a limit: sections are cut line by line, always with a count of what is not shown. */
+/** Builds a page of limited length. Sections are truncated line by line, always with a count of the omitted items. */
 final class LimitedPage {
     /** Kept free in each section for saying how many were left out. */
     private static final int COUNTS = 120;

@@ -3,7 +3,7 @@ package dev.holdpoint.review.text;
 import dev.holdpoint.core.text.Excerpt;
 import java.util.regex.Pattern;
 
-/** Text of others, made harmless for a page of Markdown: what cannot be seen is written out. */
+/** Makes untrusted text safe to embed in Markdown. Invisible characters are written as escapes. */
 final class MarkdownText {
     private static final int LONGEST_CODE = 300;
 

@@ -12,15 +12,15 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Everything that a review and a redacted plan are made from.
+ * The complete input for rendering a review and a redacted plan.
  *
- * @param seen what was judged; its plan is raw and only shown through the redactor
+ * @param seen the input of the verdict; its plan is unredacted and is shown only through the redactor
  * @param verdict with redacted findings
  * @param quorum who must approve
- * @param standing the rule by which that is nobody
+ * @param standing the auto-approval rule that covers the plan, if any
  * @param redactor made for this plan
- * @param subject the change; empty for a check on one machine
- * @param place the stack and its stage, for people
+ * @param subject the change; empty for a local check
+ * @param place the stack and its stage, for display
  * @param remarks notes for the top of the review, such as who may approve
  * @param forgeReviews whether the pull request's review buttons count
  */

@@ -16,11 +16,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Judges an approval without votes: whether people signed the standing rule that it names, and it still held. What exactly
- * the plan changes is not in the ledger; of that there are the counts by effect.
+ * Audits an approval that has no votes: people must have signed the auto-approval rule that it names, and the rule must
+ * still have been valid. The ledger has only the plan's counts by effect, not its exact changes.
  *
- * @param before entries before the approval
- * @param settings of its stack, as they were recorded then
+ * @param before the ledger entries before the approval
+ * @param settings the stack's settings, as recorded at that time
  */
 record AutoApprovalAudit(List<Proven> before, StackDocuments settings) {
 

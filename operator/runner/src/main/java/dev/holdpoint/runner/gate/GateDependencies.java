@@ -7,7 +7,7 @@ import dev.holdpoint.reconcile.context.RoundJudge;
 import java.time.Duration;
 
 /**
- * What the gate works with besides the ports.
+ * The apply gate's collaborators, besides the ports.
  *
  * @param intentLimit how long the attestor may take to name this pod in the ledger
  */

@@ -12,7 +12,7 @@ import dev.holdpoint.reconcile.context.RoundJudge;
 import dev.holdpoint.runner.ApplyGate;
 import java.time.Duration;
 
-/** The gate of one apply pod, put together. */
+/** Constructs the gate of one apply pod. */
 public final class GateWiring {
     private static final Duration INTENT_LIMIT = Duration.ofMinutes(2);
 

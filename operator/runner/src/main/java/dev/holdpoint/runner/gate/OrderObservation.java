@@ -26,7 +26,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** What an apply pod sees of its order: every source read anew, everything derived again, compared and counted. */
+/**
+ * The apply pod's own verification of its order: it reads every source again, derives the review again, compares it and
+ * counts the votes.
+ */
 final class OrderObservation {
     private final Ports ports;
     private final GateDependencies parts;

@@ -7,8 +7,9 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The memory for bodies that are read at once: one of the largest, or several smaller ones. The role ends when its heap is
- * full, so whoever can start pods must not fill it by handing over from several.
+ * Limits the memory for request bodies that are read concurrently: one of the maximum size, or several smaller ones.
+ * The role exits when its heap is full, so someone who can start pods must not be able to fill it with parallel
+ * deliveries.
  */
 final class BodyLimiter {
     /** Bytes: a fifth of the role's heap, which holds a body twice while it is read. */

@@ -3,7 +3,7 @@ package dev.holdpoint.runner.transport;
 import java.io.IOException;
 import java.io.Serial;
 
-/** A message that is not one: the sender is broken or hostile. */
+/** Signals a message that cannot be decoded: the sender is broken or hostile. */
 final class MalformedMessage extends IOException {
     @Serial
     private static final long serialVersionUID = 1L;

@@ -6,8 +6,8 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Hangs up on a peer that stops in the middle. A node that is lost says nothing any more, and TCP alone would keep its place
- * among the bodies that are read for hours.
+ * Closes the connection of a peer that stops in the middle of a request body. A lost node sends nothing more, and with
+ * TCP timeouts alone it would keep its share of the {@link BodyLimiter} for hours.
  */
 final class ReadDeadline {
     private final CountDownLatch read = new CountDownLatch(1);

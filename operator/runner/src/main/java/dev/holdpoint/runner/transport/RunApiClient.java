@@ -26,7 +26,7 @@ import java.util.Optional;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
 
-/** A companion's side of the line. Its token goes to nobody but the holder of the announced key. */
+/** The sidecar's HTTPS client for the {@link RunApi}. It sends its token only to a server that has the pinned key. */
 public final class RunApiClient implements RunClient {
     /** Between attempts: together less than the time that a pod gets to end. */
     private static final List<Duration> PAUSES = List.of(

@@ -16,7 +16,7 @@ import java.util.OptionalLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Answers one request each. Who asks is proven before a byte of the body is read, and at every request again. */
+/** Handles the HTTP requests of the {@link RunApi}. Every request is authenticated before any of its body is read. */
 final class RunApiHandler {
     static final int OK = 200;
     static final int CREATED = 201;

@@ -23,8 +23,8 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
 
 /**
- * A role's side of the line: TLS 1.3 with a key made at start. First it is opened, so that its {@link RunEndpoint} is known;
- * then it serves.
+ * A role's HTTPS server for the {@link RunApi}: TLS 1.3 with a key generated at startup. It binds its port first, so
+ * that its {@link RunEndpoint} is known, and serves afterwards.
  */
 public final class RunApiServer implements AutoCloseable {
     private static final char[] IN_MEMORY_ONLY = "in memory only".toCharArray();

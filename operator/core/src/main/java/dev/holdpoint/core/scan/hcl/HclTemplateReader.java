@@ -6,7 +6,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Texts: quoted, heredocs, and whole texts that are templates (strings of the JSON form, template files). */
+/** Parses HCL templates: quoted strings, heredocs, and bare templates (strings in JSON syntax, template files). */
 final class HclTemplateReader {
     private final Cursor cursor;
     private final ExprReader expressions;

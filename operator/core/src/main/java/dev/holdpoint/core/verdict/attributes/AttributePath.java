@@ -4,8 +4,9 @@ import dev.holdpoint.core.digest.Sha256;
 import java.nio.charset.StandardCharsets;
 
 /**
- * The way to something inside a thing: names and indices joined by dots. Whoever writes a plan chooses the names, and a long one may
- * stand above a million values; so of a long way a digest stands for the middle. Findings show no more than the beginning.
+ * Builds the path to a value inside a resource: names and indices joined by dots. The plan's author chooses the names,
+ * and one long name may prefix a million values, so a digest replaces the middle of a long path. Findings show only the
+ * beginning.
  */
 public final class AttributePath {
     /** Real ones have a hundred characters. */

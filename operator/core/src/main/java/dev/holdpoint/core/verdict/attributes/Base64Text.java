@@ -5,7 +5,7 @@ import java.util.Base64;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** Text that stands in a plan as base64, as the boot script of a launch template does. */
+/** Decodes base64 text in a plan, such as the boot script of a launch template. */
 public final class Base64Text {
     /** So much is read; what else a program may do to it is not. */
     private static final int LONGEST = 64 << 10;

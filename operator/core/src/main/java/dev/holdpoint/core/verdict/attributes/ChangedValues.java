@@ -12,10 +12,10 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 
 /**
- * What an action changes, by the places of single values as {@link GroupedValues} has them, whatever the type of the thing is.
+ * The values that an action changes at one {@link GroupedValues} path, for any resource type.
  *
- * @param before all values there, of several blocks together; none where the thing is new
- * @param after likewise
+ * @param before all values at the path, across repeated blocks; empty for a new resource
+ * @param after the same after the change
  */
 public record ChangedValues(String path, List<Value> before, List<Value> after) {
     /**

@@ -3,9 +3,9 @@ package dev.holdpoint.core.verdict.attributes;
 import dev.holdpoint.core.verdict.catalog.Glob;
 
 /**
- * What a rule may spend on comparing each with each, in one judgement. Whoever writes a plan chooses how much stands in it, and
- * ten thousand statements beside ten thousand others take minutes. Steps are counted, and no time, so that everybody who judges a
- * plan stops at the same place. What was not compared is asked about, never passed over.
+ * Limits the pairwise comparisons that a rule makes for one plan. The plan's author controls its size, and comparing
+ * ten thousand statements with ten thousand others takes minutes. The budget counts steps, not time, so every component
+ * stops at the same point. Anything left uncompared requires approval and is never skipped silently.
  */
 public final class ComparisonBudget {
     /** Less than a second on any machine. The longest policy that AWS takes needs half of it where each statement changes. */

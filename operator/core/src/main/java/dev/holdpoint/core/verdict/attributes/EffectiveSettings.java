@@ -10,8 +10,8 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Settings that stand over defaults which no plan shows, as they come out in the end: of the files of a chart the later one counts,
- * and {@code set} goes before them all. Source: Helm, "Values Files".
+ * Computes the effective values of settings that override defaults which no plan shows. For a Helm chart, later values
+ * files override earlier ones, and {@code set} overrides them all. Source: Helm, "Values Files".
  */
 public final class EffectiveSettings {
     private static final Value OFF = new Value.Flag(false);

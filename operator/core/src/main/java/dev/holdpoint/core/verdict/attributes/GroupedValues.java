@@ -10,9 +10,9 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * The single values inside a thing by their path without indices: sets have no order, so of several blocks of one kind all values
- * stand together. Documents in strings are entered as well, as the values of a chart. Words that people choose themselves, as the
- * names of labels and environment variables, tell nothing about the thing and are left out, but for a few.
+ * A resource's leaf values, grouped by path without indices. Sets are unordered, so the values of repeated blocks are
+ * grouped together. Documents inside strings, such as Helm values, are parsed too. User-chosen keys, such as the names
+ * of labels and environment variables, say nothing about the resource and are omitted, with a few exceptions.
  */
 public final class GroupedValues {
     private static final Set<String> CHOSEN = Set.of(

@@ -5,7 +5,7 @@ import dev.holdpoint.core.verdict.catalog.Catalog;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** The single values inside a thing, by path; JSON in strings is entered as well, as in container definitions. */
+/** A resource's leaf values by path. JSON inside strings, such as container definitions, is parsed too. */
 public final class LeafValues {
     private final Catalog catalog;
     private final Map<String, Value> all = new TreeMap<>();

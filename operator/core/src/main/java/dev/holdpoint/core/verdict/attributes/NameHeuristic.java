@@ -10,8 +10,8 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * What the name of an attribute tells by itself: which side of a switch protects, and where less is worse. It is a guess, for
- * whatever the catalog does not name; so it asks, and never refuses.
+ * Guesses from an attribute's name which value of a flag is the safe one, or whether a smaller number is worse. It
+ * covers attributes that the catalog does not list. Being a guess, it can require approval but never refuses a plan.
  */
 public enum NameHeuristic {
     /** On is good: {@code encryption_enabled}, {@code require_ssl}. */

@@ -14,9 +14,8 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /**
- * Words by which a thing says itself who can reach it: {@code internal} and {@code private} on the one side, {@code
- * internet-facing} and {@code LoadBalancer} on the other. Controllers of a cluster read them from annotations and from the values
- * of charts, of which no catalog has a list.
+ * Detects keywords that make a resource private ({@code internal}, {@code private}) or public ({@code internet-facing},
+ * {@code LoadBalancer}). Kubernetes controllers read them from annotations and Helm values, which no catalog can list.
  */
 public final class VisibilityKeywords {
     private static final Pattern ANNOTATION =

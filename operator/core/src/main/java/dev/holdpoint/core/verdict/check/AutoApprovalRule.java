@@ -19,16 +19,16 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Harmless changes for which people said beforehand that nobody has to be asked. It covers a plan as a whole
- * or not at all, and whatever asks goes before it.
+ * Describes harmless changes that may skip approval, because people signed for them in advance. It covers a whole plan
+ * or none of it, and any finding that requires approval overrides it.
  *
- * @param name in its policy
- * @param types of resources, literally
- * @param effects {@link Effect#CREATE}, {@link Effect#UPDATE} or both, and never another one
- * @param attributes that an update may change, each with all that is in it
- * @param addresses exact, or with {@code *} for any characters of an address without its instance keys, which whoever writes
- *     the configuration chooses; none: everywhere
- * @param atMost things in one plan
+ * @param name its name in the policy
+ * @param types exact resource types
+ * @param effects {@link Effect#CREATE}, {@link Effect#UPDATE} or both; no other effect is allowed
+ * @param attributes the attributes that an update may change, including their nested values
+ * @param addresses exact addresses, or patterns in which {@code *} matches any characters; patterns ignore instance
+ *     keys, which the configuration's author chooses; empty for all addresses
+ * @param atMost the maximum number of resources in one plan
  */
 public record AutoApprovalRule(
         String name,

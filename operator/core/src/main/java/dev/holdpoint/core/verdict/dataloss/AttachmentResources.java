@@ -13,8 +13,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Things that only join two others, as the attachment of a policy does. When one of the two is made anew, so are they: that is no
- * loss of its own, and nobody can put it off to another change.
+ * Recognizes resources that only link two others, such as a policy attachment. Replacing either end also replaces the
+ * link. That is no separate loss, and it cannot be deferred to another change.
  */
 public final class AttachmentResources {
     private static final Pattern JOINS =

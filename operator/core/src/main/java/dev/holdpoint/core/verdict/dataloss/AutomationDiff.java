@@ -19,10 +19,11 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * What acts by itself from now on, or otherwise than before. Blocks are compared as a whole: a rule that deletes after a day
- * is another rule once it covers everything instead of one folder. That it waits longer than before is no news. Of what has no
- * other work than to act, as a schedule or a template, each attribute that the catalog names is compared as it stands, and
- * nothing beside it: the next image of a nightly job is no other schedule.
+ * Finds new or changed automatic actions, such as lifecycle rules. Blocks are compared whole: a rule that deletes after
+ * a day is a new rule once it covers everything instead of one folder. A longer wait is not reported.
+ *
+ * <p>For resources that exist only to act, such as schedules and templates, only the attributes that the catalog lists
+ * are compared: a new image for a nightly job is not a new schedule.
  */
 public final class AutomationDiff {
     private static final Set<String> OFF = Set.of("disabled", "inactive", "suspended");

@@ -16,8 +16,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Statements and commands that say in plain words that they delete data. It finds what an agent writes in good faith, and nothing
- * that somebody hides: any program may do the same under another name.
+ * Finds statements and shell commands that plainly delete data. It catches what an agent writes in good faith, not
+ * deliberate hiding: any program can do the same under another name.
  */
 public final class DestructiveCommands {
     /** Attributes whose text is run; not the one that is for taking it back. */

@@ -16,8 +16,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Which guard holds what a plan would touch. A guard follows the thing itself: whoever imports it under a second address
- * gets no second thing, and deletes the guarded one with it.
+ * Finds the deletion guard that covers a resource in a plan. Guards follow the real resource: importing it under a
+ * second address creates no second resource, and destroying that address destroys the guarded one.
  */
 public final class GuardMatches {
     /** Not lifted first; then in an order that every deriver finds. */

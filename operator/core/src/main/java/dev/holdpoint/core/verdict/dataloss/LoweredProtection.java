@@ -21,12 +21,12 @@ import java.util.Objects;
 import java.util.Set;
 
 /**
- * One protection given up.
+ * One protection that a change removes or weakens.
  *
- * @param one by which action
- * @param path attribute; empty when the whole protective thing goes
- * @param before value before, for people; empty where nobody knows it
- * @param after value after, for people
+ * @param one the action that does it
+ * @param path the attribute; empty if the whole protecting resource is destroyed
+ * @param before the old value, for display; empty if unknown
+ * @param after the new value, for display
  */
 public record LoweredProtection(ClassifiedChange one, String path, String before, String after) {
     /** What an action gives up; also by making a protection that is switched off, over what the thing has. */

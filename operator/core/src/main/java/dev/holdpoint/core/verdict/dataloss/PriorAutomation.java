@@ -22,8 +22,8 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /**
- * The rules by which a thing acted before, in the form in which the next ones are looked up: a bucket may have thousands. One that
- * is about the same and waits as long, or longer, is no news.
+ * An index of a resource's automatic rules before the change, for looking up the new ones; a bucket may have thousands.
+ * A new rule with the same scope that waits at least as long is not reported.
  */
 final class PriorAutomation {
     /** Of a rule in a text, how much it leaves; its other numbers say when it is asked, and what it is about. */

@@ -16,7 +16,7 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** What a thing had and the next version of it has no more. Keys that are hidden from people are counted, not named. */
+/** Finds the entries that an update removes from a resource. Sensitive keys are counted, not named. */
 public final class RemovedContent {
     /** What is lost where none of something runs any more. */
     public static final String ALL = "all of them";

@@ -15,7 +15,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** What a plan takes away, by all that a protection may know it by. */
+/** The resources that a plan removes, indexed by every name that a protecting resource may use to refer to them. */
 public final class RemovedResources {
     /** Paths and ARNs, numbers of accounts, and what clouds make of random digits: nothing else is called so. */
     static final Pattern UNIQUE = Pattern.compile("[/:]|^\\d{12}$|-[0-9a-f]{8,}$");

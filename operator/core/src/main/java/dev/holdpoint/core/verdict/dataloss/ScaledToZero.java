@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Counts that go to zero: the thing stays, and none of it runs. */
+/** Finds counts that drop to zero: the resource remains, but no instance of it runs. */
 public final class ScaledToZero {
     /** How many of it run: with none it is there, and does nothing. */
     private static final Set<String> COUNTS = Set.of(

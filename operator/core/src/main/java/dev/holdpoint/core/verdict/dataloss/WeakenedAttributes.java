@@ -26,13 +26,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What an update gives up by the names of its attributes, at any depth: providers add attributes faster than any catalog learns
- * them, and of many types no catalog knows anything.
+ * A protection that an update weakens, recognized by the attribute's name at any depth. Providers add attributes faster
+ * than a catalog can list them, and many types are in no catalog.
  *
  * @param path names joined by dots, without indices
- * @param before for people; empty where it is secret
- * @param after for people
- * @param backup whether lost data came back by it
+ * @param before the old value, for display; empty if it is secret
+ * @param after the new value, for display
+ * @param backup whether the attribute serves to recover lost data
  */
 public record WeakenedAttributes(String path, String before, String after, boolean backup) {
     private static final Pattern BACKUP = Pattern.compile(

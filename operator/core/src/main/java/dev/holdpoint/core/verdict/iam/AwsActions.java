@@ -7,7 +7,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** What AWS's actions are good for, as far as a reviewer has to know. Lower case throughout. */
+/** Classifies AWS IAM actions by the risk that matters to a reviewer. All action names are in lower case. */
 final class AwsActions {
     private static final Pattern TELLING =
             Pattern.compile("[a-z0-9-]+:(get|list|describe|batchget|head|lookup|search|view)[a-z0-9*?]*");

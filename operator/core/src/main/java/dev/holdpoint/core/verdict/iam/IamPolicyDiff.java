@@ -16,7 +16,10 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** What policy documents permit that those before them did not; one thing may have several, in any order. */
+/**
+ * Finds the permissions that a resource's policy documents grant and its previous ones did not. A resource may have
+ * several documents, in any order.
+ */
 public final class IamPolicyDiff {
     private static final String ALL = "*";
     private static final String SERVICE = "Service ";

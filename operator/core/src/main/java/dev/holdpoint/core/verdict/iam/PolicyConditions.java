@@ -11,8 +11,9 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * Conditions of a policy's statement: operator and key → values, of which one must fit, or none where the operator negates. The
- * operators are those of AWS's reference "IAM JSON policy elements: Condition operators".
+ * Compares the conditions of IAM policy statements. A condition maps an operator and a key to values, of which one must
+ * match, or none if the operator is negated. The operators are those of AWS's reference "IAM JSON policy elements:
+ * Condition operators".
  */
 final class PolicyConditions {
     /** A second factor, an encrypted line. */

@@ -21,20 +21,21 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Everything that is judged, in one value.
+ * The complete input of the verdict's checks.
  *
- * @param plan what would happen
- * @param classified its effective actions beside the catalog, in the plan's order
+ * @param plan the plan to judge
+ * @param classified the plan's effective actions with their catalog facts, in plan order
  * @param terms the settings in force
- * @param registered the state under custody
- * @param contents what else stands in the plan file; empty when only the JSON is at hand
- * @param source what Git has for an engine to load; empty when no tree is at hand
- * @param quiet what the change of the configuration does and no plan shows; empty when only one side of it is at hand
- * @param madeOn what the plan file says of its own prior state; empty when only the JSON is at hand
- * @param intent what was declared; empty when no change is at hand, so that nothing can be compared
+ * @param registered the stack's stored state
+ * @param contents the rest of the plan file; empty if only the JSON is available
+ * @param source the configuration in Git; empty if no tree is available
+ * @param quiet effects of the edits that no plan shows; empty unless both the old and the new configuration are
+ *     available
+ * @param madeOn the prior state according to the plan file; empty if only the JSON is available
+ * @param intent the effects that the requester declared; empty if there is no change to compare with
  * @param scan what the static scan found in the tree
- * @param own what the rules of your own policies found
- * @param made its things, by their places and names
+ * @param own the findings of custom rules
+ * @param made the plan's resources, indexed by address and name
  */
 public record CheckInput(
         Plan plan,

@@ -8,7 +8,7 @@ import dev.holdpoint.core.verdict.catalog.Traits;
 import dev.holdpoint.core.verdict.catalog.TypeFacts;
 import java.util.Set;
 
-/** One planned action beside what the catalog knows of the thing. */
+/** A planned action together with the catalog's facts about the resource. */
 public record ClassifiedChange(PlannedAction action, TypeFacts facts) {
     /** Rights, settings and schedules are there for the sake of another thing. */
     private static final Set<Holds> FOR_OTHERS = Set.of(Holds.IDENTITY, Holds.NOTHING, Holds.ACTOR);

@@ -9,16 +9,16 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * What the settings in force say, as far as the verdict needs it.
+ * The parts of the settings in force that the verdict needs.
  *
- * @param production whether the stack is production; so it is when nobody said
+ * @param production whether the stack is production; true by default
  * @param guards by name
- * @param massDestroy when destroying counts as mass destruction
+ * @param massDestroy the thresholds for mass destruction
  * @param permits what code may run
  * @param catalog with the additions of all policies
- * @param gate addresses of what the gate itself lives on, as those of a {@link Guard}
- * @param closed why nothing may be applied now; empty as well where somebody else holds the apply until it is open
- * @param disposable the last day on which the platform gives up what the stack holds; empty when it does not, or not any more
+ * @param gate addresses of the resources that Holdpoint itself depends on, written as in a {@link Guard}
+ * @param closed why nothing may be applied now; also empty if another component delays the apply until the window opens
+ * @param disposable the last day on which the stack counts as disposable; empty if it never did, or no longer does
  */
 public record EffectivePolicy(
         boolean production,

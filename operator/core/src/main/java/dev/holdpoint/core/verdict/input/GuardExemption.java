@@ -4,9 +4,9 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * People let go of one thing that a guard covers.
+ * A signed exemption that lifts a deletion guard for one resource.
  *
- * @param since when the ledger got the first version of the guard that says so
- * @param backup of what the thing holds; empty where nobody signed for one that is fresh
+ * @param since when the ledger recorded the first version of the guard with this exemption
+ * @param backup a backup of the resource's data; empty if nobody signed for a recent one
  */
 public record GuardExemption(Instant since, Optional<TestedBackup> backup) {}

@@ -7,7 +7,10 @@ import dev.holdpoint.core.verdict.catalog.TypeFacts;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** A thing with its JSON texts read where the catalog names something inside of them, as the columns of a BigQuery table. */
+/**
+ * Parses a resource's JSON-valued attributes when the catalog refers to paths inside them, such as the columns of a
+ * BigQuery table.
+ */
 final class ParsedResource {
     private ParsedResource() {}
 

@@ -13,8 +13,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What an attribute of one thing names among the things of its plan. A name that is known only after apply may have been made
- * of another one by a function; that shows in the tree alone. Without it nearly everybody means the thing itself.
+ * Resolves an attribute to the resources in the same plan that it refers to. A value known only after apply may have
+ * been computed from the reference by a function, which only the configuration files show. Without the files, the
+ * reference is taken to mean the resource itself, as it nearly always does.
  */
 public final class ReferenceTarget {
     /** Everything that a provider calls a thing by. */

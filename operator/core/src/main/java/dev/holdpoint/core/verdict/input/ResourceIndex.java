@@ -14,7 +14,10 @@ import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-/** The things of a plan by their places, and those that it makes by what others call them: each is asked for by many others. */
+/**
+ * Indexes a plan's resources by configuration address, and the new ones by the names that other resources use for them,
+ * because each is looked up many times.
+ */
 public final class ResourceIndex {
     /** Attributes by which a thing lies elsewhere than its provider says. */
     static final List<String> WHERE = List.of("region", "project");

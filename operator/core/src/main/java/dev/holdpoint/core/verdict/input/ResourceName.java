@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** What tells one thing of a type from the others, under whatever address it stands. */
+/** Computes the name that distinguishes a resource from others of its type, independently of its address. */
 public final class ResourceName {
     private ResourceName() {}
 

@@ -2,7 +2,7 @@ package dev.holdpoint.core.verdict.input;
 
 import dev.holdpoint.core.plan.RegisteredState;
 
-/** What is known of the stack's state under custody. */
+/** The known facts about a stack's stored state. */
 public sealed interface StateFacts {
     /** Nobody said: a check on one machine, without {@code --state}. */
     record Unproven() implements StateFacts {}

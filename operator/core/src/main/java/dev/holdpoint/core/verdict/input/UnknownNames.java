@@ -7,7 +7,10 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/** What an attribute that is known only after apply comes to: by the tree, and without one by the plan's word. */
+/**
+ * Finds what an attribute that is known only after apply refers to. It uses the configuration files if they are
+ * available, and otherwise the plan's references.
+ */
 public final class UnknownNames {
     private UnknownNames() {}
 

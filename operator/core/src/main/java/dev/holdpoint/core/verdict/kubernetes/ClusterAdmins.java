@@ -11,8 +11,8 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * Who is put into a group of Kubernetes that may do everything, wherever that is written: in the ConfigMap {@code aws-auth} of EKS,
- * in a binding, in a request for a certificate. No role has to be changed for it.
+ * Finds new members of all-powerful Kubernetes groups, wherever they are declared: in EKS's {@code aws-auth} ConfigMap,
+ * a binding, or a certificate request. Such a change needs no edit to any role.
  */
 public final class ClusterAdmins {
     /** The group that no rule of a cluster holds back, kubeadm's own, and a user who reads each secret. */

@@ -14,8 +14,8 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 /**
- * Who may come in by what attributes are called and hold, where no catalog says where the doors of a thing are: a prefix of the
- * whole Internet under {@code source_ranges}, or Google's words for everybody.
+ * Infers public access from attribute names and values, where the catalog describes no ingress rules for a resource.
+ * Examples are a prefix for the whole Internet under {@code source_ranges}, and Google's {@code allUsers}.
  */
 public final class InferredIngress {
     private static final Set<String> EVERYBODY = Set.of("allusers", "allauthenticatedusers");

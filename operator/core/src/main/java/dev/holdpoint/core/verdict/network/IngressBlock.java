@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
-/** One block of a door, and the thing that it stands in. */
+/** One block of an ingress rule, with the resource that contains it. */
 record IngressBlock(Value inside, Value resource) {
     /** No prefix and no port, so it counts as all of them. */
     static final String UNKNOWN = "known only after apply";

@@ -17,7 +17,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Who may come in where, as a thing's {@link Traits.Door}s say before or after a change. */
+/**
+ * The sources and ports that a resource allows before or after a change, read as its {@link Traits.Ingress} entries
+ * describe.
+ */
 public final class IngressRules {
     private static final Pattern RANGE = Pattern.compile("(-?\\d{1,6})(?:-(-?\\d{1,6}))?");
     private static final int LAST_PORT = 65_535;

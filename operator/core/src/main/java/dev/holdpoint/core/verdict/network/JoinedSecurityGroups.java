@@ -12,8 +12,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Security groups that a thing joins. Their rules add up, and those of a group that exists need not stand in the plan: any stack
- * may have given it one. So joining opens a door without any change of a firewall.
+ * Finds the security groups that a resource joins. Their rules add up, and an existing group's rules need not be in the
+ * plan, because any stack may have added one. Joining a group can therefore allow ingress without any firewall change.
  */
 public final class JoinedSecurityGroups {
     private static final List<String> TELLING = List.of("security_group");

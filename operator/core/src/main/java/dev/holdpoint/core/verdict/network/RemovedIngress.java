@@ -8,7 +8,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** What a thing had, without those whom its doors let in from anywhere and do not any more: that is no loss. */
+/**
+ * Strips from a resource's old value the ingress sources that were open to everyone and that the change removes, so
+ * that closing them is not reported as a loss.
+ */
 public final class RemovedIngress {
     private static final Value YES = new Value.Flag(true);
 

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/** Who reads what stands at a place, besides those who may read the thing's secrets. */
+/** The audience that can read an attribute's value, besides those who may read the resource's secrets. */
 public enum AttributeReaders {
     /** Whoever may describe the thing, and its bill. */
     PEOPLE,

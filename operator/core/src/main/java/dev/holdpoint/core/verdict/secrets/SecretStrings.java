@@ -17,7 +17,10 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** The strings of a case that nobody else may read. Engines mark regions and ports as well; those stand everywhere. */
+/**
+ * The secret strings in a plan and its state. Engines also mark values such as regions and ports as sensitive; those
+ * appear everywhere and are not treated as secrets.
+ */
 public final class SecretStrings {
     private static final int LONG = 12;
     private static final int SHORT = 8;
