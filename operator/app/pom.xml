@@ -262,6 +262,27 @@
                     <exclude>org/apache/sshd/moduli</exclude>
                   </excludes>
                 </filter>
+                <!--
+                  Only what EndpointKey needs to encode a certificate. The security provider and its service file stay
+                  out, so that other libraries keep using the JDK's cryptography; so do the multi-release classes.
+                -->
+                <filter>
+                  <artifact>org.bouncycastle:*</artifact>
+                  <includes>
+                    <include>META-INF/LICENSE.md</include>
+                    <include>org/bouncycastle/asn1/**</include>
+                    <include>org/bouncycastle/internal/asn1/**</include>
+                    <include>org/bouncycastle/util/**</include>
+                    <include>org/bouncycastle/jcajce/*</include>
+                    <include>org/bouncycastle/jcajce/io/*</include>
+                    <include>org/bouncycastle/jcajce/util/*</include>
+                    <include>org/bouncycastle/cert/*</include>
+                    <include>org/bouncycastle/cert/jcajce/*</include>
+                    <include>org/bouncycastle/cms/*</include>
+                    <include>org/bouncycastle/operator/*</include>
+                    <include>org/bouncycastle/operator/jcajce/*</include>
+                  </includes>
+                </filter>
               </filters>
             </configuration>
           </execution>

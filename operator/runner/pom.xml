@@ -43,6 +43,11 @@
       <artifactId>holdpoint-lib-reconcile</artifactId>
       <version>${project.version}</version>
     </dependency>
+    <!-- The jar has only a part of it: see the shade filters in app/pom.xml. -->
+    <dependency>
+      <groupId>org.bouncycastle</groupId>
+      <artifactId>bcpkix-jdk18on</artifactId>
+    </dependency>
     <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-api</artifactId>

@@ -3,6 +3,7 @@ package dev.holdpoint.runner.transport;
 import dev.holdpoint.core.digest.Sha256;
 import java.io.Serial;
 import java.net.Socket;
+import java.security.PublicKey;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import javax.net.ssl.SSLEngine;
@@ -19,6 +20,11 @@ final class PinnedKey extends X509ExtendedTrustManager {
         this.pin = pin;
     }
 
+    /** The SHA-256 of a key's SubjectPublicKeyInfo. */
+    static Sha256 pin(PublicKey key) {
+        return Sha256.of(key.getEncoded());
+    }
+
     /** Somebody else answered. */
     static final class OtherKey extends CertificateException {
         @Serial
@@ -32,7 +38,7 @@ final class PinnedKey extends X509ExtendedTrustManager {
     private void check(X509Certificate[] chain) throws CertificateException {
         if (chain == null
                 || chain.length == 0
-                || !EndpointKey.pin(chain[0].getPublicKey()).equals(pin)) {
+                || !pin(chain[0].getPublicKey()).equals(pin)) {
             throw new OtherKey();
         }
     }
