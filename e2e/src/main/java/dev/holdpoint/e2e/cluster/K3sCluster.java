@@ -85,8 +85,8 @@ public final class K3sCluster implements LocalCluster {
 
     @Override
     public void down() {
-        Daemons untrustedRefs = new Daemons(state.resolve("guests"));
-        untrustedRefs.names().forEach(guest -> untrustedRefs.stop(guest, Duration.ZERO));
+        Daemons guests = new Daemons(state.resolve("guests"));
+        guests.names().forEach(guest -> guests.stop(guest, Duration.ZERO));
         container()
                 .ifPresent(id -> progress.step(
                         "stopping k3s",

@@ -181,9 +181,9 @@ public final class NativeCluster implements LocalCluster {
     /** In this order: nobody must start a pod while pods end, and the API server must end before etcd. */
     private void stopAll() {
         // Servers that were started beside the cluster, such as Git: when one dies, the cluster lives on.
-        Daemons untrustedRefs = new Daemons(state.resolve("guests"));
-        untrustedRefs.names().forEach(guest -> untrustedRefs.stop(guest, Duration.ZERO));
-        untrustedRefs.stopStrays();
+        Daemons guests = new Daemons(state.resolve("guests"));
+        guests.names().forEach(guest -> guests.stop(guest, Duration.ZERO));
+        guests.stopStrays();
         kubelet.stop();
         if (site.onOwnAddress()) {
             containerd.stop();

@@ -7,12 +7,10 @@ import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.e2e.aws.FakeAws;
 import dev.holdpoint.e2e.aws.FakeKms;
 import dev.holdpoint.e2e.aws.Moto;
-import dev.holdpoint.e2e.aws.ProviderHash;
 import dev.holdpoint.e2e.cluster.Beside;
 import dev.holdpoint.e2e.cluster.Cache;
 import dev.holdpoint.e2e.cluster.ClusterInstallation;
 import dev.holdpoint.e2e.cluster.Daemons;
-import dev.holdpoint.e2e.cluster.Digest;
 import dev.holdpoint.e2e.cluster.FileTree;
 import dev.holdpoint.e2e.cluster.GoTool;
 import dev.holdpoint.e2e.cluster.GoTools;
@@ -20,18 +18,12 @@ import dev.holdpoint.e2e.cluster.LocalCluster;
 import dev.holdpoint.e2e.cluster.Pods;
 import dev.holdpoint.e2e.cluster.Progress;
 import dev.holdpoint.e2e.cluster.TextFile;
-import dev.holdpoint.e2e.demo.DemoPerson;
-import dev.holdpoint.e2e.git.GitRole;
-import dev.holdpoint.e2e.git.GitServerMain;
-import dev.holdpoint.e2e.git.GitSite;
 import dev.holdpoint.e2e.image.EngineProgram;
 import dev.holdpoint.e2e.image.Images;
 import dev.holdpoint.e2e.image.ProviderImage;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -42,10 +34,7 @@ import java.util.Optional;
  * manifests, in their documented order. Besides it makes what a platform has already: a Git server, people with keys.
  */
 public final class LocalInstallation implements ClusterInstallation {
-    private static final int GIT_PORT = 8418;
     private static final String STACK = "shop";
-    private static final String REPOSITORY = "infra";
-    private static final List<String> PEOPLE = List.of("ada", "ben", "cleo");
     private static final Duration READY_WITHIN = Duration.ofMinutes(5);
 
     private final Path root;
@@ -136,12 +125,12 @@ public final class LocalInstallation implements ClusterInstallation {
     }
 
     public static String gitUrl(LocalCluster cluster) {
-        return "https://" + cluster.nodeAddress() + ":" + GIT_PORT + "/" + REPOSITORY + ".git";
+        return LocalGitServer.url(cluster);
     }
 
     /** Host and port of the Git server. */
     public static String gitHost(LocalCluster cluster) {
-        return cluster.nodeAddress() + ":" + GIT_PORT;
+        return LocalGitServer.host(cluster);
     }
 
     /** Fingerprint of the first roster, as it was pinned. */
@@ -155,14 +144,7 @@ public final class LocalInstallation implements ClusterInstallation {
 
     /** Kills the Git server and starts it again. */
     public void withoutGit(LocalCluster cluster, Runnable whileAway) {
-        Path folder = gitFolder();
-        Daemons untrustedRefs = new Daemons(folder.resolveSibling("guests"));
-        untrustedRefs.stop(GitServerMain.DAEMON, Duration.ZERO);
-        try {
-            whileAway.run();
-        } finally {
-            GitServerMain.start(untrustedRefs, folder, GIT_PORT, cluster.nodeAddress());
-        }
+        new LocalGitServer(gitFolder()).whileDown(cluster, whileAway);
     }
 
     /** The Git server's folder; the repository lies in it under the name {@code infra.git}. */
@@ -175,7 +157,8 @@ public final class LocalInstallation implements ClusterInstallation {
     public void surround(LocalCluster cluster) {
         if (cluster.pods() instanceof Pods.Run) {
             example.ifPresentOrElse(
-                    shop -> progress.step("starting Gitea", () -> shop.start(cluster)), () -> git(cluster));
+                    shop -> progress.step("starting Gitea", () -> shop.start(cluster)),
+                    () -> new LocalGitServer(gitFolder()).start(cluster, daemons(), people(), estate()));
         }
     }
 
@@ -201,24 +184,14 @@ public final class LocalInstallation implements ClusterInstallation {
         }
         Images.Imported here = images.orElseThrow(() -> new IllegalStateException("prepare() comes first"));
         Map<String, String> cloud = new HashMap<>();
-        kms.ifPresent(moto -> progress.step(
-                "starting a fake AWS", () -> moto.start(untrustedRefs(), cluster.nodeAddress(), FakeAws.PORT)));
-        aws.ifPresent(fake -> cloud.putAll(cloud(cluster, fake)));
+        kms.ifPresent(moto ->
+                progress.step("starting a fake AWS", () -> moto.start(daemons(), cluster.nodeAddress(), FakeAws.PORT)));
+        aws.ifPresent(fake -> cloud.putAll(
+                new SettingsValues(people(), engine()).cloud(cluster, fake, new ProviderImage(cache, progress))));
         progress.step("installing Holdpoint", () -> everything(cluster, here, cloud));
     }
 
-    /** The provider's image lies on the node; what the stack's settings must say of it and of the fake AWS. */
-    private Map<String, String> cloud(LocalCluster cluster, FakeAws fake) {
-        String h1 = ProviderHash.of(fake.provider(), engine().binary());
-        return Map.of(
-                "awsVersion", DemoSettings.scalar(fake.provider().version()),
-                "awsH1", DemoSettings.scalar(h1),
-                "awsImage",
-                        DemoSettings.scalar(new ProviderImage(cache, progress).importTo(cluster, fake.provider(), h1)),
-                "awsEndpoint", DemoSettings.scalar(FakeAws.endpoint(cluster.nodeAddress())));
-    }
-
-    private Daemons untrustedRefs() {
+    private Daemons daemons() {
         return new Daemons(cache.folder("clusters", name, "guests"));
     }
 
@@ -247,26 +220,9 @@ public final class LocalInstallation implements ClusterInstallation {
         return new GoTools(root, cache, progress).binary(GoTool.KUBECTL);
     }
 
-    private void git(LocalCluster cluster) {
-        Path folder = gitFolder();
-        GitSite site = GitSite.make(
-                folder, "main", cluster.authority(), List.of(cluster.nodeAddress(), "127.0.0.1", "localhost"));
-        site.user("operator", GitRole.OPERATOR);
-        site.user("attestor", GitRole.ATTESTOR);
-        site.user("reader", GitRole.READER);
-        PEOPLE.forEach(person -> {
-            site.user(person, GitRole.PERSON);
-            DemoPerson.in(people(), person);
-        });
-        DemoPerson.in(people(), "operator");
-        DemoPerson.in(people(), "attestor");
-        Seed.fill(site.repository(REPOSITORY), DemoPerson.in(people(), "ada"), estate());
-        GitServerMain.start(untrustedRefs(), folder, GIT_PORT, cluster.nodeAddress());
-    }
-
     private void everything(LocalCluster cluster, Images.Imported images, Map<String, String> cloud) {
         Kubectl installer = new Kubectl(kubectl(), cluster.kubeconfig(Release.INSTALLER));
-        Map<String, String> texts = texts(cluster, images);
+        Map<String, String> texts = new SettingsValues(people(), engine()).of(cluster, repositoryUrl(cluster), images);
         texts.putAll(cloud);
         example.ifPresent(shop -> texts.putAll(shop.values(cluster)));
         List<String> settings = example.map(ExampleShop::settings).orElseGet(() -> DemoSettings.bundled(estate()));
@@ -329,40 +285,5 @@ public final class LocalInstallation implements ClusterInstallation {
 
     private String manifest(String name) {
         return TextFile.readIfThere(root.resolve("manifests/" + name + ".yaml")).orElseThrow();
-    }
-
-    private Map<String, String> texts(LocalCluster cluster, Images.Imported images) {
-        Map<String, String> values = new HashMap<>();
-        PEOPLE.forEach(person -> values.put(
-                person, DemoSettings.scalar(DemoPerson.in(people(), person).publicKey())));
-        values.put(
-                "operatorKey",
-                DemoSettings.scalar(DemoPerson.in(people(), "operator").publicKey()));
-        values.put(
-                "attestorKey",
-                DemoSettings.scalar(DemoPerson.in(people(), "attestor").publicKey()));
-        values.put("added", DemoSettings.scalar(keysAdded()));
-        values.put("gitUrl", DemoSettings.scalar(repositoryUrl(cluster)));
-        values.put("ca", DemoSettings.scalar(cluster.authority().certificateFile()));
-        EngineProgram program = engine();
-        values.put("engineName", DemoSettings.scalar(program.name().name()));
-        values.put("engineVersion", DemoSettings.scalar(program.version()));
-        images.engine().ifPresent(image -> values.put("engineImage", DemoSettings.scalar(image)));
-        values.put("engineSha256", DemoSettings.scalar(Digest.of(program.binary())));
-        return values;
-    }
-
-    /** Keys count for the critical tier a day after they joined; the demo's joined two days before it. Said once. */
-    private String keysAdded() {
-        Path file = people().resolve("added");
-        if (!Files.exists(file)) {
-            TextFile.write(
-                    file,
-                    Instant.now()
-                            .minus(Duration.ofDays(2))
-                            .truncatedTo(ChronoUnit.SECONDS)
-                            .toString());
-        }
-        return TextFile.readIfThere(file).orElseThrow().strip();
     }
 }

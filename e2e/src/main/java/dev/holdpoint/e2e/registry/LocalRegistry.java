@@ -55,11 +55,11 @@ public final class LocalRegistry {
      * @return the {@code providerDownloads} of a stack that uses it
      */
     public ProviderDownloads start(LocalCluster cluster, String name) {
-        Daemons untrustedRefs = new Daemons(cache.folder("clusters", name, "guests"));
+        Daemons guests = new Daemons(cache.folder("clusters", name, "guests"));
         String address = cluster.nodeAddress();
-        if (untrustedRefs.alive(DAEMON).isEmpty()) {
+        if (guests.alive(DAEMON).isEmpty()) {
             KeyAndCertificate identity = cluster.authority().server(DAEMON, List.of(address));
-            untrustedRefs.start(
+            guests.start(
                     DAEMON,
                     List.of(
                             Path.of(System.getProperty("java.home"), "bin", "java")

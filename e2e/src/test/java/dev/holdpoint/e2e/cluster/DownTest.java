@@ -25,7 +25,7 @@ class DownTest {
     private final Cache cache = Cache.ofThisMachine();
     private final String name = OwnClusters.name("down");
     private final Path state = cache.folder("clusters", name);
-    private final Path untrustedRefs = state.resolve("guests");
+    private final Path guests = state.resolve("guests");
 
     @Test
     void a_cluster_that_was_stopped_leaves_no_process_mount_interface_or_address() {
@@ -41,7 +41,7 @@ class DownTest {
         try {
             serveGit(cluster);
             runOnePod(cluster);
-            assertThat(processesOf(untrustedRefs)).isTrue();
+            assertThat(processesOf(guests)).isTrue();
             assertThat(processesOf(state)).isTrue();
             assertThat(ProcFs.mountsBelow(state)).isNotEmpty();
             assertThat(ProcFs.mountsBelow(run)).isNotEmpty();
@@ -51,7 +51,7 @@ class DownTest {
             cluster.down();
         }
 
-        assertThat(processesOf(untrustedRefs)).isFalse();
+        assertThat(processesOf(guests)).isFalse();
         assertThat(processesOf(state)).isFalse();
         assertThat(ProcFs.mountsBelow(state)).isEmpty();
         assertThat(ProcFs.mountsBelow(run)).isEmpty();
@@ -67,7 +67,7 @@ class DownTest {
     private void serveGit(NativeCluster cluster) {
         Path site = state.resolve("git");
         GitSite.make(site, "main", cluster.authority(), List.of(cluster.nodeAddress()));
-        GitServerMain.start(new Daemons(untrustedRefs), site, 0, cluster.nodeAddress());
+        GitServerMain.start(new Daemons(guests), site, 0, cluster.nodeAddress());
     }
 
     /** Without one there is neither a bridge nor a mount that could be left. */

@@ -7,7 +7,6 @@ import dev.holdpoint.api.PolicySpec;
 import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.core.apply.Calendar;
 import dev.holdpoint.core.approval.Electorate;
-import dev.holdpoint.core.approval.Parsed;
 import dev.holdpoint.core.approval.Quorum;
 import dev.holdpoint.core.plan.Plan;
 import dev.holdpoint.core.plan.StateReading;
@@ -27,16 +26,12 @@ import dev.holdpoint.review.engine.StateJson;
 import dev.holdpoint.review.text.Redactor;
 import dev.holdpoint.review.text.ReviewModel;
 import dev.holdpoint.review.text.Subject;
-import dev.holdpoint.settings.TextEncoding;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
 import java.net.URISyntaxException;
-import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -55,7 +50,6 @@ import picocli.CommandLine.Parameters;
  * judge it by.
  */
 final class PlanOptions {
-    private static final int MOST_BYTES = 256 << 20;
     private static final Pattern NAME = Pattern.compile("[a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?");
 
     @Parameters(
@@ -132,11 +126,12 @@ final class PlanOptions {
                     "name a plan: the output of `terraform show -json` or `tofu show -json`, or - for standard"
                             + " input");
         }
-        Optional<SpecFile<StackSpec>> stackFile =
-                stack == null ? Optional.empty() : Optional.of(spec(stack, "InfrastructureStack", StackSpec.class));
+        Optional<SpecFile<StackSpec>> stackFile = stack == null
+                ? Optional.empty()
+                : Optional.of(InputFiles.spec(stack, "InfrastructureStack", StackSpec.class));
         List<SpecFile<PolicySpec>> policyFiles = new ArrayList<>();
         for (Path file : policies) {
-            policyFiles.addAll(specs(file, "ChangePolicy", PolicySpec.class));
+            policyFiles.addAll(InputFiles.specs(file, "ChangePolicy", PolicySpec.class));
         }
         List<PolicySpec> policySpecs = policyFiles.stream().map(SpecFile::spec).toList();
         List<PolicySpec> counting = stackFile
@@ -203,7 +198,7 @@ final class PlanOptions {
     }
 
     private SpecFile<ChangeSpec> changeFile() throws BadInput {
-        SpecFile<ChangeSpec> file = spec(change, "InfrastructureChange", ChangeSpec.class);
+        SpecFile<ChangeSpec> file = InputFiles.spec(change, "InfrastructureChange", ChangeSpec.class);
         boolean named = NAME.matcher(file.name()).matches()
                 && (file.namespace().isEmpty() || NAME.matcher(file.namespace()).matches());
         if (!named || file.spec().title == null || file.spec().reasoning == null || file.spec().requester == null) {
@@ -227,7 +222,7 @@ final class PlanOptions {
     private Map<String, GuardSpec> guards(Optional<String> stackName) throws BadInput {
         Map<String, GuardSpec> all = new TreeMap<>();
         for (Path file : guards) {
-            for (SpecFile<GuardSpec> guard : specs(file, "DeletionGuard", GuardSpec.class)) {
+            for (SpecFile<GuardSpec> guard : InputFiles.specs(file, "DeletionGuard", GuardSpec.class)) {
                 if (stackName.isPresent() && !stackName.get().equals(guard.spec().stack)) {
                     throw new BadInput(file + " guards the stack " + guard.spec().stack + ", not " + stackName.get());
                 }
@@ -244,62 +239,16 @@ final class PlanOptions {
         try (InputStream in = plan.equals("-") ? System.in : Files.newInputStream(Path.of(plan))) {
             return PlanInput.read(plan, in);
         } catch (IOException e) {
-            throw unreadable(plan, e);
+            throw InputFiles.unreadable(plan, e);
         }
     }
 
     private StateFacts readState() throws BadInput {
-        return switch (StateJson.read(text(state).getBytes(StandardCharsets.UTF_8))) {
+        return switch (StateJson.read(InputFiles.text(state).getBytes(StandardCharsets.UTF_8))) {
             case StateReading.Sound(var read) ->
                 new StateFacts.At(read, !read.managed().isEmpty());
             case StateReading.Unreadable(var where, var why) ->
                 throw new BadInput("the state " + state + " cannot be read (" + where + "): " + why);
         };
-    }
-
-    /** The only object of a kind in a file. */
-    static <T> SpecFile<T> spec(Path file, String kind, Class<T> type) throws BadInput {
-        List<SpecFile<T>> all = specs(file, kind, type);
-        if (all.size() > 1) {
-            throw new BadInput(
-                    file + " contains " + all.size() + " objects of kind " + kind + "; give a file with one");
-        }
-        return all.getFirst();
-    }
-
-    private static <T> List<SpecFile<T>> specs(Path file, String kind, Class<T> type) throws BadInput {
-        return switch (SpecFile.read(text(file), kind, type)) {
-            case Parsed.Ok<List<SpecFile<T>>>(var read) -> read;
-            case Parsed.Bad<List<SpecFile<T>>>(var reason) -> throw new BadInput(file + ": " + reason);
-        };
-    }
-
-    private static String text(Path file) throws BadInput {
-        return switch (TextEncoding.decode(bytes(file))) {
-            case Parsed.Ok<String>(var text) -> text;
-            case Parsed.Bad<String>(var reason) -> throw new BadInput(file + ": " + reason);
-        };
-    }
-
-    static byte[] bytes(Path file) throws BadInput {
-        try (InputStream in = Files.newInputStream(file)) {
-            byte[] bytes = in.readNBytes(MOST_BYTES + 1);
-            if (bytes.length > MOST_BYTES) {
-                throw new BadInput(file + " has more than " + MOST_BYTES + " bytes");
-            }
-            return bytes;
-        } catch (IOException e) {
-            throw unreadable(file.toString(), e);
-        }
-    }
-
-    private static BadInput unreadable(String file, IOException problem) {
-        return new BadInput(
-                switch (problem) {
-                    case NoSuchFileException none -> "there is no file " + file;
-                    case AccessDeniedException denied -> "you may not read " + file;
-                    case CharacterCodingException coding -> file + " is not valid UTF-16; save it as UTF-8";
-                    case IOException other -> "cannot read " + file + ": " + other.getMessage();
-                });
     }
 }

@@ -88,7 +88,7 @@ final class PlanOrigin {
     }
 
     private PlanContents contents(StackSpec stack) throws BadInput {
-        return switch (EngineFormats.foreignPlanFile(PlanOptions.bytes(planFile), path(stack))) {
+        return switch (EngineFormats.foreignPlanFile(InputFiles.bytes(planFile), path(stack))) {
             case Formats.PlanFileReading.Opened(var contents) -> contents;
             case Formats.PlanFileReading.Refused(var why) ->
                 throw new BadInput("the plan file " + planFile + " cannot be read: " + why);

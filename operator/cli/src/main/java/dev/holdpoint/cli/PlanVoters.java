@@ -39,7 +39,7 @@ final class PlanVoters {
     private Roster read() throws PlanOptions.BadInput {
         ApproverRoster object = new ApproverRoster();
         object.setSpec(
-                PlanOptions.spec(roster, "ApproverRoster", RosterSpec.class).spec());
+                InputFiles.spec(roster, "ApproverRoster", RosterSpec.class).spec());
         return switch (new CanonicalSettings().roster(object)) {
             case Parsed.Ok<Roster>(var sound) -> sound;
             case Parsed.Bad<Roster>(var why) -> throw new PlanOptions.BadInput(roster + " has no valid roster: " + why);

@@ -144,7 +144,7 @@ public final class ScanCommand implements Callable<Integer> {
 
     private StackSpec stackSpec() {
         try {
-            return PlanOptions.spec(stack, "InfrastructureStack", StackSpec.class)
+            return InputFiles.spec(stack, "InfrastructureStack", StackSpec.class)
                     .spec();
         } catch (PlanOptions.BadInput e) {
             throw new CommandLine.ParameterException(spec.commandLine(), e.getMessage(), e);

@@ -6,7 +6,6 @@ import dev.holdpoint.api.InfrastructurePlan;
 import dev.holdpoint.core.approval.SshSigner;
 import dev.holdpoint.core.flow.ApplyRun;
 import dev.holdpoint.core.flow.Basis;
-import dev.holdpoint.core.flow.ControllerSnapshot;
 import dev.holdpoint.core.flow.FlowPhase;
 import dev.holdpoint.core.flow.Judgement;
 import dev.holdpoint.core.flow.Objection;
@@ -21,7 +20,6 @@ import dev.holdpoint.ports.RunKind;
 import dev.holdpoint.ports.Runs;
 import dev.holdpoint.reconcile.Phases;
 import dev.holdpoint.reconcile.Ports;
-import dev.holdpoint.reconcile.Withdrawals;
 import dev.holdpoint.reconcile.context.ChangeBranch;
 import dev.holdpoint.reconcile.context.ChangeContext;
 import dev.holdpoint.reconcile.context.ChangeContextLoader;
@@ -36,15 +34,12 @@ import dev.holdpoint.reconcile.runs.RunRoles;
 import dev.holdpoint.review.derive.Preview;
 import dev.holdpoint.review.derive.RoundDerivation;
 import dev.holdpoint.review.derive.RoundSources;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
 /** Reads everything that the controller decides on, and changes nothing. */
 final class ControllerObserver {
-    /** What a change without a plan has to come to one: refused edits, or a stack whose settings are never in force. */
-    private static final Duration UNPLANNED = Duration.ofDays(30);
 
     private final Ports ports;
     private final ChangeContextLoader contextLoader;
@@ -89,7 +84,7 @@ final class ControllerObserver {
 
     /** Everything unknown reads as "an earlier stage". */
     private ControllerObservation bare(InfrastructureChange change, FlowPhase stage, SettingsStanding settings) {
-        Facts facts = new Facts(stage, settings);
+        SnapshotBuilder facts = new SnapshotBuilder(stage, settings);
         return new ControllerObservation(
                 facts.snapshot(change, successions),
                 Optional.empty(),
@@ -100,7 +95,7 @@ final class ControllerObserver {
     }
 
     private ControllerObservation ended(ChangeContext context, FlowPhase stage) {
-        Facts facts = new Facts(
+        SnapshotBuilder facts = new SnapshotBuilder(
                 stage, new SettingsStanding.InForce(context.settings().digest().hex()));
         ChangeStatus status = context.change().getStatus();
         boolean ended = context.history().ended(context.uid());
@@ -129,7 +124,7 @@ final class ControllerObserver {
     }
 
     private ControllerObservation living(ChangeContext context, FlowPhase stage) {
-        Facts facts = new Facts(
+        SnapshotBuilder facts = new SnapshotBuilder(
                 stage, new SettingsStanding.InForce(context.settings().digest().hex()));
         int round = facts.round(context.change());
         ChangeBranch.Found branch = uploads.checked(context, branches.of(context));
@@ -266,77 +261,5 @@ final class ControllerObserver {
         String expected = context.repository()
                 .write(PreviewCommit.draft(branch.standing().get().changeCommit(), preview.get(), when, operator));
         return branch.standing().get().head().equals(expected);
-    }
-
-    /** The fields of a snapshot while they are being gathered; what is not set is the earlier stage. */
-    private static final class Facts {
-        private final FlowPhase stage;
-        private final SettingsStanding settings;
-        private SourceStatus source = new SourceStatus.Unbuilt();
-        private Basis basis = Basis.STANDS;
-        private Run plan = new Run.NotStarted(1);
-        private Run render = new Run.NotStarted(1);
-        /** Not asked for is as if there were many. */
-        private int rendersBefore = Integer.MAX_VALUE;
-
-        private Judgement judgement = new Judgement.None();
-        private boolean previewed;
-        private QueuePosition lane = new QueuePosition.Clear();
-        private ApplyRun apply = new ApplyRun.NotStarted();
-        private Optional<String> said = Optional.empty();
-        private boolean merged;
-        private boolean cleaned;
-        private boolean recorded;
-        private boolean rejected;
-        private boolean unrecordedRefusal;
-
-        private Facts(FlowPhase stage, SettingsStanding settings) {
-            this.stage = stage;
-            this.settings = settings;
-        }
-
-        private int round(InfrastructureChange change) {
-            ChangeStatus status = change.getStatus();
-            return status == null || status.round == null ? 1 : status.round;
-        }
-
-        /** The round's own end; what never came to a plan does not lie about for ever either. */
-        private Optional<Instant> expires(InfrastructureChange change) {
-            ChangeStatus status = change.getStatus();
-            if (status == null || (status.plan != null && stage == FlowPhase.PLANNING)) {
-                return Optional.empty();
-            }
-            return status.plan == null || status.plan.expires == null
-                    ? Optional.of(Instant.parse(change.getMetadata().getCreationTimestamp())
-                            .plus(UNPLANNED))
-                    : Optional.of(Instant.parse(status.plan.expires));
-        }
-
-        private ControllerSnapshot snapshot(InfrastructureChange change, Successions successions) {
-            ChangeStatus status = change.getStatus();
-            return new ControllerSnapshot(
-                    stage,
-                    round(change),
-                    Withdrawals.reason(change),
-                    stage == FlowPhase.NEW ? Optional.empty() : successions.supersededBy(change),
-                    Optional.ofNullable(status).flatMap(s -> WhyFailed.of(s, said)),
-                    expires(change),
-                    settings,
-                    source,
-                    change.getSpec().source.git == null || change.getSpec().source.git.commit != null,
-                    basis,
-                    plan,
-                    render,
-                    rendersBefore,
-                    judgement,
-                    previewed,
-                    lane,
-                    apply,
-                    merged,
-                    cleaned,
-                    recorded,
-                    rejected,
-                    unrecordedRefusal);
-        }
     }
 }

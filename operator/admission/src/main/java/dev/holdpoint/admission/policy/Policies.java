@@ -14,9 +14,9 @@ public final class Policies {
                 GuardRules.kinds(values),
                 GuardRules.builtIn(),
                 GuardRules.canary(),
-                GuardRules.surroundings(values),
-                GuardRules.permissions(values),
-                GuardRules.keys(),
+                NamespaceRules.surroundings(values),
+                NamespaceRules.permissions(values),
+                NamespaceRules.keys(),
                 SettingsRules.installerWrites(values),
                 SettingsRules.plans(),
                 DeletionRules.byName(),
@@ -45,8 +45,8 @@ public final class Policies {
                 IdentityRules.certificates(values),
                 IdentityRules.bootstrapTokens(values),
                 IdentityRules.mappedPeople(values),
-                GuardRules.noStepIn(),
+                NamespaceRules.noStepIn(),
                 // Last, since whoever installs sees by this one that all before it are in force.
-                GuardRules.namespaces(values));
+                NamespaceRules.namespaces(values));
     }
 }

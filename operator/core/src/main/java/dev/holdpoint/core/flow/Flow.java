@@ -18,7 +18,7 @@ public final class Flow {
      */
     public static final int MAX_WAITING_RENDERS = 8;
 
-    private static final String NEW_CHANGE = "open a new change that names this one in spec.supersedes";
+    static final String NEW_CHANGE = "open a new change that names this one in spec.supersedes";
 
     static final String EXPIRED = "expired: it was not approved and applied in time";
 
@@ -30,7 +30,7 @@ public final class Flow {
             case NEW -> decision(new Step.Accept(), "accepted", Actor.HOLDPOINT);
             case PENDING -> early(seen, now, pending(seen));
             case OPEN -> early(seen, now, open(seen));
-            case PLANNING -> early(seen, now, planning(seen));
+            case PLANNING -> early(seen, now, PlanningFlow.decide(seen));
             case REFUSED -> early(seen, now, refused(seen));
             case AWAITING_APPROVAL -> early(seen, now, awaiting(seen));
             case REJECTED -> early(seen, now, rejected(seen));
@@ -98,130 +98,6 @@ public final class Flow {
         };
     }
 
-    private static FlowDecision<Step> planning(ControllerSnapshot seen) {
-        if (seen.rejected()) {
-            return decision(
-                    new Step.BeginPlanning(seen.round() + 1),
-                    "the rejection was overruled; a new round begins",
-                    Actor.HOLDPOINT);
-        }
-        if (seen.source() instanceof SourceStatus.Refused refused) {
-            return refuse(refused.findings());
-        }
-        if (seen.source() instanceof SourceStatus.Moved moved) {
-            // What is being planned are the edits from before: what comes of it would be said of these.
-            return seen.plan() instanceof Run.NotStarted
-                    ? decision(new Step.BuildBranch(), moved.why(), Actor.HOLDPOINT)
-                    : newRound(seen, "", Actor.HOLDPOINT);
-        }
-        if (seen.source() instanceof SourceStatus.Unbuilt) {
-            return decision(
-                    new Step.BuildBranch(), "the change's branch was deleted; creating it again", Actor.HOLDPOINT);
-        }
-        if (seen.basis().stale().isPresent()) {
-            // Judged beside the state and the settings of now, an honest plan of those before looks forged.
-            return newRound(seen, "", Actor.HOLDPOINT);
-        }
-        return switch (seen.plan()) {
-            case Run.Delivered delivered -> rendering(seen);
-            case Run.NotStarted not ->
-                behind(seen, decision(new Step.StartPlan(not.nextAttempt()), "starting the plan run", Actor.HOLDPOINT));
-            case Run.Queued queued -> queued("the plan run", queued);
-            case Run.Running running -> beside(seen);
-            case Run.Rejected rejected -> refuse(rejected.diagnostics(), corrected(seen));
-            case Run.Vanished vanished ->
-                isUnplannable(vanished)
-                        ? refuse(vanished.said(), correctedOrLater(seen))
-                        : behind(seen, again(vanished, new Step.StartPlan(vanished.attempt() + 1), "the plan run"));
-            case Run.Resting resting -> resting("the plan run", resting);
-            case Run.Stalled stalled -> stalled("the plan run", stalled);
-        };
-    }
-
-    /**
-     * What is being applied, or is applied and not in Git yet, is missing in this change's files: its plan would destroy it,
-     * and be refused for that. Nobody could apply that plan anyway.
-     */
-    private static FlowDecision<Step> behind(ControllerSnapshot seen, FlowDecision<Step> otherwise) {
-        return otherwise.step() instanceof Step.StartPlan && seen.lane() instanceof QueuePosition.Busy busy
-                ? decision(new Step.Wait(), "planned as soon as the stack is free: " + busy.why(), Actor.HOLDPOINT)
-                : otherwise;
-    }
-
-    /**
-     * Starting a pod takes longer than most plans: the render pod starts beside the plan pod and waits for the plan. Slow
-     * plans must not fill the place that others' renders need, so only few wait; the others start after their plan. Beside a
-     * plan pod that has no node yet none starts: it would hold the room that the plan waits for.
-     */
-    private static FlowDecision<Step> beside(ControllerSnapshot seen) {
-        boolean few = seen.rendersBefore() < MAX_WAITING_RENDERS;
-        return few && seen.render() instanceof Run.NotStarted not
-                ? decision(new Step.StartRender(not.nextAttempt()), "the plan run is in progress", Actor.HOLDPOINT)
-                : decision(new Step.Wait(), "the plan run is in progress", Actor.HOLDPOINT);
-    }
-
-    private static FlowDecision<Step> rendering(ControllerSnapshot seen) {
-        return switch (seen.render()) {
-            case Run.Delivered delivered -> previewing(seen);
-            case Run.NotStarted not ->
-                decision(new Step.StartRender(not.nextAttempt()), "starting the render run", Actor.HOLDPOINT);
-            case Run.Queued queued -> queued("the render run", queued);
-            case Run.Running running -> decision(new Step.Wait(), "the render run is in progress", Actor.HOLDPOINT);
-            case Run.Rejected rejected -> refuse(rejected.diagnostics(), corrected(seen));
-            case Run.Vanished vanished ->
-                again(vanished, new Step.StartRender(vanished.attempt() + 1), "the render run");
-            case Run.Resting resting -> resting("the render run", resting);
-            case Run.Stalled stalled -> stalled("the render run", stalled);
-        };
-    }
-
-    /** It counts as being started until the cluster has looked for a node: most find one in a moment. */
-    private static FlowDecision<Step> queued(String what, Run.Queued run) {
-        String because = run.why().isEmpty() ? "starting " + what : what + " waits for a node: " + run.why();
-        return decision(new Step.Wait(), because, Actor.HOLDPOINT);
-    }
-
-    private static FlowDecision<Step> resting(String what, Run.Resting run) {
-        return decision(new Step.Wait(), what + " " + run.words(), Actor.PLATFORM);
-    }
-
-    private static FlowDecision<Step> stalled(String what, Run.Stalled run) {
-        return decision(new Step.Wait(), what + " cannot work: " + run.why(), Actor.PLATFORM);
-    }
-
-    private static FlowDecision<Step> previewing(ControllerSnapshot seen) {
-        if (seen.judgement() instanceof Judgement.None) {
-            return decision(new Step.Wait(), "the plan has no verdict yet", Actor.HOLDPOINT);
-        }
-        // Its review would ask people for what nobody may give.
-        if (!seen.previewed() && !(seen.judgement() instanceof Judgement.HeldElsewhere)) {
-            return decision(new Step.PublishPreview(), "publishing the review", Actor.HOLDPOINT);
-        }
-        return switch (seen.judgement()) {
-            case Judgement.None none -> decision(new Step.Wait(), "the plan has no verdict yet", Actor.HOLDPOINT);
-            case Judgement.Refused refused ->
-                decision(
-                        new Step.Refuse(List.of()),
-                        "refused by " + refused.findings() + (refused.findings() == 1 ? " rule" : " rules"),
-                        Actor.REQUESTER);
-            case Judgement.HeldElsewhere held -> refuse(held.findings());
-            case Judgement.Asks asks ->
-                decision(new Step.MarkAwaitingApproval(), "the plan is ready for review", Actor.APPROVERS);
-        };
-    }
-
-    /**
-     * The engine says the same again and again. No time is let pass in between: providers wait and ask again themselves
-     * before they give up, a login is new with each pod, and a mistake in the configuration shall not take minutes.
-     */
-    private static boolean isUnplannable(Run.Vanished run) {
-        return run.failures() >= MAX_ATTEMPTS && !run.said().isEmpty();
-    }
-
-    private static FlowDecision<Step> again(Run.Vanished run, Step next, String what) {
-        return decision(next, what + " delivered nothing (" + run.why() + ") and is tried again", Actor.HOLDPOINT);
-    }
-
     /** The attestor finds a refusal by the round that stands in the status, so no other begins before it is recorded. */
     private static FlowDecision<Step> refused(ControllerSnapshot seen) {
         if (seen.unrecordedRefusal()) {
@@ -258,7 +134,7 @@ public final class Flow {
     }
 
     /** A round ends when its inputs, its settings or its state change, and only then. */
-    private static FlowDecision<Step> newRound(ControllerSnapshot seen, String otherwise, Actor who) {
+    static FlowDecision<Step> newRound(ControllerSnapshot seen, String otherwise, Actor who) {
         if (seen.source() instanceof SourceStatus.Moved moved) {
             return decision(new Step.BeginPlanning(seen.round() + 1), moved.why(), Actor.HOLDPOINT);
         }
@@ -322,35 +198,14 @@ public final class Flow {
         };
     }
 
-    private static String corrected(ControllerSnapshot seen) {
-        return "Correct the configuration and " + (seen.fixed() ? NEW_CHANGE : "push it again") + ".";
-    }
-
-    /** The same edits, pushed once more, begin no round. */
-    private static String correctedOrLater(ControllerSnapshot seen) {
-        String tried = "It was planned " + MAX_ATTEMPTS + " times. ";
-        return seen.fixed()
-                ? tried + "Correct the configuration, or wait until the provider's API responds; then " + NEW_CHANGE
-                        + "."
-                : tried + "Correct the configuration and push it again, or wait until the provider's API responds;"
-                        + " then, for the same edits, " + NEW_CHANGE + ".";
-    }
-
-    /** What the engine said, with what this requester can do about it. */
-    private static FlowDecision<Step> refuse(List<Objection> said, String remedy) {
-        return refuse(said.stream()
-                .map(one -> new Objection(one.rule(), one.where(), one.saw(), remedy))
-                .toList());
-    }
-
-    private static FlowDecision<Step> refuse(List<Objection> findings) {
+    static FlowDecision<Step> refuse(List<Objection> findings) {
         return decision(
                 new Step.Refuse(findings),
                 findings.isEmpty() ? "refused" : findings.getFirst().toString(),
                 Actor.REQUESTER);
     }
 
-    private static FlowDecision<Step> decision(Step step, String because, Actor next) {
+    static FlowDecision<Step> decision(Step step, String because, Actor next) {
         return new FlowDecision<>(step, because, next);
     }
 

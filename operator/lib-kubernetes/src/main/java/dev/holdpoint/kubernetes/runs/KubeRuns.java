@@ -8,20 +8,16 @@ import dev.holdpoint.ports.RunKind;
 import dev.holdpoint.ports.RunLabels;
 import dev.holdpoint.ports.RunRequest;
 import dev.holdpoint.ports.Runs;
-import io.fabric8.kubernetes.api.model.DeleteOptions;
-import io.fabric8.kubernetes.api.model.DeleteOptionsBuilder;
 import io.fabric8.kubernetes.api.model.DeletionPropagation;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import java.net.HttpURLConnection;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -31,23 +27,18 @@ import org.slf4j.LoggerFactory;
  * renders. Every read is a quorum read.
  */
 public final class KubeRuns implements Runs {
-    /**
-     * A pod that ends starts none of its further containers, so there is no apply to wait for. A process that is told to
-     * end in its first moments as number 1 of its container does not hear it, and the pod's own grace is that of an apply.
-     */
-    private static final long UNSTARTED_GRACE_SECONDS = 30;
 
     /** So many attempts in a row may have stood by for an earlier process. */
     private static final int MOST_MISSING = 3;
 
     private static final Logger LOG = LoggerFactory.getLogger(KubeRuns.class);
-    private static final Set<String> OVER = Set.of("Succeeded", "Failed");
 
     private final KubernetesClient client;
     private final RunJob shape;
     private final RunEndpoint desk;
     private final OwnJobs own;
     private final WarmPool warmPool;
+    private final ApplyPods applyPods;
     private final LastAttempts last = new LastAttempts();
 
     /**
@@ -60,6 +51,7 @@ public final class KubeRuns implements Runs {
         this.desk = desk;
         this.own = own;
         this.warmPool = new WarmPool(client, shape, desk, own, installation.standbyStacks());
+        this.applyPods = new ApplyPods(client);
     }
 
     @Override
@@ -250,50 +242,17 @@ public final class KubeRuns implements Runs {
 
     @Override
     public void removeUnstartedPod(String changeUid, int round) {
-        Map<String, String> labels = Map.of(RunLabels.CHANGE_UID, changeUid, RunLabels.ROUND, Integer.toString(round));
-        for (Pod pod : applyPods(labels)) {
-            if (!JobObservation.rendererRan(pod)) {
-                remove(pod, Optional.of(UNSTARTED_GRACE_SECONDS));
-            }
-        }
+        applyPods.removeUnstarted(changeUid, round);
     }
 
     @Override
     public boolean removeFinishedPod(String changeUid, int round) {
-        Map<String, String> labels = Map.of(RunLabels.CHANGE_UID, changeUid, RunLabels.ROUND, Integer.toString(round));
-        for (Pod pod : applyPods(labels)) {
-            if (OVER.contains(pod.getStatus().getPhase())) {
-                remove(pod, Optional.empty());
-            }
-        }
-        return applyPods(labels).isEmpty();
-    }
-
-    /** Only as it was read: a pod that came back to life in between would be an apply that gets signalled. */
-    private void remove(Pod pod, Optional<Long> grace) {
-        try {
-            DeleteOptions options = new DeleteOptionsBuilder()
-                    .withNewPreconditions(
-                            pod.getMetadata().getResourceVersion(),
-                            pod.getMetadata().getUid())
-                    .build();
-            grace.ifPresent(options::setGracePeriodSeconds);
-            client.raw(
-                    "/api/v1/namespaces/" + pod.getMetadata().getNamespace() + "/pods/"
-                            + pod.getMetadata().getName(),
-                    "DELETE",
-                    options);
-        } catch (KubernetesClientException e) {
-            if (!KubeFailure.isConflict(e) && e.getCode() != HttpURLConnection.HTTP_NOT_FOUND) {
-                throw KubeFailure.of("remove the pod " + pod.getMetadata().getName(), e);
-            }
-        }
+        return applyPods.removeFinished(changeUid, round);
     }
 
     @Override
     public boolean podExists(String podUid) {
-        return applyPods(Map.of()).stream()
-                .anyMatch(pod -> podUid.equals(pod.getMetadata().getUid()));
+        return applyPods.exists(podUid);
     }
 
     private List<Job> jobs(String namespace, Map<String, String> labels) {
@@ -303,16 +262,6 @@ public final class KubeRuns implements Runs {
                         .v1()
                         .jobs()
                         .inNamespace(namespace)
-                        .withLabels(labels)
-                        .list()
-                        .getItems());
-    }
-
-    private List<Pod> applyPods(Map<String, String> labels) {
-        return KubeFailure.of(
-                "read pods in " + Namespaces.RUNS_APPLY,
-                () -> client.pods()
-                        .inNamespace(Namespaces.RUNS_APPLY)
                         .withLabels(labels)
                         .list()
                         .getItems());

@@ -6,7 +6,6 @@ import dev.holdpoint.core.plan.Phrases;
 import dev.holdpoint.core.plan.Plan;
 import dev.holdpoint.core.plan.PlannedAction;
 import dev.holdpoint.core.plan.Value;
-import dev.holdpoint.core.text.Excerpt;
 import dev.holdpoint.core.verdict.Finding;
 import dev.holdpoint.core.verdict.Verdict;
 import dev.holdpoint.core.verdict.catalog.Catalog;
@@ -26,8 +25,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The one door through which anything of a plan gets out: marks, then taint, then shapes. Nothing of a plan is printed
- * that did not go through here. Rules: 05 "What may be shown" and 09 "Redaction".
+ * Redacts everything from a plan before it is printed: first the values that the engine marks as sensitive, then
+ * their copies elsewhere (taint), then strings that look like credentials. No output may bypass this class.
  */
 public final class Redactor {
     private static final String COMPUTED = "(computed)";
@@ -41,9 +40,6 @@ public final class Redactor {
     private static final Set<String> OWN_WORDS =
             RuleBook.names().stream().filter(rule -> !rule.equals("own-rule")).collect(Collectors.toSet());
 
-    /** Characters of a text of which a few are to be shown. */
-    private static final int WINDOW = 8_192;
-
     /** Reads what stands in strings; for a verdict's plan it remembers what the rules have read. */
     private final Catalog documents;
 
@@ -52,7 +48,7 @@ public final class Redactor {
     private final Map<String, String> computed = new HashMap<>();
     private Phrases places = new Phrases(Set.of());
 
-    /** Secrets in which the name of a thing stands: they go as a whole, before names are spared. */
+    /** Secrets in which the name of a resource appears; they are masked whole, before names are exempted. */
     private Taint around = new Taint(Set.of());
 
     /** Address → what is marked there and too short to be looked for elsewhere. */
@@ -63,7 +59,7 @@ public final class Redactor {
         this.taint = taint;
     }
 
-    /** For the plan of a case, and all that is known beside it. */
+    /** For the plan of a verdict, with the secrets and addresses of its state. */
     public static Redactor of(CheckInput seen) {
         return of(seen.terms().catalog(), seen.plan(), seen.secrets(), seen.known());
     }
@@ -234,7 +230,7 @@ public final class Redactor {
                 raw.nextActor());
     }
 
-    /** A finding names between backticks what it saw of the thing that it is about. */
+    /** A finding names between backticks what it saw of the resource that it is about. */
     private static String withoutShort(String saw, Set<String> secrets) {
         String out = saw;
         for (String secret : secrets) {
@@ -291,58 +287,6 @@ public final class Redactor {
 
     /** One value as one short text. */
     public String show(Value value, int most) {
-        String text = switch (value) {
-            case Value.Null n -> "none";
-            case Value.Unknown u -> "known after apply";
-            case Value.Secret s -> Taint.MASK;
-            case Value.Flag(var set) -> Boolean.toString(set);
-            case Value.Digits(var digits) -> string(digits);
-            case Value.Text(var raw) -> text(raw, most);
-            case Value.Many(var items) -> list(items, most);
-            case Value.Fields(var entries) -> block(entries, most);
-        };
-        return Excerpt.marked(text, most);
-    }
-
-    private String text(String raw, int most) {
-        long lines = raw.lines().count();
-        if (lines > 1) {
-            return "(text of " + lines + " lines)";
-        }
-        if (raw.length() <= WINDOW) {
-            return "\"" + string(raw) + "\"";
-        }
-        // At the end of the window may stand half a secret, which nobody knows by that half: it must be far from what
-        // is
-        // shown.
-        String begins = string(raw.substring(0, WINDOW));
-        return begins.length() < WINDOW / 2 + most ? "(text of " + raw.length() + " characters)" : "\"" + begins;
-    }
-
-    private String list(List<Value> items, int most) {
-        StringBuilder out = new StringBuilder("[");
-        for (Value item : items) {
-            out.append(out.length() > 1 ? ", " : "").append(show(item, most));
-            if (out.length() > most) {
-                return "[" + items.size() + " items]";
-            }
-        }
-        return out.append(']').toString();
-    }
-
-    private String block(Map<String, Value> entries, int most) {
-        StringBuilder out = new StringBuilder("{");
-        for (Map.Entry<String, Value> entry : entries.entrySet()) {
-            if (!entry.getValue().isEmpty()) {
-                out.append(out.length() > 1 ? ", " : "")
-                        .append(string(entry.getKey()))
-                        .append(" = ")
-                        .append(show(entry.getValue(), most));
-            }
-            if (out.length() > most) {
-                return "{" + entries.size() + " fields}";
-            }
-        }
-        return out.append('}').toString();
+        return new ValueExcerpt(this::string).show(value, most);
     }
 }

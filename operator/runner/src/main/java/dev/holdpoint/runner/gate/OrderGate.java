@@ -1,6 +1,5 @@
 package dev.holdpoint.runner.gate;
 
-import dev.holdpoint.api.ChangePolicy;
 import dev.holdpoint.api.ChangeStatus;
 import dev.holdpoint.api.OrderStatus;
 import dev.holdpoint.api.Phase;
@@ -10,28 +9,23 @@ import dev.holdpoint.api.StateSource;
 import dev.holdpoint.api.StateVersion;
 import dev.holdpoint.core.apply.ApplyOrder;
 import dev.holdpoint.core.apply.ApplyOutcome;
-import dev.holdpoint.core.approval.Approval;
 import dev.holdpoint.ports.RunApi;
 import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.ports.StateHead;
 import dev.holdpoint.ports.StateStore;
 import dev.holdpoint.ports.Unavailable;
 import dev.holdpoint.reconcile.Ports;
-import dev.holdpoint.reconcile.Withdrawals;
-import dev.holdpoint.reconcile.context.ChangeContextLoader;
 import dev.holdpoint.reconcile.context.StateView;
 import dev.holdpoint.reconcile.runs.Scrubbed;
 import dev.holdpoint.review.derive.Calendars;
 import dev.holdpoint.review.derive.KnownSecrets;
 import dev.holdpoint.runner.ApplyGate;
-import dev.holdpoint.settings.ApplyPreconditions;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /**
@@ -44,28 +38,15 @@ final class OrderGate implements ApplyGate {
             "the engine's messages are withheld: the sidecar restarted during the apply and no longer knows what is"
                     + " secret in them";
 
-    private static final Duration INTENT_POLL = Duration.ofMillis(250);
-
     /** What was ordered while it was open may begin so long after it closed. */
     private static final Duration TO_START = Duration.ofMinutes(10);
-
-    /** A minute of pauses, besides what each try takes by itself. */
-    private static final int TRIES = 240;
-
-    /** With what they take: the lock may be held meanwhile, and each may wait for an answer that never comes. */
-    private static final Duration LONGEST = Duration.ofMinutes(5);
-
-    /** Ten seconds: an API server knows its roles by then. */
-    private static final int REFUSALS = 40;
-
-    /** The attestor names the pod only after reading the reviews again, and a forge's rate limit can last an hour. */
-    private static final int FORGE_PATIENCE = 35;
 
     private final Ports ports;
     private final GateDependencies parts;
     private final GateSubject subject;
     private final RunApi.Assignment assignment;
     private final OrderObservation observation;
+    private final GateWaits waits;
     private boolean resumed;
     // Written by the request that opens the gate, which may take minutes and so holds no lock; read by the engine's
     // requests.
@@ -81,6 +62,7 @@ final class OrderGate implements ApplyGate {
         this.subject = subject;
         this.assignment = assignment;
         this.observation = new OrderObservation(ports, parts, subject, assignment);
+        this.waits = new GateWaits(ports, parts, subject, observation);
     }
 
     @Override
@@ -104,22 +86,22 @@ final class OrderGate implements ApplyGate {
             return new Opening.Go(held.getStatus().lock.order, held.getStatus().lock.fence);
         }
         byte[] state = assignment.state().orElseThrow();
-        if (!patiently(() -> store(state))) {
+        if (!waits.retry(() -> store(state))) {
             return stop("the imported state was not stored: this pod lost the state lock");
         }
-        patiently(() -> finish(
+        waits.retry(() -> finish(
                 new ApplyOutcome.Applied(0, StateHead.read(state).orElseThrow().serial())));
         return new Opening.Stop("the state is imported; an import runs no apply");
     }
 
     /** Why the engine may not start; empty when the order is claimed and everything held twice. */
     private Optional<String> judge(byte[] planJson) {
-        OrderObservation.Look before = patiently(() -> observation.look(planJson, Phase.Approved));
+        OrderObservation.Look before = waits.retry(() -> observation.look(planJson, Phase.Approved));
         if (before.problem().isPresent()) {
             return before.problem();
         }
         ApplyOrder order =
-                awaitIntent(before.approval(), before.context().settings().countsReviews());
+                waits.awaitIntent(before.approval(), before.context().settings().countsReviews());
         if (order == null) {
             return Optional.of("the ledger names no order, or another pod for it");
         }
@@ -127,7 +109,8 @@ final class OrderGate implements ApplyGate {
         if (closed.isPresent()) {
             return closed;
         }
-        Optional<String> unguarded = guarded(before.context().settings().policies());
+        Optional<String> unguarded =
+                waits.awaitPreconditions(before.context().settings().policies());
         if (unguarded.isPresent()) {
             return unguarded;
         }
@@ -149,10 +132,10 @@ final class OrderGate implements ApplyGate {
         if (!applying) {
             return Optional.of(stop("the change could not be set to Applying").why());
         }
-        OrderObservation.Look after = patiently(() -> observation.look(planJson, Phase.Applying));
+        OrderObservation.Look after = waits.retry(() -> observation.look(planJson, Phase.Applying));
         return after.problem()
                 // The second look may have waited for Git for a while.
-                .or(() -> guarded(after.context().settings().policies()))
+                .or(() -> waits.awaitPreconditions(after.context().settings().policies()))
                 .map(why -> stop("under the lock: " + why).why());
     }
 
@@ -162,100 +145,6 @@ final class OrderGate implements ApplyGate {
         return Calendars.closed(policies, now)
                 .filter(still -> Calendars.closed(policies, now.minus(TO_START)).isPresent())
                 .map(still -> "it was approved and started too late: " + Calendars.words(still));
-    }
-
-    /**
-     * What does not answer is asked again: an outage of seconds must not end an order that people approved. Nor must a refusal: an
-     * API server that was just started permits nothing until it has read its roles.
-     */
-    private <T> T patiently(Supplier<T> look) {
-        Instant end = ports.steady().instant().plus(LONGEST);
-        int refused = 0;
-        for (int left = TRIES;
-                left > 1 && refused < REFUSALS && ports.steady().instant().isBefore(end);
-                left--) {
-            try {
-                return look.get();
-            } catch (Unavailable | Stalled e) {
-                refused += e instanceof Stalled ? 1 : 0;
-                pause();
-            }
-        }
-        return look.get();
-    }
-
-    /** Rules that are off come back, or the canary was only late: an order that people approved does not end at once. */
-    private Optional<String> guarded(List<ChangePolicy> policies) {
-        Optional<String> trouble = unguarded(policies);
-        for (int left = TRIES; left > 1 && trouble.isPresent(); left--) {
-            pause();
-            trouble = unguarded(policies);
-        }
-        return trouble;
-    }
-
-    private Optional<String> unguarded(List<ChangePolicy> policies) {
-        try {
-            return ApplyPreconditions.seen(ports.admissionHealth()).problem(policies);
-        } catch (Unavailable | Stalled e) {
-            return Optional.of(e.getMessage());
-        }
-    }
-
-    /** The attestor names the pod in the ledger when it exists; only then may it claim. Null when it never does. */
-    private ApplyOrder awaitIntent(Approval approval, boolean readsForge) {
-        Instant end = ports.steady().instant().plus(parts.intentLimit().multipliedBy(readsForge ? FORGE_PATIENCE : 1));
-        Stalled refused = null;
-        while (ports.steady().instant().isBefore(end)) {
-            try {
-                Optional<Intent> intent = intent(approval);
-                refused = null;
-                if (intent.isPresent()) {
-                    return ApplyOrder.of(
-                                    approval,
-                                    intent.get().order(),
-                                    Optional.of(intent.get().pod()),
-                                    subject.podUid())
-                            .orElse(null);
-                }
-                if (readsForge && Withdrawals.reason(observation.change()).isPresent()) {
-                    // The attestor names no pod once the pull request is closed.
-                    return null;
-                }
-            } catch (Unavailable e) {
-                // Asked again, as long as the attestor may take.
-            } catch (Stalled e) {
-                refused = e;
-            }
-            pause();
-        }
-        if (refused != null) {
-            throw refused;
-        }
-        return null;
-    }
-
-    /** What the ledger says of this approval: the number of its order, and the pod that may claim it. */
-    private record Intent(long order, String pod) {}
-
-    private Optional<Intent> intent(Approval approval) {
-        if (!(new ChangeContextLoader(ports).of(observation.change())
-                instanceof ChangeContextLoader.Found.Set(var context))) {
-            return Optional.empty();
-        }
-        return context.history()
-                .order(subject.uid(), subject.round(), approval.plan())
-                .flatMap(order ->
-                        context.history().intent(context.stack(), order).map(pod -> new Intent(order, pod)));
-    }
-
-    private void pause() {
-        try {
-            parts.sleeper().sleep(INTENT_POLL);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new Unavailable("interrupted while waiting for the intent", e);
-        }
     }
 
     private boolean markApplying(ApplyOrder order) {

@@ -36,9 +36,7 @@ final class PinnedKey extends X509ExtendedTrustManager {
     }
 
     private void check(X509Certificate[] chain) throws CertificateException {
-        if (chain == null
-                || chain.length == 0
-                || !pin(chain[0].getPublicKey()).equals(pin)) {
+        if (chain == null || chain.length == 0 || !pin(chain[0].getPublicKey()).equals(pin)) {
             throw new OtherKey();
         }
     }

@@ -1,0 +1,92 @@
+package dev.holdpoint.controller;
+
+import dev.holdpoint.api.ChangeStatus;
+import dev.holdpoint.api.InfrastructureChange;
+import dev.holdpoint.core.flow.ApplyRun;
+import dev.holdpoint.core.flow.Basis;
+import dev.holdpoint.core.flow.ControllerSnapshot;
+import dev.holdpoint.core.flow.FlowPhase;
+import dev.holdpoint.core.flow.Judgement;
+import dev.holdpoint.core.flow.QueuePosition;
+import dev.holdpoint.core.flow.Run;
+import dev.holdpoint.core.flow.SettingsStanding;
+import dev.holdpoint.core.flow.SourceStatus;
+import dev.holdpoint.reconcile.Withdrawals;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+
+/** Collects the fields of a {@link ControllerSnapshot}. An unset field means that its step has not happened yet. */
+final class SnapshotBuilder {
+    /** What a change without a plan has to come to one: refused edits, or a stack whose settings are never in force. */
+    private static final Duration UNPLANNED = Duration.ofDays(30);
+
+    private final FlowPhase stage;
+    private final SettingsStanding settings;
+    SourceStatus source = new SourceStatus.Unbuilt();
+    Basis basis = Basis.STANDS;
+    Run plan = new Run.NotStarted(1);
+    Run render = new Run.NotStarted(1);
+    /** Not asked for is as if there were many. */
+    int rendersBefore = Integer.MAX_VALUE;
+
+    Judgement judgement = new Judgement.None();
+    boolean previewed;
+    QueuePosition lane = new QueuePosition.Clear();
+    ApplyRun apply = new ApplyRun.NotStarted();
+    Optional<String> said = Optional.empty();
+    boolean merged;
+    boolean cleaned;
+    boolean recorded;
+    boolean rejected;
+    boolean unrecordedRefusal;
+
+    SnapshotBuilder(FlowPhase stage, SettingsStanding settings) {
+        this.stage = stage;
+        this.settings = settings;
+    }
+
+    int round(InfrastructureChange change) {
+        ChangeStatus status = change.getStatus();
+        return status == null || status.round == null ? 1 : status.round;
+    }
+
+    /** The round's own end; what never came to a plan does not lie about for ever either. */
+    private Optional<Instant> expires(InfrastructureChange change) {
+        ChangeStatus status = change.getStatus();
+        if (status == null || (status.plan != null && stage == FlowPhase.PLANNING)) {
+            return Optional.empty();
+        }
+        return status.plan == null || status.plan.expires == null
+                ? Optional.of(Instant.parse(change.getMetadata().getCreationTimestamp())
+                        .plus(UNPLANNED))
+                : Optional.of(Instant.parse(status.plan.expires));
+    }
+
+    ControllerSnapshot snapshot(InfrastructureChange change, Successions successions) {
+        ChangeStatus status = change.getStatus();
+        return new ControllerSnapshot(
+                stage,
+                round(change),
+                Withdrawals.reason(change),
+                stage == FlowPhase.NEW ? Optional.empty() : successions.supersededBy(change),
+                Optional.ofNullable(status).flatMap(s -> WhyFailed.of(s, said)),
+                expires(change),
+                settings,
+                source,
+                change.getSpec().source.git == null || change.getSpec().source.git.commit != null,
+                basis,
+                plan,
+                render,
+                rendersBefore,
+                judgement,
+                previewed,
+                lane,
+                apply,
+                merged,
+                cleaned,
+                recorded,
+                rejected,
+                unrecordedRefusal);
+    }
+}

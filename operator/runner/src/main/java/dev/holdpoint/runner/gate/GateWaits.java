@@ -1,0 +1,139 @@
+package dev.holdpoint.runner.gate;
+
+import dev.holdpoint.api.ChangePolicy;
+import dev.holdpoint.core.apply.ApplyOrder;
+import dev.holdpoint.core.approval.Approval;
+import dev.holdpoint.ports.Stalled;
+import dev.holdpoint.ports.Unavailable;
+import dev.holdpoint.reconcile.Ports;
+import dev.holdpoint.reconcile.Withdrawals;
+import dev.holdpoint.reconcile.context.ChangeContextLoader;
+import dev.holdpoint.settings.ApplyPreconditions;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/** The bounded waits and retries of an {@link OrderGate}, so that a short outage does not end an approved order. */
+final class GateWaits {
+    private static final Duration PAUSE = Duration.ofMillis(250);
+
+    /** A minute of pauses, besides what each try takes by itself. */
+    private static final int TRIES = 240;
+
+    /** With what they take: the lock may be held meanwhile, and each may wait for an answer that never comes. */
+    private static final Duration LONGEST = Duration.ofMinutes(5);
+
+    /** Ten seconds: an API server knows its roles by then. */
+    private static final int REFUSALS = 40;
+
+    /** The attestor names the pod only after reading the reviews again, and a forge's rate limit can last an hour. */
+    private static final int FORGE_PATIENCE = 35;
+
+    private final Ports ports;
+    private final GateDependencies parts;
+    private final GateSubject subject;
+    private final OrderObservation observation;
+
+    GateWaits(Ports ports, GateDependencies parts, GateSubject subject, OrderObservation observation) {
+        this.ports = ports;
+        this.parts = parts;
+        this.subject = subject;
+        this.observation = observation;
+    }
+
+    /**
+     * What does not answer is asked again: an outage of seconds must not end an order that people approved. Nor must a refusal: an
+     * API server that was just started permits nothing until it has read its roles.
+     */
+    <T> T retry(Supplier<T> look) {
+        Instant end = ports.steady().instant().plus(LONGEST);
+        int refused = 0;
+        for (int left = TRIES;
+                left > 1 && refused < REFUSALS && ports.steady().instant().isBefore(end);
+                left--) {
+            try {
+                return look.get();
+            } catch (Unavailable | Stalled e) {
+                refused += e instanceof Stalled ? 1 : 0;
+                pause();
+            }
+        }
+        return look.get();
+    }
+
+    /** Rules that are off come back, or the canary was only late: an order that people approved does not end at once. */
+    Optional<String> awaitPreconditions(List<ChangePolicy> policies) {
+        Optional<String> trouble = unmetPrecondition(policies);
+        for (int left = TRIES; left > 1 && trouble.isPresent(); left--) {
+            pause();
+            trouble = unmetPrecondition(policies);
+        }
+        return trouble;
+    }
+
+    private Optional<String> unmetPrecondition(List<ChangePolicy> policies) {
+        try {
+            return ApplyPreconditions.seen(ports.admissionHealth()).problem(policies);
+        } catch (Unavailable | Stalled e) {
+            return Optional.of(e.getMessage());
+        }
+    }
+
+    /** The attestor names the pod in the ledger when it exists; only then may it claim. Null when it never does. */
+    ApplyOrder awaitIntent(Approval approval, boolean readsForge) {
+        Instant end = ports.steady().instant().plus(parts.intentLimit().multipliedBy(readsForge ? FORGE_PATIENCE : 1));
+        Stalled refused = null;
+        while (ports.steady().instant().isBefore(end)) {
+            try {
+                Optional<Intent> intent = intent(approval);
+                refused = null;
+                if (intent.isPresent()) {
+                    return ApplyOrder.of(
+                                    approval,
+                                    intent.get().order(),
+                                    Optional.of(intent.get().pod()),
+                                    subject.podUid())
+                            .orElse(null);
+                }
+                if (readsForge && Withdrawals.reason(observation.change()).isPresent()) {
+                    // The attestor names no pod once the pull request is closed.
+                    return null;
+                }
+            } catch (Unavailable e) {
+                // Asked again, as long as the attestor may take.
+            } catch (Stalled e) {
+                refused = e;
+            }
+            pause();
+        }
+        if (refused != null) {
+            throw refused;
+        }
+        return null;
+    }
+
+    /** What the ledger says of this approval: the number of its order, and the pod that may claim it. */
+    private record Intent(long order, String pod) {}
+
+    private Optional<Intent> intent(Approval approval) {
+        if (!(new ChangeContextLoader(ports).of(observation.change())
+                instanceof ChangeContextLoader.Found.Set(var context))) {
+            return Optional.empty();
+        }
+        return context.history()
+                .order(subject.uid(), subject.round(), approval.plan())
+                .flatMap(order ->
+                        context.history().intent(context.stack(), order).map(pod -> new Intent(order, pod)));
+    }
+
+    private void pause() {
+        try {
+            parts.sleeper().sleep(PAUSE);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new Unavailable("interrupted while waiting for the intent", e);
+        }
+    }
+}
