@@ -4,10 +4,10 @@ import static dev.holdpoint.forge.GitHubApi.encode;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.holdpoint.api.PullRequestState;
-import dev.holdpoint.ports.Forge;
-import dev.holdpoint.ports.Unavailable;
 import dev.holdpoint.core.approval.ForgeReview;
 import dev.holdpoint.core.text.Excerpt;
+import dev.holdpoint.ports.Forge;
+import dev.holdpoint.ports.Unavailable;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -75,10 +75,14 @@ public final class GitHubForge implements Forge {
                 "POST",
                 repo + "/pulls",
                 Map.of(
-                        "head", head,
-                        "base", base,
-                        "title", Excerpt.marked(title, TITLE_LIMIT),
-                        "body", Excerpt.marked(body, COMMENT_LIMIT)),
+                        "head",
+                        head,
+                        "base",
+                        base,
+                        "title",
+                        Excerpt.marked(title, TITLE_LIMIT),
+                        "body",
+                        Excerpt.marked(body, COMMENT_LIMIT)),
                 422);
         if (created.ok()) {
             return GitHubJson.pullRequest(created.body(), own);
@@ -118,7 +122,10 @@ public final class GitHubForge implements Forge {
     @Override
     public void close(long number) {
         RestClient.Response closed = api.write("PATCH", repo + "/pulls/" + number, Map.of("state", "closed"), 422);
-        if (!closed.ok() && get(number).filter(now -> now.state() == PullRequestState.Open).isPresent()) {
+        if (!closed.ok()
+                && get(number)
+                        .filter(now -> now.state() == PullRequestState.Open)
+                        .isPresent()) {
             throw api.refusal("PATCH", repo + "/pulls/" + number, closed);
         }
     }
@@ -127,7 +134,8 @@ public final class GitHubForge implements Forge {
     @Override
     public Optional<String> markMerged(long number, String commit) {
         RestClient.Response found = api.get(repo + "/pulls/" + number);
-        PullRequestState state = GitHubJson.pullRequest(found.body(), api.self()).state();
+        PullRequestState state =
+                GitHubJson.pullRequest(found.body(), api.self()).state();
         if (state == PullRequestState.Merged) {
             return Optional.empty();
         }
@@ -167,7 +175,8 @@ public final class GitHubForge implements Forge {
                 ? Stream.of(api.get(repo + "/issues/comments/" + id.get(), 404))
                         .filter(RestClient.Response::ok)
                         .map(RestClient.Response::body)
-                : allComments(number).filter(json -> json.path("body").asText("").startsWith(marker));
+                : allComments(number)
+                        .filter(json -> json.path("body").asText("").startsWith(marker));
         return candidates
                 .filter(json -> GitHubJson.user(json) == own)
                 .findFirst()

@@ -19,7 +19,8 @@ final class GitHubJson {
     static Forge.PullRequest pullRequest(JsonNode json, long self) {
         // Lists have no field "merged", and an open pull request has the id of a test merge in "merge_commit_sha".
         boolean merged = json.path("merged_at").isTextual();
-        PullRequestState unmerged = text(json, "/state").equals("open") ? PullRequestState.Open : PullRequestState.Closed;
+        PullRequestState unmerged =
+                text(json, "/state").equals("open") ? PullRequestState.Open : PullRequestState.Closed;
         return new Forge.PullRequest(
                 number(json, "/number"),
                 text(json, "/html_url"),
@@ -28,7 +29,10 @@ final class GitHubJson {
                 text(json, "/base/ref"),
                 user(json) == self,
                 json.path("body").asText(""),
-                json.path("labels").valueStream().map(label -> text(label, "/name")).collect(Collectors.toSet()),
+                json.path("labels")
+                        .valueStream()
+                        .map(label -> text(label, "/name"))
+                        .collect(Collectors.toSet()),
                 Optional.of(json.path("merge_commit_sha").asText(""))
                         .filter(sha -> merged && sha.matches("[0-9a-f]{40,64}")),
                 text(json, "/title"),

@@ -34,8 +34,8 @@ record GitHubPushes(List<Push> pushes, String head) {
                         .filter(name -> name.matches("[-\\w]+/(?!\\.\\.?$)[-\\w.]+"))
                         .flatMap(name -> api.allIfReadable("/repos/" + name + query))
                 : Optional.of(api.all(api.repo + query));
-        return rows.map(all ->
-                new GitHubPushes(all.stream().map(GitHubPushes::push).toList(), text(pullRequest, "/head/sha")));
+        return rows.map(
+                all -> new GitHubPushes(all.stream().map(GitHubPushes::push).toList(), text(pullRequest, "/head/sha")));
     }
 
     private static Push push(JsonNode json) {
@@ -88,7 +88,10 @@ record GitHubPushes(List<Push> pushes, String head) {
     }
 
     private List<Instant> timesOf(String commit) {
-        return updates().filter(push -> push.commit().equals(commit)).map(Push::time).toList();
+        return updates()
+                .filter(push -> push.commit().equals(commit))
+                .map(Push::time)
+                .toList();
     }
 
     private Stream<Push> updates() {

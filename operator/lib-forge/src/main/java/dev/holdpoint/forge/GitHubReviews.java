@@ -5,10 +5,10 @@ import static dev.holdpoint.forge.JsonFields.text;
 import static dev.holdpoint.forge.JsonFields.time;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.holdpoint.ports.Unavailable;
 import dev.holdpoint.core.approval.Decision;
 import dev.holdpoint.core.approval.ForgeAccount;
 import dev.holdpoint.core.approval.ForgeReview;
+import dev.holdpoint.ports.Unavailable;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -30,7 +30,8 @@ final class GitHubReviews {
         String path = api.repo + "/pulls/" + number;
         List<JsonNode> rows = api.all(path + "/reviews").stream()
                 .filter(row -> Set.of(APPROVED, REJECTED, DISMISSED).contains(text(row, "/state")))
-                .filter(row -> GitHubJson.user(row) > 0 && !text(row, "/user/type").equals("Bot"))
+                .filter(row ->
+                        GitHubJson.user(row) > 0 && !text(row, "/user/type").equals("Bot"))
                 .toList();
         if (rows.isEmpty()) {
             return List.of();

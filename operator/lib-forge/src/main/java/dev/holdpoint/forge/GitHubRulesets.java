@@ -20,7 +20,12 @@ final class GitHubRulesets {
 
     /** The rules that refuse a direct push. */
     private static final Set<String> NO_PUSH = Set.of(
-            "update", "pull_request", "required_status_checks", "required_deployments", "merge_queue", "required_signatures");
+            "update",
+            "pull_request",
+            "required_status_checks",
+            "required_deployments",
+            "merge_queue",
+            "required_signatures");
 
     private final GitHubApi api;
     private final Map<Long, JsonNode> rulesets = new HashMap<>();
@@ -47,25 +52,33 @@ final class GitHubRulesets {
         }
         List<JsonNode> onBase = api.all(rulesPath(base));
         mayPush(problems, base, onBase, Set.of("required_linear_history"));
-        mayPush(problems, "holdpoint/**", api.all(rulesPath(CHANGE_BRANCH)), Set.of("creation", "deletion", "non_fast_forward"));
+        mayPush(
+                problems,
+                "holdpoint/**",
+                api.all(rulesPath(CHANGE_BRANCH)),
+                Set.of("creation", "deletion", "non_fast_forward"));
         baseProtection(problems, base, onBase);
         ledgerProtection(problems, ledger.get());
         return problems;
     }
 
     private void ledgerProtection(List<Problem> problems, List<JsonNode> rules) {
-        List<JsonNode> updates = rules.stream().filter(rule -> type(rule).equals("update")).toList();
+        List<JsonNode> updates =
+                rules.stream().filter(rule -> type(rule).equals("update")).toList();
         if (updates.stream().allMatch(this::bypasses)) {
             problems.add(new Problem(
                     !classicProtection(LEDGER).path("enabled").asBoolean(),
                     "no ruleset keeps the operator from pushing to " + LEDGER,
-                    RULESETS + "add one for " + LEDGER + " that restricts creations, updates and deletions, with only the"
+                    RULESETS + "add one for " + LEDGER
+                            + " that restricts creations, updates and deletions, with only the"
                             + " attestor on its bypass list."));
         }
     }
 
     private JsonNode classicProtection(String branch) {
-        return api.get(api.repo + "/branches/" + GitHubApi.encode(branch), 404).body().path("protection");
+        return api.get(api.repo + "/branches/" + GitHubApi.encode(branch), 404)
+                .body()
+                .path("protection");
     }
 
     private void mayPush(List<Problem> problems, String branch, List<JsonNode> rules, Set<String> alsoBlocking) {
@@ -79,7 +92,9 @@ final class GitHubRulesets {
                             sure,
                             "the ruleset \"" + ruleset.path("name").asText() + "\" " + (sure ? "refuses" : "may refuse")
                                     + " this role's pushes to " + branch + " ("
-                                    + blocking.stream().map(GitHubRulesets::type).collect(Collectors.joining(", ")) + ")",
+                                    + blocking.stream()
+                                            .map(GitHubRulesets::type)
+                                            .collect(Collectors.joining(", ")) + ")",
                             RULESETS + "add this role's App, or a team with its account, to the bypass list with"
                                     + " \"Always allow\"."));
                 });
@@ -98,7 +113,8 @@ final class GitHubRulesets {
         if (classic.path("enabled").asBoolean()) {
             problems.add(new Problem(
                     false,
-                    base + " has a classic branch protection rule, which this role cannot read and which may refuse its merges",
+                    base
+                            + " has a classic branch protection rule, which this role cannot read and which may refuse its merges",
                     "Open the repository's Settings, then Branches, and replace the rule by a ruleset with the operator on its"
                             + " bypass list."));
         }
@@ -107,7 +123,8 @@ final class GitHubRulesets {
         if (required.stream().noneMatch(name -> name.asText().equals(Forge.STATUS_NAME))) {
             problems.add(new Problem(
                     false,
-                    base + " does not require the status check " + Forge.STATUS_NAME + ", so edits can be merged unapplied",
+                    base + " does not require the status check " + Forge.STATUS_NAME
+                            + ", so edits can be merged unapplied",
                     RULESETS + "in the ruleset for " + base + " enable \"Require status checks to pass\" and add "
                             + Forge.STATUS_NAME + "."));
         }
@@ -118,12 +135,14 @@ final class GitHubRulesets {
     }
 
     private boolean bypasses(JsonNode rule) {
-        return Set.of("always", "exempt").contains(ruleset(rule).path("current_user_can_bypass").asText());
+        return Set.of("always", "exempt")
+                .contains(ruleset(rule).path("current_user_can_bypass").asText());
     }
 
     private JsonNode ruleset(JsonNode rule) {
         return rulesets.computeIfAbsent(
-                JsonFields.number(rule, "/ruleset_id"), id -> api.get(api.repo + "/rulesets/" + id).body());
+                JsonFields.number(rule, "/ruleset_id"),
+                id -> api.get(api.repo + "/rulesets/" + id).body());
     }
 
     private static String type(JsonNode rule) {

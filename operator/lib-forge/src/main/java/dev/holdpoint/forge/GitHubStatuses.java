@@ -3,11 +3,11 @@ package dev.holdpoint.forge;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.holdpoint.core.digest.Sha256;
+import dev.holdpoint.core.text.Excerpt;
 import dev.holdpoint.ports.Forge;
 import dev.holdpoint.ports.Forge.Annotation;
 import dev.holdpoint.ports.Forge.CommitStatus;
-import dev.holdpoint.core.digest.Sha256;
-import dev.holdpoint.core.text.Excerpt;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -43,7 +43,8 @@ final class GitHubStatuses {
                 "context", Forge.STATUS_NAME,
                 "state", status.state().name().toLowerCase(Locale.ROOT),
                 // GitHub refuses characters outside the basic plane here.
-                "description", Excerpt.marked(status.description().replaceAll("[^\\x00-\\uFFFF]", "?"), MAX_DESCRIPTION),
+                "description",
+                        Excerpt.marked(status.description().replaceAll("[^\\x00-\\uFFFF]", "?"), MAX_DESCRIPTION),
                 "target_url", status.link());
         boolean shown = api.get(api.repo + "/commits/" + commit + "/status?per_page=100")
                 .body()
@@ -79,10 +80,14 @@ final class GitHubStatuses {
         do {
             int end = Math.min(sent + ANNOTATIONS_A_CALL, annotations.size());
             Map<String, Object> body = new HashMap<>(Map.of(
-                    "name", Forge.STATUS_NAME,
-                    "details_url", status.link(),
-                    "status", "in_progress",
-                    "output", output(status, annotations.subList(sent, end))));
+                    "name",
+                    Forge.STATUS_NAME,
+                    "details_url",
+                    status.link(),
+                    "status",
+                    "in_progress",
+                    "output",
+                    output(status, annotations.subList(sent, end))));
             if (end == annotations.size()) {
                 body.put("external_id", id);
                 body.putAll(result(status));
@@ -91,7 +96,8 @@ final class GitHubStatuses {
                 api.write("PATCH", api.repo + "/check-runs/" + run.get(), body);
             } else {
                 body.put("head_sha", commit);
-                run = Optional.of(JsonFields.number(api.write("POST", api.repo + "/check-runs", body).body(), "/id"));
+                run = Optional.of(JsonFields.number(
+                        api.write("POST", api.repo + "/check-runs", body).body(), "/id"));
             }
             sent = end;
         } while (sent < annotations.size());
@@ -123,7 +129,9 @@ final class GitHubStatuses {
                 Excerpt.marked(status.description(), MAX_TITLE),
                 "summary",
                 "Holdpoint's comment on the pull request has the details."
-                        + (all > MAX_ANNOTATIONS ? " " + MAX_ANNOTATIONS + " of " + all + " findings are shown here." : ""),
+                        + (all > MAX_ANNOTATIONS
+                                ? " " + MAX_ANNOTATIONS + " of " + all + " findings are shown here."
+                                : ""),
                 "annotations",
                 annotations);
     }
@@ -131,12 +139,18 @@ final class GitHubStatuses {
     private static Map<String, Object> annotation(Annotation annotation) {
         int line = Math.max(1, annotation.line());
         return Map.of(
-                "path", annotation.path(),
-                "start_line", line,
-                "end_line", line,
-                "annotation_level", annotation.blocking() ? "failure" : "warning",
-                "title", Excerpt.marked(annotation.title(), MAX_TITLE),
-                "message", Excerpt.marked(annotation.message(), MAX_MESSAGE));
+                "path",
+                annotation.path(),
+                "start_line",
+                line,
+                "end_line",
+                line,
+                "annotation_level",
+                annotation.blocking() ? "failure" : "warning",
+                "title",
+                Excerpt.marked(annotation.title(), MAX_TITLE),
+                "message",
+                Excerpt.marked(annotation.message(), MAX_MESSAGE));
     }
 
     private static String digest(String text) {

@@ -24,7 +24,8 @@ class GitHubApiTest {
 
     @Test
     void a_link_to_the_next_page_cannot_change_host_or_path() {
-        String link = "<https://other.example/x?page=1>; rel=\"prev\", <https://other.example/x?per_page=100&after=Y3V%3D>; rel=\"next\"";
+        String link =
+                "<https://other.example/x?page=1>; rel=\"prev\", <https://other.example/x?per_page=100&after=Y3V%3D>; rel=\"next\"";
         HttpHeaders headers = HttpHeaders.of(Map.of("Link", List.of(link)), (name, value) -> true);
 
         assertThat(new RestClient.Response(200, null, headers).nextPage("/repos/shop/infra/activity?ref=main"))

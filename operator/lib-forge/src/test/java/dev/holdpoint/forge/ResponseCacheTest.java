@@ -22,7 +22,9 @@ class ResponseCacheTest {
         HttpHeaders headers = HttpHeaders.of(Map.of("ETag", List.of(path)), (name, value) -> true);
         RawResponse response = cache.get(path, HttpRequest.newBuilder(URI.create("https://forge.example")), request -> {
             conditional.set(request.headers().allValues("If-None-Match").contains(path));
-            return conditional.get() ? new RawResponse(304, headers, new byte[0]) : new RawResponse(200, headers, new byte[SIZE]);
+            return conditional.get()
+                    ? new RawResponse(304, headers, new byte[0])
+                    : new RawResponse(200, headers, new byte[SIZE]);
         });
         assertThat(response.status()).isEqualTo(200);
         assertThat(response.body().length).isEqualTo(SIZE);

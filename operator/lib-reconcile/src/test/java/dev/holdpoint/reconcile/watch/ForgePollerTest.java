@@ -26,14 +26,17 @@ import org.junit.jupiter.api.Test;
 class ForgePollerTest {
     private final MovingClock clock = new MovingClock();
     private final List<String> woken = new ArrayList<>();
-    private final ForgePoller poller = new ForgePoller(change -> woken.add(change.getMetadata().getName()), clock);
+    private final ForgePoller poller =
+            new ForgePoller(change -> woken.add(change.getMetadata().getName()), clock);
     private final InfrastructureChange first = change("first");
     private final InfrastructureChange second = change("second");
     private final Semaphore polls = new Semaphore(0);
     private volatile Supplier<Set<Long>> activity = Set::of;
 
     private final Forge forge = (Forge) Proxy.newProxyInstance(
-            Forge.class.getClassLoader(), new Class<?>[] {Forge.class}, (self, method, arguments) -> switch (method.getName()) {
+            Forge.class.getClassLoader(),
+            new Class<?>[] {Forge.class},
+            (self, method, arguments) -> switch (method.getName()) {
                 case "activity" -> {
                     polls.release();
                     yield new Forge.Activity(activity.get(), clock.instant());
