@@ -1,9 +1,10 @@
 package dev.holdpoint.controller;
 
+import com.github.benmanes.caffeine.cache.Cache;
 import dev.holdpoint.api.StateSource;
 import dev.holdpoint.core.flow.SourceStatus;
 import dev.holdpoint.ports.Stalled;
-import dev.holdpoint.reconcile.BoundedCache;
+import dev.holdpoint.reconcile.Caches;
 import dev.holdpoint.reconcile.Ports;
 import dev.holdpoint.reconcile.context.ChangeBranch;
 import dev.holdpoint.reconcile.context.ChangeContext;
@@ -14,10 +15,13 @@ import java.util.Optional;
 
 /** Refuses an import whose upload is unusable, before it gets a branch or a plan. */
 final class UploadCheck {
+    private static final int MAX_CACHED = 1000;
+
     private final Ports ports;
 
     /** By change UID. Both the spec and the Secrets are immutable, so an upload that was read once need not be read again. */
-    private final BoundedCache<Optional<String>> problems = new BoundedCache<>();
+    private final Cache<String, Optional<String>> problems =
+            Caches.ofSize(MAX_CACHED).build();
 
     UploadCheck(Ports ports) {
         this.ports = ports;
@@ -35,7 +39,7 @@ final class UploadCheck {
     }
 
     private Optional<String> problem(ChangeContext context, StateSource upload) {
-        Optional<Optional<String>> known = problems.get(context.uid());
+        Optional<Optional<String>> known = Optional.ofNullable(problems.getIfPresent(context.uid()));
         if (known.isPresent()) {
             return known.get();
         }

@@ -1,5 +1,6 @@
 package dev.holdpoint.reconcile;
 
+import com.github.benmanes.caffeine.cache.Cache;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.ports.Pages;
 import io.fabric8.kubernetes.api.model.ListOptions;
@@ -14,10 +15,12 @@ import java.util.function.Consumer;
 
 /** Changes as the API server has them at this moment. */
 public final class Changes {
+    private static final int MAX_CACHED = 1000;
+
     private final KubernetesClient client;
 
     /** Where a change was; an object never moves, and another one of its name has another UID. */
-    private final BoundedCache<ResourceID> places = new BoundedCache<>();
+    private final Cache<String, ResourceID> places = Caches.ofSize(MAX_CACHED).build();
 
     public Changes(KubernetesClient client) {
         this.client = client;
@@ -59,7 +62,7 @@ public final class Changes {
 
     /** A list of all waits until the API server's cache is as new as its storage; one object does not. */
     public Optional<InfrastructureChange> byUid(String uid) {
-        Optional<InfrastructureChange> known = places.get(uid)
+        Optional<InfrastructureChange> known = Optional.ofNullable(places.getIfPresent(uid))
                 .flatMap(place -> find(place.getNamespace().orElseThrow(), place.getName()))
                 .filter(change -> uid.equals(change.getMetadata().getUid()));
         return known.isPresent() ? known : search(uid);

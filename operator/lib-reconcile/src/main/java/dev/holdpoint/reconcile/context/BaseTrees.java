@@ -1,21 +1,20 @@
 package dev.holdpoint.reconcile.context;
 
+import com.github.benmanes.caffeine.cache.Cache;
 import dev.holdpoint.core.change.Tree;
 import dev.holdpoint.core.scan.StackInputs;
-import java.lang.ref.SoftReference;
-import java.util.LinkedHashMap;
-import java.util.Map;
-import java.util.Optional;
+import dev.holdpoint.reconcile.Caches;
 import java.util.function.Supplier;
 
 /**
- * Trees of stacks at the base commits that changes stand on: many stand on the same one, and every look at each of them
- * needs it. A commit's files never change. Memory that is needed for something else is given back.
+ * Caches each stack's files at a base commit. Many changes share a base, every reconcile needs it, and a commit's files
+ * never change. The values are soft references, so the JVM can reclaim them when memory is short.
  */
 final class BaseTrees {
     private static final int KEPT = 16;
 
-    private final Map<Key, SoftReference<StackInputs>> trees = new LinkedHashMap<>();
+    private final Cache<Key, StackInputs> trees =
+            Caches.ofSize(KEPT).softValues().build();
 
     /** @param settings say where the stack's folder is, and what its engine loads */
     private record Key(String stack, String settings, String commit) {}
@@ -27,25 +26,14 @@ final class BaseTrees {
             return read.get();
         }
         Key key = new Key(context.stack(), context.settings().digest().hex(), commit);
-        Optional<StackInputs> kept = find(key);
-        if (kept.isPresent()) {
-            return kept.get();
+        StackInputs kept = trees.getIfPresent(key);
+        if (kept != null) {
+            return kept;
         }
         StackInputs fresh = read.get();
         if (fresh.tree() instanceof Tree.Reading.Sound) {
-            keep(key, fresh);
+            trees.put(key, fresh);
         }
         return fresh;
-    }
-
-    private synchronized Optional<StackInputs> find(Key key) {
-        return Optional.ofNullable(trees.get(key)).map(SoftReference::get);
-    }
-
-    private synchronized void keep(Key key, StackInputs tree) {
-        trees.put(key, new SoftReference<>(tree));
-        if (trees.size() > KEPT) {
-            trees.remove(trees.keySet().iterator().next());
-        }
     }
 }

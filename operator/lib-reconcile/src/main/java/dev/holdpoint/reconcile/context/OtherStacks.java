@@ -1,5 +1,6 @@
 package dev.holdpoint.reconcile.context;
 
+import com.github.benmanes.caffeine.cache.Cache;
 import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.core.change.EditRules;
 import dev.holdpoint.core.change.EditScope;
@@ -7,7 +8,7 @@ import dev.holdpoint.core.change.Tree;
 import dev.holdpoint.core.flow.Objection;
 import dev.holdpoint.core.scan.InputPaths;
 import dev.holdpoint.ports.SettingsSource;
-import dev.holdpoint.reconcile.BoundedCache;
+import dev.holdpoint.reconcile.Caches;
 import dev.holdpoint.review.scan.StaticScan;
 import dev.holdpoint.settings.RecordedStack;
 import java.util.ArrayList;
@@ -19,9 +20,12 @@ import java.util.Set;
 
 /** Finds the other stacks of a repository that a change's edits affect. Stacks come from the ledger, so only signed versions count. */
 final class OtherStacks {
+    private static final int MAX_CACHED = 1000;
+
     private final SettingsSource settings;
-    private final BoundedCache<InputPaths> used = new BoundedCache<>();
-    private final BoundedCache<List<Objection>> secretChanges = new BoundedCache<>();
+    private final Cache<String, InputPaths> used = Caches.ofSize(MAX_CACHED).build();
+    private final Cache<String, List<Objection>> secretChanges =
+            Caches.ofSize(MAX_CACHED).build();
 
     OtherStacks(SettingsSource settings) {
         this.settings = settings;
@@ -37,7 +41,7 @@ final class OtherStacks {
 
     private InputPaths paths(ChangeContext context, RecordedStack stack, String commit) {
         String key = key(stack, commit);
-        InputPaths paths = used.get(key)
+        InputPaths paths = Optional.ofNullable(used.getIfPresent(key))
                 .orElseGet(() -> StaticScan.inputs(path -> context.repository().tree(commit, path), stack.spec())
                         .used());
         used.put(key, paths);
@@ -115,7 +119,8 @@ final class OtherStacks {
     /** Once merged, an edit is part of the other stack's base, and its next plan runs it with its secrets. */
     private List<Objection> secrets(ChangeContext context, ChangeDiff diff, RecordedStack other) {
         String key = key(other, diff.commit());
-        List<Objection> found = secretChanges.get(key).orElseGet(() -> compare(context, diff, other));
+        List<Objection> found =
+                Optional.ofNullable(secretChanges.getIfPresent(key)).orElseGet(() -> compare(context, diff, other));
         secretChanges.put(key, found);
         return found;
     }
