@@ -10,6 +10,7 @@ import dev.holdpoint.e2e.cluster.LocalCluster;
 import dev.holdpoint.e2e.cluster.Progress;
 import dev.holdpoint.e2e.cluster.TextFile;
 import dev.holdpoint.e2e.forge.GiteaServer;
+import dev.holdpoint.e2e.forge.GiteaSetup;
 import dev.holdpoint.e2e.registry.CondaProvider;
 import dev.holdpoint.e2e.registry.LocalRegistry;
 import java.io.IOException;
@@ -78,41 +79,8 @@ public final class ExampleShop {
                 "infra",
                 Stream.concat(Stream.of("operator", "attestor"), PEOPLE.stream())
                         .toList());
-        String repository = "/repos/" + REPOSITORY;
-        gitea.admin()
-                .send(
-                        "PUT",
-                        repository + "/collaborators/" + gitea.user("reader").name(),
-                        Map.of("permission", "read"));
         push(cluster, gitea);
-        gitea.admin()
-                .post(
-                        repository + "/branch_protections",
-                        Map.of(
-                                "rule_name",
-                                "main",
-                                "enable_push",
-                                true,
-                                "enable_push_whitelist",
-                                true,
-                                "push_whitelist_usernames",
-                                List.of("operator"),
-                                "enable_status_check",
-                                true,
-                                "status_check_contexts",
-                                List.of("holdpoint")));
-        gitea.admin()
-                .post(
-                        repository + "/branch_protections",
-                        Map.of(
-                                "rule_name",
-                                "holdpoint-ledger",
-                                "enable_push",
-                                true,
-                                "enable_push_whitelist",
-                                true,
-                                "push_whitelist_usernames",
-                                List.of("attestor")));
+        GiteaSetup.restrict(gitea, REPOSITORY);
     }
 
     private void push(LocalCluster cluster, GiteaServer gitea) {

@@ -75,7 +75,7 @@ final class DoctorCommand implements Callable<Integer> {
         }
     }
 
-    /** @param remedy what to do, when it is not well */
+    /** @param remedy what to do; with {@code well}, the finding is a warning */
     record Finding(boolean well, String what, String remedy) {}
 
     @Override
@@ -125,7 +125,8 @@ final class DoctorCommand implements Callable<Integer> {
     private void print(List<DoctorChecks.Finding> findings) {
         PrintWriter out = spec.commandLine().getOut();
         for (DoctorChecks.Finding finding : findings) {
-            out.printf("%-4s %s%n", finding.well() ? "ok" : "!!", finding.what());
+            String mark = !finding.well() ? "!!" : finding.remedy().isPresent() ? "warn" : "ok";
+            out.printf("%-4s %s%n", mark, finding.what());
             finding.remedy().ifPresent(remedy -> out.printf("     → %s%n", remedy));
         }
         out.flush();

@@ -51,6 +51,11 @@ public final class DoctorChecks {
             return new Finding(true, what, Optional.empty());
         }
 
+        /** Worth changing, but doctor does not fail for it. */
+        public static Finding warning(String what, String remedy) {
+            return new Finding(true, what, Optional.of(remedy));
+        }
+
         /** Somebody must act. */
         public static Finding ill(String what, String remedy) {
             return new Finding(false, what, Optional.of(remedy));
@@ -73,6 +78,7 @@ public final class DoctorChecks {
         deployments(all);
         stateStore(all);
         KubeFailure.of("read the settings", () -> all.addAll(settings()));
+        forges(all);
         readers(all);
         return all;
     }
@@ -260,6 +266,16 @@ public final class DoctorChecks {
                 .flatMap(kind -> client.resources(kind).list().getItems().stream())
                 .map(DoctorChecks::setting)
                 .toList();
+    }
+
+    /** A repository that is not in force is reported as such, and no role sends a token to its forge. */
+    private void forges(List<Finding> all) {
+        KubeFailure.of(
+                        "read the repositories",
+                        () -> client.resources(ChangeRepository.class).list().getItems())
+                .stream()
+                .filter(repository -> isReady(repository.getStatus()))
+                .forEach(repository -> all.addAll(ForgeFindings.of(repository, clock.instant())));
     }
 
     private static Finding setting(CustomResource<?, ? extends SettingsStatus> object) {

@@ -6,6 +6,7 @@ import dev.holdpoint.api.ChangeRepository;
 import dev.holdpoint.api.DeletionGuard;
 import dev.holdpoint.api.GuardStatus;
 import dev.holdpoint.api.InfrastructureStack;
+import dev.holdpoint.api.RepositoryStatus;
 import dev.holdpoint.api.SettingsStatus;
 import dev.holdpoint.core.approval.Roster;
 import dev.holdpoint.core.approval.SettingsDocument;
@@ -87,7 +88,7 @@ public final class SettingsReporter {
                 when isUnopened(ledger.getValue()) ->
                     write(
                             ledger.getKey(),
-                            SettingsStatus::new,
+                            RepositoryStatus::new,
                             Word.notInForce(Optional.empty(), "its ledger is not opened: " + why));
                 case SettingsVerifier.Finding.Missing<Roster> missing -> {}
             }
@@ -278,7 +279,7 @@ public final class SettingsReporter {
 
     private void write(HasMetadata object, Word word, Ground ground) {
         switch (object) {
-            case ChangeRepository repository -> write(repository, SettingsStatus::new, word);
+            case ChangeRepository repository -> write(repository, RepositoryStatus::new, word);
             case InfrastructureStack stack -> write(stack, SettingsStatus::new, word.and(ground.stateStore()));
             case ChangePolicy policy -> write(policy, SettingsStatus::new, word);
             case DeletionGuard guard ->

@@ -16,6 +16,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -33,11 +35,15 @@ public final class ChangePoller implements Runnable {
     private static final String OWN_HEADS = "refs/heads/holdpoint/";
     private static final String OWN_TAGS = "refs/tags/holdpoint/";
 
+    /** Limits the load that requested polls cause, and outlasts the operator's cache of refs. */
+    private static final Duration SHORTEST_PAUSE = Duration.ofSeconds(1);
+
     private final Eyes eyes;
     private final Consumer<InfrastructureChange> wake;
     private final Runnable task;
     private final Duration interval;
     private final Map<String, Refs> refs = new HashMap<>();
+    private final Semaphore requests = new Semaphore(0);
     private String settings = "";
     private Map<String, String> states = Map.of();
 
@@ -84,10 +90,23 @@ public final class ChangePoller implements Runnable {
                 LOG.error("watch bug", e);
             }
             try {
-                Thread.sleep(interval);
+                pause();
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
             }
+        }
+    }
+
+    /** Starts the next poll early. Returns at once; all requests that arrive before that poll share it. */
+    public void pollSoon() {
+        requests.release();
+    }
+
+    private void pause() throws InterruptedException {
+        long shortest = Math.min(interval.toNanos(), SHORTEST_PAUSE.toNanos());
+        TimeUnit.NANOSECONDS.sleep(shortest);
+        if (requests.tryAcquire(interval.toNanos() - shortest, TimeUnit.NANOSECONDS)) {
+            requests.drainPermits();
         }
     }
 

@@ -28,6 +28,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
@@ -304,6 +305,30 @@ class ChangePollerTest {
         assertThatThrownBy(watch::look).hasMessage(what + " failed");
         failing = "";
         watch.look();
+    }
+
+    @Test
+    void a_burst_of_requests_causes_one_early_poll() throws InterruptedException {
+        Semaphore polls = new Semaphore(0);
+        ChangePoller hourly = new ChangePoller(
+                new ChangePoller.Eyes(
+                        List::of, spec -> opened("a"), () -> settings, Map::of, List::of, change -> false),
+                change -> {},
+                polls::release,
+                Duration.ofHours(1));
+        for (int i = 0; i < 100; i++) {
+            hourly.pollSoon();
+        }
+        Thread watching = Thread.ofVirtual().start(hourly);
+
+        assertThat(polls.tryAcquire(2, 20, TimeUnit.SECONDS))
+                .as("the first poll and the requested one")
+                .isTrue();
+        assertThat(polls.tryAcquire(1500, TimeUnit.MILLISECONDS))
+                .as("a third poll")
+                .isFalse();
+        watching.interrupt();
+        watching.join();
     }
 
     @Test

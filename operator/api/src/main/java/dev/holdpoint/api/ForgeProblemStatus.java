@@ -1,0 +1,20 @@
+package dev.holdpoint.api;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import io.fabric8.generator.annotation.Size;
+
+/** A setting to change on a forge. */
+@JsonInclude(JsonInclude.Include.NON_NULL)
+public final class ForgeProblemStatus {
+    @JsonPropertyDescription("True if doctor fails because of this problem; false for a warning.")
+    public Boolean fatal;
+
+    @Size(max = 1024)
+    @JsonPropertyDescription("The problem.")
+    public String message;
+
+    @Size(max = 1024)
+    @JsonPropertyDescription("The steps that fix the problem.")
+    public String remedy;
+}

@@ -1,0 +1,86 @@
+package dev.holdpoint.cli.doctor;
+
+import dev.holdpoint.api.ChangeRepository;
+import dev.holdpoint.api.ForgeAuditStatus;
+import dev.holdpoint.api.ForgeProblemStatus;
+import dev.holdpoint.cli.doctor.DoctorChecks.Finding;
+import dev.holdpoint.ports.ForgeAudit.Account;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.format.DateTimeParseException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Optional;
+
+/** Shows the forge audits that the roles wrote into a repository's status, so that doctor needs no token. */
+final class ForgeFindings {
+    private static final Duration OUTDATED = Duration.ofMinutes(2L * ForgeAuditStatus.INTERVAL_MINUTES);
+
+    private ForgeFindings() {}
+
+    /** Empty for a repository without a forge. */
+    static List<Finding> of(ChangeRepository repository, Instant now) {
+        List<Finding> findings = new ArrayList<>();
+        if (repository.getSpec().forge == null) {
+            return findings;
+        }
+        String name = repository.getMetadata().getName();
+        boolean problems = false;
+        for (Account account : Account.values()) {
+            String subject = "ChangeRepository " + name + ", " + word(account) + " account: ";
+            Optional<ForgeAuditStatus> audit = current(repository, account, now);
+            if (audit.isEmpty()) {
+                findings.add(Finding.ill(
+                        subject + "no recent check of its forge permissions",
+                        "wait a minute after a change of settings; then see kubectl logs -n holdpoint-system deployment/"
+                                + (account == Account.ATTESTOR ? "attestor" : "operator")));
+                continue;
+            }
+            String checked = " (checked " + audit.get().checkedAt + ")";
+            List<ForgeProblemStatus> found = Objects.requireNonNullElse(audit.get().problems, List.of());
+            if (found.isEmpty()) {
+                findings.add(Finding.well(subject + "permissions and branch protection are correct" + checked));
+            }
+            found.forEach(problem -> findings.add(finding(subject + problem.message + checked, problem)));
+            problems |= !found.isEmpty();
+        }
+        if (problems) {
+            findings.add(Finding.warning(
+                    "ChangeRepository " + name + ": a fix on the forge can take " + ForgeAuditStatus.INTERVAL_MINUTES
+                            + " minutes to show here",
+                    "to check now: kubectl annotate changerepository " + name + " --overwrite "
+                            + ForgeAuditStatus.REQUEST + "=\"$(date +%s)\""));
+        }
+        return findings;
+    }
+
+    private static Finding finding(String what, ForgeProblemStatus problem) {
+        String remedy = Objects.requireNonNullElse(problem.remedy, "see docs/forges.md");
+        return Boolean.FALSE.equals(problem.fatal) ? Finding.warning(what, remedy) : Finding.ill(what, remedy);
+    }
+
+    private static Optional<ForgeAuditStatus> current(ChangeRepository repository, Account account, Instant now) {
+        return Optional.ofNullable(repository.getStatus()).map(status -> status.forgeAudits).stream()
+                .flatMap(List::stream)
+                .filter(audit -> word(account).equals(audit.account))
+                .filter(audit -> Objects.equals(
+                        audit.observedGeneration, repository.getMetadata().getGeneration()))
+                .filter(audit -> isRecent(audit, now))
+                .findFirst();
+    }
+
+    private static boolean isRecent(ForgeAuditStatus audit, Instant now) {
+        try {
+            return audit.checkedAt != null
+                    && Instant.parse(audit.checkedAt).plus(OUTDATED).isAfter(now);
+        } catch (DateTimeParseException e) {
+            return false;
+        }
+    }
+
+    private static String word(Account account) {
+        return account.name().toLowerCase(Locale.ROOT);
+    }
+}

@@ -1,0 +1,198 @@
+package dev.holdpoint.reconcile.settings;
+
+import dev.holdpoint.api.ChangeRepository;
+import dev.holdpoint.api.ForgeAuditStatus;
+import dev.holdpoint.api.ForgeProblemStatus;
+import dev.holdpoint.api.RepositoryStatus;
+import dev.holdpoint.core.approval.Roster;
+import dev.holdpoint.core.approval.Standing;
+import dev.holdpoint.core.ledger.History;
+import dev.holdpoint.core.text.Excerpt;
+import dev.holdpoint.ports.ForgeAudit;
+import dev.holdpoint.ports.ForgeAudit.Account;
+import dev.holdpoint.ports.ForgeAudit.Problem;
+import dev.holdpoint.ports.Stalled;
+import dev.holdpoint.ports.Unavailable;
+import dev.holdpoint.reconcile.Ports;
+import dev.holdpoint.settings.SettingsVerifier;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.BiFunction;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Audits a role's own forge accounts, and writes the results into each ChangeRepository's status for doctor. For one thread. */
+public final class ForgeAuditor implements Runnable {
+    private static final Logger LOG = LoggerFactory.getLogger(ForgeAuditor.class);
+    private static final Duration INTERVAL = Duration.ofMinutes(ForgeAuditStatus.INTERVAL_MINUTES);
+
+    /** Repeated requests by annotation must not use up the forge's rate limit. */
+    private static final Duration SHORTEST_INTERVAL = Duration.ofSeconds(30);
+
+    private static final int MAX_PROBLEMS = 32;
+    private static final int MAX_TEXT = 1024;
+
+    private final KubernetesClient client;
+    private final Ports ports;
+    private final List<Account> accounts;
+    private final BiFunction<ChangeRepository, Account, ForgeAudit> audits;
+    private final Map<String, Result> byUid = new HashMap<>();
+
+    /**
+     * @param at by the steady clock
+     * @param failures how many audits in a row had a fatal problem
+     */
+    private record Result(Long generation, String request, Instant at, int failures, List<ForgeAuditStatus> audits) {
+        boolean isOutdated(ChangeRepository repository, Instant now) {
+            return !Objects.equals(generation, repository.getMetadata().getGeneration())
+                    || !now.isBefore(at.plus(request.equals(requestOf(repository)) ? interval() : SHORTEST_INTERVAL));
+        }
+
+        /** Doubles up to eight minutes after a fatal problem: someone may be in the middle of the setup. */
+        private Duration interval() {
+            return failures == 0 ? INTERVAL : SHORTEST_INTERVAL.multipliedBy(1L << Math.min(failures - 1, 4));
+        }
+    }
+
+    /** @param audits is asked only for repositories that are in force */
+    public ForgeAuditor(
+            KubernetesClient client,
+            Ports ports,
+            List<Account> accounts,
+            BiFunction<ChangeRepository, Account, ForgeAudit> audits) {
+        this.client = client;
+        this.ports = ports;
+        this.accounts = List.copyOf(accounts);
+        this.audits = audits;
+    }
+
+    /** Runs the audits that are due. A repository that fails does not delay the others. */
+    @Override
+    public void run() {
+        List<ChangeRepository> repositories =
+                client.resources(ChangeRepository.class).list().getItems();
+        byUid.keySet()
+                .retainAll(repositories.stream()
+                        .map(it -> it.getMetadata().getUid())
+                        .toList());
+        for (ChangeRepository repository : repositories) {
+            try {
+                report(repository);
+            } catch (Unavailable | Stalled | KubernetesClientException e) {
+                LOG.warn(
+                        "audit repository={} not done: {}",
+                        repository.getMetadata().getName(),
+                        e.getMessage());
+            }
+        }
+    }
+
+    private void report(ChangeRepository repository) {
+        if (repository.getSpec().forge == null) {
+            write(repository, List.of());
+            return;
+        }
+        String uid = repository.getMetadata().getUid();
+        Instant now = ports.steady().instant();
+        Result last = byUid.get(uid);
+        if (last != null && !last.isOutdated(repository, now)) {
+            write(repository, last.audits());
+        } else if (isInForce(repository)) {
+            List<ForgeAuditStatus> results =
+                    accounts.stream().map(account -> audit(repository, account)).toList();
+            boolean fatal =
+                    results.stream().flatMap(audit -> audit.problems.stream()).anyMatch(problem -> problem.fatal);
+            int failures = fatal ? (last == null ? 0 : last.failures()) + 1 : 0;
+            byUid.put(
+                    uid,
+                    new Result(
+                            repository.getMetadata().getGeneration(), requestOf(repository), now, failures, results));
+            write(repository, results);
+        }
+    }
+
+    private static String requestOf(ChangeRepository repository) {
+        return Optional.ofNullable(repository.getMetadata().getAnnotations())
+                .map(annotations -> annotations.get(ForgeAuditStatus.REQUEST))
+                .orElse("");
+    }
+
+    /** The token goes to the address in the settings, so their signatures are verified here; the status is not trusted. */
+    private boolean isInForce(ChangeRepository repository) {
+        History history = ports.ledgers().apply(repository).read(Optional.empty());
+        SettingsVerifier verifier = ports.settingsVerifier();
+        return verifier.roster(history::settings) instanceof SettingsVerifier.Finding.InForce<Roster>(var roster)
+                && verifier.standing(repository, roster, history::settings) instanceof Standing.InForce;
+    }
+
+    private ForgeAuditStatus audit(ChangeRepository repository, Account account) {
+        ForgeAuditStatus status = new ForgeAuditStatus();
+        status.account = word(account);
+        status.checkedAt =
+                ports.clock().instant().truncatedTo(ChronoUnit.SECONDS).toString();
+        status.observedGeneration = repository.getMetadata().getGeneration();
+        status.problems = problems(repository, account).stream()
+                .sorted(Comparator.comparing(Problem::fatal).reversed())
+                .limit(MAX_PROBLEMS)
+                .map(ForgeAuditor::status)
+                .toList();
+        return status;
+    }
+
+    /** An account that cannot be checked may be an administrator's, so a failed check is fatal. */
+    private List<Problem> problems(ChangeRepository repository, Account account) {
+        try {
+            return audits.apply(repository, account).audit(account, repository.getSpec().baseBranch);
+        } catch (Unavailable e) {
+            return List.of(new Problem(true, "not checked: " + e.getMessage(), "wait until the forge answers again"));
+        } catch (Stalled e) {
+            return List.of(
+                    new Problem(true, "not checked: " + e.getMessage(), "set it up as docs/forges.md describes"));
+        }
+    }
+
+    private static ForgeProblemStatus status(Problem problem) {
+        ForgeProblemStatus status = new ForgeProblemStatus();
+        status.fatal = problem.fatal();
+        status.message = line(problem.message());
+        status.remedy = line(problem.remedy());
+        return status;
+    }
+
+    /** The text can quote the forge, and doctor prints it to a terminal. */
+    private static String line(String text) {
+        return Excerpt.marked(text.replaceAll("\\p{Cc}+", " "), MAX_TEXT);
+    }
+
+    private static String word(Account account) {
+        return account.name().toLowerCase(Locale.ROOT);
+    }
+
+    /** Replaces this role's entries. After a conflict with the other role, the next run writes them without a new audit. */
+    private void write(ChangeRepository repository, List<ForgeAuditStatus> own) {
+        RepositoryStatus status = Objects.requireNonNullElseGet(repository.getStatus(), RepositoryStatus::new);
+        List<ForgeAuditStatus> before = Objects.requireNonNullElse(status.forgeAudits, List.of());
+        List<ForgeAuditStatus> after = new ArrayList<>(before);
+        after.removeIf(
+                audit -> accounts.stream().anyMatch(account -> word(account).equals(audit.account)));
+        after.addAll(own);
+        after.sort(Comparator.comparing(audit -> String.valueOf(audit.account)));
+        var json = client.getKubernetesSerialization();
+        if (!json.asJson(after).equals(json.asJson(before))) {
+            status.forgeAudits = after.isEmpty() ? null : after;
+            repository.setStatus(status);
+            client.resource(repository).updateStatus();
+        }
+    }
+}
