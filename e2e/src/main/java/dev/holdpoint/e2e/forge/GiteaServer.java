@@ -134,7 +134,7 @@ public final class GiteaServer {
         return new GiteaUser(http, url(), name, "token " + token(name));
     }
 
-    /** The least that docs/pull-requests.md names for each role; people get the operator's. */
+    /** The least that docs/forges.md names for each role; people get the operator's. */
     private static List<String> scopes(String name) {
         return switch (name) {
             case "reader" -> List.of("read:repository");
@@ -169,7 +169,7 @@ public final class GiteaServer {
         });
     }
 
-    /** Creates a public repository of an organisation, which these accounts may write to, set up as docs/pull-requests.md says. */
+    /** Creates a public repository of an organisation, which these accounts may write to, set up as docs/forges.md says. */
     public void createRepository(String owner, String name, List<String> writers) {
         GiteaUser admin = admin();
         if (admin.attempt("GET", "/orgs/" + owner, null).statusCode() != 200) {
@@ -218,6 +218,8 @@ public final class GiteaServer {
                 ISSUE_INDEXER_TYPE = db
                 [queue]
                 TYPE = channel
+                [webhook]
+                ALLOWED_HOST_LIST = loopback
                 [actions]
                 ENABLED = false
                 [cron.update_checker]

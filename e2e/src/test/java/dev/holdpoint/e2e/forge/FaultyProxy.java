@@ -24,8 +24,11 @@ final class FaultyProxy implements AutoCloseable {
     /** The status of every answer; 0 passes requests on. */
     volatile int failWith;
 
-    /** The next request that starts with this is carried out, but its answer is lost. */
+    /** The next request whose {@code METHOD URI} matches this pattern is carried out, but its answer is lost. */
     volatile String loseAnswerOf;
+
+    /** The most rows on a page, as Gitea's setting {@code MAX_RESPONSE_ITEMS} limits them. */
+    volatile int pageSize = 50;
 
     FaultyProxy(GiteaExtension.Running gitea) throws IOException {
         target = gitea.server().url();
@@ -50,12 +53,14 @@ final class FaultyProxy implements AutoCloseable {
             requests.add(request);
             byte[] body = exchange.getRequestBody().readAllBytes();
             if (failWith != 0) {
-                exchange.getResponseHeaders().set("Retry-After", "120");
+                exchange.getResponseHeaders()
+                        .set("Retry-After", String.valueOf(HostedRepository.RETRY_AFTER.toSeconds()));
                 exchange.sendResponseHeaders(failWith, -1);
                 return;
             }
             HttpResponse<byte[]> response = http.send(
-                    HttpRequest.newBuilder(URI.create(target + exchange.getRequestURI()))
+                    HttpRequest.newBuilder(URI.create(target
+                                    + exchange.getRequestURI().toString().replace("limit=50", "limit=" + pageSize)))
                             .header(
                                     "Authorization",
                                     exchange.getRequestHeaders().getFirst("Authorization"))
@@ -63,7 +68,7 @@ final class FaultyProxy implements AutoCloseable {
                             .method(exchange.getRequestMethod(), HttpRequest.BodyPublishers.ofByteArray(body))
                             .build(),
                     HttpResponse.BodyHandlers.ofByteArray());
-            if (loseAnswerOf != null && request.startsWith(loseAnswerOf)) {
+            if (loseAnswerOf != null && request.matches(loseAnswerOf)) {
                 loseAnswerOf = null;
                 exchange.sendResponseHeaders(504, -1);
                 return;

@@ -43,11 +43,17 @@ final class GiteaExtension implements ExecutionCondition, ParameterResolver {
 
     @Override
     public boolean supportsParameter(ParameterContext parameter, ExtensionContext context) {
-        return parameter.getParameter().getType() == Running.class;
+        Class<?> type = parameter.getParameter().getType();
+        return type == Running.class || type == HostedRepository.Factory.class;
     }
 
     @Override
     public Object resolveParameter(ParameterContext parameter, ExtensionContext context) {
+        HostedRepository.Factory factory = folder -> new GiteaRepository(running(context));
+        return parameter.getParameter().getType() == Running.class ? running(context) : factory;
+    }
+
+    private static Running running(ExtensionContext context) {
         return context.getRoot()
                 .getStore(ExtensionContext.Namespace.create(GiteaExtension.class))
                 .computeIfAbsent(Running.class, key -> start(), Running.class);

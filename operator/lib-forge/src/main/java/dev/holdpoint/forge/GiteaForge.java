@@ -15,7 +15,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
@@ -35,21 +35,30 @@ public final class GiteaForge implements Forge {
     private final RestClient api;
     private final String repo;
     private final GiteaPushers pushers;
-    private final AtomicLong self = new AtomicLong();
+    private final Supplier<String> token;
+    private volatile Optional<Identity> self = Optional.empty();
+
+    /** The account of a token. A rotated token may belong to another account. */
+    private record Identity(String token, long id) {}
 
     /** @param trust empty for the Java platform's certificate authorities */
     public GiteaForge(ForgeAddress address, String token, Optional<SSLContext> trust, Clock clock) {
-        if (!token.matches("[!-~]+")) {
-            throw new Stalled(
-                    "the forge token is empty or contains spaces or control characters; correct it in the role's Git Secret");
-        }
+        this(address, () -> token, trust, clock);
+    }
+
+    /**
+     * @param token asked before each request
+     * @param trust empty for the Java platform's certificate authorities
+     */
+    public GiteaForge(ForgeAddress address, Supplier<String> token, Optional<SSLContext> trust, Clock clock) {
         this.address = address;
+        this.token = token;
         this.repo = "/repos/" + address.path();
         this.api = new RestClient(
                 address.root() + "/api/v1",
-                "token " + token,
+                new RestClient.Credentials("Authorization", "token ", token),
                 trust,
-                "check that the role's token is valid, has the scopes in docs/pull-requests.md, and that its account can"
+                "check that the role's token is valid, has the scopes in docs/forges.md, and that its account can"
                         + " write to " + address.path(),
                 clock);
         this.pushers = new GiteaPushers(api, repo);
@@ -71,10 +80,12 @@ public final class GiteaForge implements Forge {
     }
 
     private long self() {
-        if (self.get() == 0) {
-            self.set(GiteaJson.number(api.get("/user").body(), "/id"));
-        }
-        return self.get();
+        String current = token.get();
+        Identity identity = self.filter(known -> known.token().equals(current))
+                .orElseGet(() ->
+                        new Identity(current, JsonFields.number(api.get("/user").body(), "/id")));
+        self = Optional.of(identity);
+        return identity.id();
     }
 
     @Override
@@ -180,7 +191,7 @@ public final class GiteaForge implements Forge {
     }
 
     private static Comment comment(JsonNode json) {
-        return new Comment(GiteaJson.number(json, "/id"), json.path("body").asText(""));
+        return new Comment(JsonFields.number(json, "/id"), json.path("body").asText(""));
     }
 
     @Override
@@ -188,7 +199,7 @@ public final class GiteaForge implements Forge {
         RestClient.Response written = id.isPresent()
                 ? api.send("PATCH", repo + "/issues/comments/" + id.get(), Map.of("body", text))
                 : api.send("POST", repo + "/issues/" + number + "/comments", Map.of("body", text));
-        return GiteaJson.number(written.body(), "/id");
+        return JsonFields.number(written.body(), "/id");
     }
 
     @Override
@@ -202,7 +213,7 @@ public final class GiteaForge implements Forge {
         String labels = repo + "/issues/" + pullRequest.number() + "/labels";
         for (JsonNode on : GiteaJson.list(api.get(labels).body())) {
             if (on.path("name").asText().startsWith(LABEL_PREFIX)) {
-                api.send("DELETE", labels + "/" + GiteaJson.number(on, "/id"), null);
+                api.send("DELETE", labels + "/" + JsonFields.number(on, "/id"), null);
             }
         }
         label.ifPresent(wanted -> api.send("POST", labels, Map.of("labels", List.of(labelId(wanted)))));
@@ -224,7 +235,7 @@ public final class GiteaForge implements Forge {
                                         "description",
                                         label.description()))
                         .body());
-        return GiteaJson.number(known, "/id");
+        return JsonFields.number(known, "/id");
     }
 
     @Override
@@ -268,16 +279,13 @@ public final class GiteaForge implements Forge {
         String issues = repo + "/issues?type=pulls&state=all";
         RestClient.Response first = api.get(since.map(time -> issues + "&since=" + time + "&limit=" + PAGE_SIZE)
                 .orElse(issues + "&limit=1"));
-        Instant cursor = first.date()
-                .orElseThrow(() -> new Stalled(
-                        "the forge's responses have no Date header; let the proxy in front of it pass that on"))
-                .minus(OVERLAP);
+        Instant cursor = first.requiredDate().minus(OVERLAP);
         if (since.isEmpty() || first.body().isEmpty()) {
             return new Activity(Set.of(), cursor);
         }
         return new Activity(
                 all(issues + "&since=" + since.get()).stream()
-                        .map(json -> GiteaJson.number(json, "/number"))
+                        .map(json -> JsonFields.number(json, "/number"))
                         .collect(Collectors.toSet()),
                 cursor);
     }

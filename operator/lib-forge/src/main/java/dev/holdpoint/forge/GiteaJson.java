@@ -1,19 +1,20 @@
 package dev.holdpoint.forge;
 
+import static dev.holdpoint.forge.JsonFields.field;
+import static dev.holdpoint.forge.JsonFields.number;
+import static dev.holdpoint.forge.JsonFields.text;
+import static dev.holdpoint.forge.JsonFields.time;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.holdpoint.api.PullRequestState;
 import dev.holdpoint.core.approval.Decision;
 import dev.holdpoint.core.approval.ForgeAccount;
 import dev.holdpoint.core.approval.ForgeReview;
 import dev.holdpoint.ports.Forge;
-import dev.holdpoint.ports.Stalled;
 import java.time.Instant;
-import java.time.OffsetDateTime;
-import java.time.format.DateTimeParseException;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
 
 /** Reads Gitea's responses. A response that lacks a field on which an approval depends is an error, never a default. */
 final class GiteaJson {
@@ -83,36 +84,7 @@ final class GiteaJson {
                         field(json, "/dismissed", JsonNode::isBoolean).asBoolean()));
     }
 
-    static long number(JsonNode json, String pointer) {
-        return field(json, pointer, JsonNode::isIntegralNumber).asLong();
-    }
-
     static JsonNode list(JsonNode json) {
         return field(json, "", node -> node.isArray() || node.isNull());
-    }
-
-    static String text(JsonNode json, String pointer) {
-        return field(json, pointer, JsonNode::isTextual).asText();
-    }
-
-    static Instant time(JsonNode json, String pointer) {
-        try {
-            return OffsetDateTime.parse(text(json, pointer)).toInstant();
-        } catch (DateTimeParseException e) {
-            throw unexpected(pointer);
-        }
-    }
-
-    private static JsonNode field(JsonNode json, String pointer, Predicate<JsonNode> fits) {
-        JsonNode field = json.at(pointer);
-        if (!fits.test(field)) {
-            throw unexpected(pointer);
-        }
-        return field;
-    }
-
-    private static Stalled unexpected(String pointer) {
-        return new Stalled("the forge's response has no usable " + (pointer.isEmpty() ? "list" : "field " + pointer)
-                + "; check that spec.forge.type of the ChangeRepository names this forge's software");
     }
 }

@@ -60,7 +60,7 @@ final class GiteaPushers {
             }
             rows.valueStream()
                     .filter(row -> row.path("type").asText().equals("pull_push"))
-                    .forEach(row -> pushers.add(GiteaJson.number(row, "/user/id")));
+                    .forEach(row -> pushers.add(JsonFields.number(row, "/user/id")));
         }
         throw new Stalled("the timeline of pull request " + number + " has more than " + MAX_PAGES
                 + " pages; close it and open a new one");
@@ -75,7 +75,7 @@ final class GiteaPushers {
         }
         boolean fork = !pull.at("/head/repo_id").equals(pull.at("/base/repo_id"));
         int[] hidden = fork ? new int[] {403, 404} : new int[0];
-        String ref = "refs/heads/" + GiteaJson.text(pull, "/head/label");
+        String ref = "refs/heads/" + JsonFields.text(pull, "/head/label");
 
         Set<Long> pushers = new HashSet<>(known.pushers());
         Instant newest = known.upTo();
@@ -87,14 +87,14 @@ final class GiteaPushers {
                 break;
             }
             for (JsonNode entry : response.body()) {
-                Instant time = GiteaJson.time(entry, "/created");
+                Instant time = JsonFields.time(entry, "/created");
                 if (time.isBefore(from.minus(OVERLAP))) {
                     return new Feed(pushers, newest);
                 }
                 newest = time.isAfter(newest) ? time : newest;
                 if (entry.path("op_type").asText().equals("commit_repo")
                         && entry.path("ref_name").asText().equals(ref)) {
-                    pushers.add(GiteaJson.number(entry, "/act_user_id"));
+                    pushers.add(JsonFields.number(entry, "/act_user_id"));
                     // An entry without content is the branch's creation.
                     if (entry.path("content").asText().isEmpty() && time.isAfter(from)) {
                         from = time;

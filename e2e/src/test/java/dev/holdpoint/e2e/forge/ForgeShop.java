@@ -2,21 +2,15 @@ package dev.holdpoint.e2e.forge;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.holdpoint.api.ApproverRoster;
 import dev.holdpoint.api.ChangeRepository;
 import dev.holdpoint.api.ChangeStatus;
 import dev.holdpoint.api.ForgeAccountSpec;
 import dev.holdpoint.api.ForgeReviews;
 import dev.holdpoint.api.ForgeSpec;
-import dev.holdpoint.api.ForgeType;
 import dev.holdpoint.api.InfrastructureStack;
 import dev.holdpoint.api.PersonSpec;
 import dev.holdpoint.api.VoteStatus;
-import dev.holdpoint.forge.ForgeAddress;
-import dev.holdpoint.forge.GiteaForge;
-import dev.holdpoint.git.GitRemote;
-import dev.holdpoint.git.Trust;
 import dev.holdpoint.ports.Forge;
 import dev.holdpoint.reconcile.ShopAtWork;
 import dev.holdpoint.reconcile.ShopWorld;
@@ -25,75 +19,43 @@ import dev.holdpoint.testing.GitShop;
 import dev.holdpoint.testing.Processes;
 import dev.holdpoint.testing.Shop;
 import io.fabric8.kubernetes.api.model.HasMetadata;
-import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Instant;
-import java.time.InstantSource;
-import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /**
- * The real controller, attestor and apply gate, in process, on a new repository of a real Gitea. Ada and Ben have keys, and Ben owns
+ * The real controller, attestor and apply gate, in process, on a new repository of a forge. Ada and Ben have keys, and Ben owns
  * the agent; Carl and Dora only review; Mallory has an account and is not on the roster.
  */
-final class GiteaShop implements AutoCloseable {
+final class ForgeShop implements AutoCloseable {
     static final String BRANCH = "holdpoint/agents/more-memory";
-    private static final AtomicInteger REPOSITORIES = new AtomicInteger();
 
-    final GiteaServer gitea;
-    final FaultyProxy proxy;
+    final HostedRepository hosted;
     final ShopWorld world;
     final ShopAtWork roles;
-    final String repo;
-    private final String name = "infra-" + REPOSITORIES.incrementAndGet();
 
-    /** The clock by which a rate limit ends. */
-    Instant forgeTime = Shop.NOW;
-
-    /** @param adjust edits the settings after the forge is put in */
-    GiteaShop(GiteaExtension.Running running, Path folder, Consumer<HasMetadata> adjust) throws IOException {
-        gitea = running.server();
-        proxy = new FaultyProxy(running);
-        repo = "/repos/shop/" + name;
-        gitea.createRepository("shop", name, List.of("operator", "attestor", "ada", "ben", "carl", "dora"));
-        GitRemote remote = new GitRemote(
-                gitea.url() + "/shop/" + name + ".git",
-                Optional.of(gitea.caBundle()),
-                Optional.empty(),
-                Optional.of(new GitRemote.Credential("operator", gitea.token("operator"))),
-                GitRemote.Limits.USUAL);
+    /**
+     * @param hosted empty; closed with the shop
+     * @param adjust edits the settings after the forge is put in
+     */
+    ForgeShop(HostedRepository hosted, Path folder, Consumer<HasMetadata> adjust) {
+        this.hosted = hosted;
         GitShop git = new GitShop(
                 folder,
-                Optional.of(new GitShop.Hosted(
-                        gitea.repositoryFolder("shop", name),
-                        remote,
-                        List.of(
-                                "-c",
-                                "http.sslCAInfo=" + running.authority().certificateFile(),
-                                "https://ada:" + gitea.token("ada") + "@" + gitea.host() + "/shop/" + name + ".git"))));
+                Optional.of(new GitShop.Hosted(hosted.folder(), hosted.remote("operator"), hosted.cloning("ada"))));
         git.shop.adjust = settings -> {
             withForge(settings);
             adjust.accept(settings);
         };
         world = new ShopWorld(git);
-        Forge operator = forge("operator");
-        Forge attestor = forge("attestor");
+        Forge operator = hosted.forge("operator");
+        Forge attestor = hosted.forge("attestor");
         roles = new ShopAtWork(world, Shop.NOW, any -> operator, any -> attestor);
-    }
-
-    Forge forge(String account) {
-        return new GiteaForge(
-                new ForgeAddress("https://" + proxy.host(), "shop", name),
-                gitea.token(account),
-                Optional.of(Trust.context(gitea.caBundle())),
-                ((InstantSource) () -> forgeTime).withZone(ZoneOffset.UTC));
     }
 
     private void withForge(HasMetadata settings) {
@@ -107,14 +69,14 @@ final class GiteaShop implements AutoCloseable {
             }
             people.forEach(person -> {
                 ForgeAccountSpec account = new ForgeAccountSpec();
-                account.forge = proxy.host();
-                account.id = gitea.user(person.name).id();
+                account.forge = hosted.host();
+                account.id = hosted.id(person.name);
                 person.forgeAccounts = List.of(account);
             });
             roster.getSpec().people = people;
         } else if (settings instanceof ChangeRepository repository) {
             repository.getSpec().forge = new ForgeSpec();
-            repository.getSpec().forge.type = ForgeType.Gitea;
+            repository.getSpec().forge.type = hosted.type();
         } else if (settings instanceof InfrastructureStack stack) {
             stack.getSpec().forgeReviews = ForgeReviews.Count;
         }
@@ -128,7 +90,7 @@ final class GiteaShop implements AutoCloseable {
     }
 
     /** The agent's change, planned and on its pull request. */
-    GiteaShop published() {
+    ForgeShop published() {
         roles.publish();
         roles.syncPullRequest();
         return this;
@@ -138,43 +100,28 @@ final class GiteaShop implements AutoCloseable {
         return roles.change().getStatus();
     }
 
-    /** The API path of the change's pull request. */
-    String pull() {
-        return repo + "/pulls/" + status().pullRequest.number;
+    /** The number of the change's pull request. */
+    long number() {
+        return status().pullRequest.number;
     }
 
-    JsonNode pullRequest() {
-        return gitea.admin().get(pull());
-    }
-
-    List<JsonNode> comments() {
-        return gitea.admin()
-                .get(repo + "/issues/" + status().pullRequest.number + "/comments")
-                .valueStream()
-                .toList();
+    HostedRepository.PullRequestPage page() {
+        return hosted.page(number());
     }
 
     /** The text of the only comment. */
     String comment() {
-        List<JsonNode> comments = comments();
+        List<String> comments = hosted.comments(number());
         assertThat(comments).hasSize(1);
-        return comments.getFirst().path("body").asText();
+        return comments.getFirst();
     }
 
-    /** The state of Holdpoint's status on a commit. */
-    String commitStatus(String commit) {
-        JsonNode status =
-                gitea.admin().get(repo + "/commits/" + commit + "/status").at("/statuses/0");
-        assertThat(status.path("context").asText()).isEqualTo("holdpoint");
-        return status.path("status").asText();
+    void approve(String person) {
+        hosted.review(person, number(), HostedRepository.ReviewAction.APPROVE);
     }
 
-    long approve(String person) {
-        return review(person, "APPROVED", status().plan.head);
-    }
-
-    long review(String person, String event, String commit) {
-        return gitea.user(person).review(pull(), event, commit, "Seen.");
+    void requestChanges(String person) {
+        hosted.review(person, number(), HostedRepository.ReviewAction.REQUEST_CHANGES);
     }
 
     /** For each vote in the status, its decision or the rule by which it does not count. */
@@ -202,6 +149,6 @@ final class GiteaShop implements AutoCloseable {
     @Override
     public void close() {
         world.close();
-        proxy.close();
+        hosted.close();
     }
 }

@@ -9,6 +9,9 @@ import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.TierName;
 import dev.holdpoint.api.TierRule;
 import dev.holdpoint.cli.VerifyCommand;
+import dev.holdpoint.e2e.forge.HostedRepository.Feature;
+import dev.holdpoint.e2e.forge.HostedRepository.ReviewAction;
+import dev.holdpoint.ports.Forge.CommitStatus.State;
 import dev.holdpoint.reconcile.ShopAtWork;
 import dev.holdpoint.reconcile.ShopWorld;
 import dev.holdpoint.runner.ApplyGate;
@@ -22,19 +25,25 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 
-/** Which reviews on a real Gitea count, and which do not. */
-class ForgeApprovalTest extends OnGitea {
+/** Which reviews on a forge count, and which do not. */
+abstract class ForgeApprovalContract extends OnForge {
     private static final ApplyGate.Opening GO = new ApplyGate.Opening.Go(1, 1);
     private static final ApplyGate.Opening NO_APPROVAL =
             new ApplyGate.Opening.Stop("the change no longer has the required approvals");
+
+    ForgeApprovalContract(HostedRepository.Factory factory) {
+        super(factory);
+    }
 
     private static Consumer<HasMetadata> quorum(int approvals, int signedTags) {
         return settings -> {
@@ -57,8 +66,12 @@ class ForgeApprovalTest extends OnGitea {
         return shop.status().phase;
     }
 
-    private void dismiss(long review) {
-        shop.gitea.admin().post(shop.pull() + "/reviews/" + review + "/dismissals", Map.of("message", "Not so."));
+    private void dismiss(String person) {
+        hosted.dismiss(person, shop.number());
+    }
+
+    private String unknown(String account) {
+        return "unknown-" + hosted.id(account);
     }
 
     private String verify(String... more) {
@@ -94,9 +107,9 @@ class ForgeApprovalTest extends OnGitea {
 
     @Test
     void a_stack_that_does_not_opt_in_ignores_reviews() throws IOException {
-        shop(GiteaShop::tagsOnly).published();
+        shop(ForgeShop::tagsOnly).published();
         shop.approve("carl");
-        shop.review("dora", "REQUEST_CHANGES", shop.status().plan.head);
+        shop.requestChanges("dora");
 
         assertThat(afterCounting()).isEqualTo(Phase.AwaitingApproval);
         assertThat(shop.votes()).isEmpty();
@@ -107,53 +120,94 @@ class ForgeApprovalTest extends OnGitea {
 
     @Test
     void the_agents_owner_an_author_and_an_account_that_took_a_roster_name_do_not_count() throws IOException {
-        shop(settings -> {
-            if (settings instanceof ApproverRoster roster) {
-                // On this roster "dora" is another account than the one that has her name on the forge.
-                roster.getSpec().people.getLast().forgeAccounts.getFirst().id = 9999L;
-            }
-        });
+        shop();
+        hosted.rename("dora", "dora-renamed");
+        hosted.rename("mallory", "dora");
         Processes.must(shop.world.clone, "sh", "-c", "echo 'locals { more = 1 }' >shop/more.tf");
         shop.world.commit("carl", "More");
         Processes.must(shop.world.clone, "git", "push", "-q", "origin", "HEAD:refs/heads/agents/more");
         shop.world.pushed("refs/heads/agents/more", Phase.Pending);
         shop.roles.publishRound();
         shop.roles.syncPullRequest();
-        assertThat(shop.pullRequest().path("requested_reviewers").findValuesAsText("login"))
-                .containsExactly("ada");
+        assertThat(shop.page().reviewers()).containsExactlyInAnyOrder(hosted.id("ada"), hosted.id("dora"));
 
-        List.of("ben", "carl", "dora", "mallory", "attestor").forEach(shop::approve);
+        List.of("ben", "carl", "mallory").forEach(shop::approve);
 
         assertThat(afterCounting()).isEqualTo(Phase.AwaitingApproval);
         assertThat(shop.votes())
-                .isEqualTo(Map.of(
-                        "ben",
-                        "voter-in-chain",
-                        "carl",
-                        "voter-in-chain",
-                        "unknown-" + shop.gitea.user("dora").id(),
-                        "voter-unknown",
-                        "unknown-" + shop.gitea.user("mallory").id(),
-                        "voter-unknown",
-                        "unknown-" + shop.gitea.user("attestor").id(),
-                        "voter-unknown"));
+                .isEqualTo(
+                        Map.of("ben", "voter-in-chain", "carl", "voter-in-chain", unknown("mallory"), "voter-unknown"));
         shop.roles.syncPullRequest();
         assertThat(shop.comment()).contains("Not counted:", "`ben`: `voter-in-chain: ");
+
+        shop.approve("dora");
+        assertThat(afterCounting())
+                .as("the roster follows the account, not its name")
+                .isEqualTo(Phase.Approved);
+        assertThat(shop.status().approval.approvers).containsExactly("dora");
+    }
+
+    @Test
+    void bots_and_holdpoints_own_accounts_do_not_count() throws IOException {
+        boolean marked = hosted.features().contains(Feature.MARKS_BOTS);
+        shop(settings -> {
+                    // A bot that the forge marks does not count even when the roster lists it by mistake.
+                    if (marked && settings instanceof ApproverRoster roster) {
+                        roster.getSpec().people.getLast().forgeAccounts.getFirst().id = hosted.id(HostedRepository.BOT);
+                    }
+                })
+                .published();
+
+        shop.approve(HostedRepository.BOT);
+        shop.approve("attestor");
+
+        assertThat(afterCounting()).isEqualTo(Phase.AwaitingApproval);
+        if (marked) {
+            assertThat(shop.votes().entrySet()).isSubsetOf(Set.of(Map.entry(unknown("attestor"), "voter-unknown")));
+        } else {
+            assertThat(shop.votes())
+                    .isEqualTo(Map.of(
+                            unknown(HostedRepository.BOT), "voter-unknown", unknown("attestor"), "voter-unknown"));
+        }
+    }
+
+    @Test
+    void a_review_that_a_force_push_moves_to_the_preview_does_not_count() throws IOException {
+        shop().published();
+        String preview = shop.status().plan.head;
+        WorkingCopy ben = cloneAs("ben").checkout(ForgeShop.BRANCH);
+        ben.reword().forcePush(ForgeShop.BRANCH);
+        shop.approve("carl");
+
+        ben.git("checkout", "-q", preview);
+        ben.forcePush(ForgeShop.BRANCH);
+
+        assertThat(afterCounting()).isEqualTo(Phase.AwaitingApproval);
+        assertThat(shop.votes()).isEqualTo(Map.of("carl", "vote-elsewhere"));
+
+        shop.approve("dora");
+        assertThat(afterCounting()).isEqualTo(Phase.Approved);
+        assertThat(shop.status().approval.approvers).containsExactly("dora");
     }
 
     @Test
     void only_the_latest_undismissed_verdict_for_the_current_preview_counts() throws IOException {
         shop(quorum(2, 0)).published();
         String firstPreview = shop.status().plan.head;
-        dismiss(shop.approve("ada"));
+        boolean namesCommits = hosted.features().contains(Feature.REVIEWS_NAME_COMMITS);
+        Map<String, String> expected = new HashMap<>(Map.of("ada", "vote-dismissed", "carl", "approve"));
+        shop.approve("ada");
+        dismiss("ada");
         shop.approve("carl");
-        shop.review("carl", "COMMENT", firstPreview);
-        shop.approve("dora");
-        shop.review("dora", "APPROVED", shop.status().branch.changeCommit);
+        hosted.review("carl", shop.number(), ReviewAction.COMMENT);
+        if (namesCommits) {
+            shop.approve("dora");
+            hosted.review("dora", shop.number(), ReviewAction.APPROVE, shop.status().branch.changeCommit);
+            expected.put("dora", "vote-elsewhere");
+        }
 
         assertThat(afterCounting()).isEqualTo(Phase.AwaitingApproval);
-        assertThat(shop.votes())
-                .isEqualTo(Map.of("ada", "vote-dismissed", "carl", "approve", "dora", "vote-elsewhere"));
+        assertThat(shop.votes()).isEqualTo(expected);
 
         shop.moveTheBase();
         shop.roles.publishRound();
@@ -161,12 +215,15 @@ class ForgeApprovalTest extends OnGitea {
         assertThat(shop.status().round).isEqualTo(2);
         assertThat(shop.status().pullRequest.number).isEqualTo(1);
         assertThat(shop.comment()).contains("round 2");
-        shop.review("dora", "APPROVED", firstPreview);
+        if (namesCommits) {
+            hosted.review("dora", shop.number(), ReviewAction.APPROVE, firstPreview);
+        }
         shop.approve("ada");
 
         assertThat(afterCounting()).isEqualTo(Phase.AwaitingApproval);
-        assertThat(shop.votes())
-                .isEqualTo(Map.of("ada", "approve", "carl", "vote-elsewhere", "dora", "vote-elsewhere"));
+        // Where reviews name no commit, the operator dismisses them at each new round.
+        expected.putAll(Map.of("ada", "approve", "carl", namesCommits ? "vote-elsewhere" : "vote-dismissed"));
+        assertThat(shop.votes()).isEqualTo(expected);
     }
 
     @Test
@@ -187,21 +244,21 @@ class ForgeApprovalTest extends OnGitea {
         assertThat(afterCounting()).isEqualTo(Phase.AwaitingApproval);
         assertThat(shop.votes()).isEqualTo(Map.of("carl", "vote-too-early"));
 
-        shop.review("dora", "REQUEST_CHANGES", shop.status().plan.head);
+        shop.requestChanges("dora");
         assertThat(afterCounting()).as("a rejection counts whatever its time").isEqualTo(Phase.Rejected);
     }
 
     @Test
     void the_policy_says_how_many_must_sign_and_a_review_and_a_tag_by_one_person_count_once() throws IOException {
         shop(quorum(2, 1)).published();
-        long carls = shop.approve("carl");
+        shop.approve("carl");
         shop.approve("ada");
         assertThat(afterCounting()).isEqualTo(Phase.AwaitingApproval);
         assertThat(shop.status().message).contains("1 more by signed tag");
         shop.roles.syncPullRequest();
         assertThat(shop.comment()).contains("Still needed: 1 approval by signed tag.");
 
-        dismiss(carls);
+        dismiss("carl");
         shop.roles.vote("ada", 1, "approve");
         assertThat(afterCounting()).isEqualTo(Phase.AwaitingApproval);
         assertThat(shop.status().approvals).isEqualTo("1/2");
@@ -220,27 +277,27 @@ class ForgeApprovalTest extends OnGitea {
     }
 
     @Test
-    void request_changes_is_a_rejection_and_stays_one_when_it_is_deleted() throws IOException {
+    void request_changes_is_a_rejection_and_stays_one_when_it_is_retracted() throws IOException {
         shop().published();
-        long rejection = shop.review("carl", "REQUEST_CHANGES", shop.status().plan.head);
+        shop.requestChanges("carl");
         assertThat(afterCounting()).isEqualTo(Phase.Rejected);
 
-        shop.gitea.user("carl").send("DELETE", shop.pull() + "/reviews/" + rejection, null);
+        hosted.retractRejection("carl", shop.number());
         shop.approve("carl");
         shop.approve("dora");
 
         assertThat(afterCounting()).isEqualTo(Phase.Rejected);
         assertThat(shop.status().message).contains("rejected by carl");
         shop.roles.syncPullRequest();
-        assertThat(shop.commitStatus(shop.status().plan.head)).isEqualTo("failure");
+        assertThat(hosted.status(shop.status().plan.head)).contains(State.FAILURE);
     }
 
     @Test
     void an_approval_that_is_dismissed_before_the_release_stops_the_apply() throws IOException {
-        long review = shop().published().approve("carl");
+        shop().published().approve("carl");
         assertThat(afterCounting()).isEqualTo(Phase.Approved);
 
-        dismiss(review);
+        dismiss("carl");
 
         assertThat(shop.release()).isEqualTo(NO_APPROVAL);
         assertThat(shop.roles.state().lock()).isEmpty();
@@ -251,7 +308,7 @@ class ForgeApprovalTest extends OnGitea {
         shop().published().approve("carl");
         assertThat(afterCounting()).isEqualTo(Phase.Approved);
 
-        shop.review("dora", "REQUEST_CHANGES", shop.status().plan.head);
+        shop.requestChanges("dora");
 
         assertThat(shop.release()).isEqualTo(new ApplyGate.Opening.Stop("rejected by dora"));
     }
@@ -260,32 +317,32 @@ class ForgeApprovalTest extends OnGitea {
     void an_outage_or_a_rate_limit_neither_loses_nor_invents_an_approval() throws IOException {
         shop().published().approve("carl");
 
-        shop.proxy.failWith = 503;
+        hosted.failWith(503);
         assertThat(afterCounting()).isEqualTo(Phase.AwaitingApproval);
         assertThat(shop.status().message).contains("HTTP 503; Holdpoint retries");
         assertThat(shop.status().nextActor).isEqualTo("holdpoint");
 
-        shop.proxy.failWith = 401;
+        hosted.failWith(401);
         assertThat(afterCounting()).isEqualTo(Phase.AwaitingApproval);
         assertThat(shop.status().message).contains("HTTP 401", "token is valid");
         assertThat(shop.status().nextActor).isEqualTo("platform");
 
-        shop.proxy.failWith = 0;
+        hosted.failWith(0);
         assertThat(afterCounting()).isEqualTo(Phase.Approved);
 
-        shop.proxy.failWith = 429;
+        hosted.failWith(429);
         shop.roles.name(ShopAtWork.POD);
         assertThat(shop.status().message).contains("limits Holdpoint's request rate");
         assertThat(intent()).isEmpty();
 
-        shop.proxy.failWith = 0;
-        shop.proxy.requests.clear();
+        hosted.failWith(0);
+        int requests = hosted.requests().size();
         shop.roles.attest();
-        assertThat(shop.proxy.requests)
-                .as("requests before Retry-After has passed")
-                .isEmpty();
+        assertThat(hosted.requests())
+                .as("no request before Retry-After has passed")
+                .hasSize(requests);
 
-        shop.forgeTime = shop.forgeTime.plusSeconds(121);
+        hosted.advance(HostedRepository.RETRY_AFTER.plusSeconds(1));
         assertThat(shop.release()).isEqualTo(GO);
     }
 
@@ -297,8 +354,8 @@ class ForgeApprovalTest extends OnGitea {
         shop.roles.syncPullRequest();
         assertThat(afterCounting()).isEqualTo(Phase.Approved);
 
-        shop.review("dora", "REQUEST_CHANGES", shop.status().plan.head);
-        shop.gitea.user("dora").send("PATCH", shop.pull(), Map.of("state", "closed"));
+        shop.requestChanges("dora");
+        hosted.closePullRequest("dora", shop.number());
         shop.roles.name(ShopAtWork.POD);
 
         assertThat(intent()).isEmpty();
@@ -312,7 +369,7 @@ class ForgeApprovalTest extends OnGitea {
 
     @Test
     void a_signed_rejection_is_recorded_while_the_forge_is_down() throws IOException {
-        shop().published().proxy.failWith = 503;
+        shop().published().hosted.failWith(503);
         shop.roles.vote("ada", 1, "reject");
 
         assertThat(afterCounting()).isEqualTo(Phase.Rejected);
