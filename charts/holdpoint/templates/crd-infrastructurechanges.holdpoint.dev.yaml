@@ -243,8 +243,13 @@ spec:
                   unapplied:
                     description: Unapplied commits on the base branch. Set by the operator.
                     properties:
+                      applied:
+                        description: The commit last applied to the stack. Absent if the base branch no longer contains it.
+                        maxLength: 40
+                        pattern: "^[0-9a-f]{40}$"
+                        type: string
                       commit:
-                        description: The commit of the base branch at which the unapplied edits were found.
+                        description: The newest commit of the base branch that changes the stack's inputs.
                         maxLength: 40
                         pattern: "^[0-9a-f]{40}$"
                         type: string

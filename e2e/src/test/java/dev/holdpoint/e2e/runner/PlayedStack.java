@@ -176,7 +176,8 @@ final class PlayedStack {
                 Shop.PREVIEW,
                 shop.changeCommit,
                 state,
-                state.isPresent());
+                state.isPresent(),
+                List.of());
     }
 
     /** Plan and apply work below the same absolute folder, each on empty volumes. */

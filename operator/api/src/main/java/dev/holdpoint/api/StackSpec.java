@@ -129,4 +129,10 @@ public final class StackSpec {
     @JsonPropertyDescription(
             "Events for which Holdpoint opens a change itself. PullRequest: an ordinary pull request edits the stack's inputs. BaseBranch: the base branch has commits that were never applied.")
     public List<StackTrigger> triggers;
+
+    @Pattern("^[0-9a-f]{40}$")
+    @Size(max = 40)
+    @JsonPropertyDescription(
+            "For a stack with secrets and the trigger BaseBranch: an unapplied commit of the base branch whose use of secrets the signers have reviewed. Plans may use secrets as that commit does.")
+    public String reviewedCommit;
 }

@@ -12,6 +12,11 @@ public final class UnappliedSource {
     @Required
     @Pattern("^[0-9a-f]{40}$")
     @Size(max = 40)
-    @JsonPropertyDescription("The commit of the base branch at which the unapplied edits were found.")
+    @JsonPropertyDescription("The newest commit of the base branch that changes the stack's inputs.")
     public String commit;
+
+    @Pattern("^[0-9a-f]{40}$")
+    @Size(max = 40)
+    @JsonPropertyDescription("The commit last applied to the stack. Absent if the base branch no longer contains it.")
+    public String applied;
 }

@@ -6,6 +6,8 @@ import dev.holdpoint.controller.housekeeping.StaleRefCollector;
 import dev.holdpoint.controller.pullrequest.PullRequestRole;
 import dev.holdpoint.controller.settings.RecentSettings;
 import dev.holdpoint.controller.settings.SettingsReporter;
+import dev.holdpoint.controller.unapplied.BaseBranchWatcher;
+import dev.holdpoint.controller.unapplied.UnappliedChanges;
 import dev.holdpoint.core.approval.SshSigner;
 import dev.holdpoint.ports.RunApi;
 import dev.holdpoint.reconcile.BudgetedRole;
@@ -33,6 +35,7 @@ public final class ControllerWiring {
     private final ChangeReconciler reconciler;
     private final ChangeReconciler pullRequests;
     private final RunApi desk;
+    private final BaseBranchWatcher baseBranches;
     private final Runnable watch;
 
     public ControllerWiring(RoleDependencies parts, SshSigner operator) {
@@ -56,12 +59,16 @@ public final class ControllerWiring {
         this.reconciler = new ChangeReconciler(new BudgetedRole(role, rounds.memoryBudget()), changes);
         this.desk =
                 new ControllerRunApi(ports, changes, branches, new RunApiDependencies(renders, reports, this::wake));
+        UnappliedChanges unapplied = new UnappliedChanges(parts.client(), parts.ports());
+        this.baseBranches = new BaseBranchWatcher(parts.client(), parts.ports(), unapplied);
         ForgePoller poller = new ForgePoller(this::wakePullRequest, ports.steady());
         this.pullRequests = new ChangeReconciler(new PullRequestRole(parts, ports, operator, poller), changes);
         SettingsReporter settings = new SettingsReporter(parts.client(), parts.ports());
         OrphanedRunCollector orphans = new OrphanedRunCollector(ports, changes, reports);
         StaleRefCollector left = new StaleRefCollector(parts.client(), parts.ports(), changes, parts.signatures());
         Housekeeping housekeeping = Housekeeping.of(
+                // First: the refs that the poller has just fetched are still cached.
+                new Housekeeping.Task("unapplied-commits", baseBranches),
                 new Housekeeping.Task("settings", settings::report),
                 new Housekeeping.Task("orphans", orphans::runs),
                 new Housekeeping.Task("next-runs", next::tend),
@@ -73,6 +80,7 @@ public final class ControllerWiring {
                 new PollSources(parts.client(), () -> {
                             recent.moved();
                             next.settingsMoved();
+                            baseBranches.settingsMoved();
                         })
                         .of(ports, reconciler),
                 this::wake,
@@ -101,6 +109,11 @@ public final class ControllerWiring {
     private void wakePullRequest(InfrastructureChange change) {
         pullRequests.wake(
                 change.getMetadata().getNamespace(), change.getMetadata().getName());
+    }
+
+    /** Opens changes for unapplied commits. {@link #watch} runs it after each poll. */
+    public BaseBranchWatcher baseBranches() {
+        return baseBranches;
     }
 
     /** What this role's run pods talk to. */

@@ -1,5 +1,6 @@
 package dev.holdpoint.core.approval;
 
+import dev.holdpoint.core.intake.Requester;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -7,6 +8,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * Who may vote, with which keys and for what: a valid roster. That it is in force, {@link SignaturePolicy} says.
@@ -96,6 +98,9 @@ public final class Roster {
     }
 
     private Optional<Set<String>> behindAccount(String account) {
+        if (account.equals(Requester.OPERATOR)) {
+            return Optional.of(Set.of());
+        }
         for (Agent agent : content.agents()) {
             if (agent.account().equals(account)) {
                 return Optional.of(agent.owners());
@@ -116,7 +121,22 @@ public final class Roster {
         Set<String> people = new HashSet<>();
         content.people().stream().filter(p -> p.emails().contains(email)).forEach(p -> people.add(p.name()));
         content.agents().stream().filter(a -> a.emails().contains(email)).forEach(a -> people.addAll(a.owners()));
+        if (email.endsWith(Requester.DOMAIN)) {
+            accounts()
+                    .filter(account -> Requester.isAuthorEmail(account, email))
+                    .forEach(account -> behindAccount(account).ifPresent(people::addAll));
+        }
         return people;
+    }
+
+    /** Every requester name that somebody answers for. */
+    private Stream<String> accounts() {
+        return Stream.concat(
+                content.agents().stream().map(Agent::account),
+                content.people().stream()
+                        .flatMap(person -> Stream.concat(
+                                person.accounts().stream(),
+                                person.forgeAccounts().stream().map(it -> "forge:" + it.forge() + ":" + it.id()))));
     }
 
     /** No key here lives on a device, so no vote can show that a human was there ({@code HumansUnproven}). */

@@ -7,7 +7,12 @@ package dev.holdpoint.core.intake;
  * @param user user name in the cluster, at most 253 characters
  */
 public record Requester(String user) {
-    private static final String DOMAIN = "@requester.holdpoint.invalid";
+    /** The operator's own user name. It requests the changes for unapplied commits, and no person stands behind it. */
+    public static final String OPERATOR = "system:serviceaccount:holdpoint-system:controller";
+
+    /** Ends the author address of every change commit. */
+    public static final String DOMAIN = "@requester.holdpoint.invalid";
+
     private static final int MAX = 253;
 
     /** Checks the length. */
@@ -28,6 +33,15 @@ public record Requester(String user) {
 
     /** The address as an author. */
     public String authorEmail() {
+        return authorEmail(user);
+    }
+
+    /** Whether a change commit by this user has this author address. */
+    public static boolean isAuthorEmail(String user, String email) {
+        return authorEmail(user).equalsIgnoreCase(email);
+    }
+
+    private static String authorEmail(String user) {
         String local = user.codePoints()
                 .map(c -> isAtom(c) ? c : '-')
                 .collect(StringBuilder::new, StringBuilder::appendCodePoint, StringBuilder::append)

@@ -86,9 +86,9 @@ public final class ChangeBuilder {
         }
     }
 
-    /** A state import edits no file. */
+    /** A state import and a change for unapplied commits edit no file. */
     private Edits edits(ChangeSource source, BaseBranch target, Refs refs) {
-        if (source.state != null) {
+        if (source.state != null || source.unapplied != null) {
             return new Edits(new TreeMap<>(), Optional.empty(), Set.of(), List.of());
         }
         return source.git == null

@@ -13,9 +13,9 @@ import dev.holdpoint.ports.Repository;
 import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.reconcile.CommitSignatures;
 import dev.holdpoint.reconcile.Ports;
-import dev.holdpoint.review.scan.StaticScan;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -31,6 +31,7 @@ public final class ChangeBranch {
     private final CommitSignatures signatures;
     private final Ports ports;
     private final BaseTrees baseTrees = new BaseTrees();
+    private final Baselines baselines = new Baselines();
     private final OtherStacks others;
 
     public ChangeBranch(EditsOfChange edits, CommitSignatures signatures, Ports ports) {
@@ -53,9 +54,10 @@ public final class ChangeBranch {
      *
      * @param head what the branch points at: the change commit, or a commit on top of it
      * @param tree of the stack at the change commit
-     * @param baseTree of the stack at the base commit; empty where it cannot be read
-     * @param emails of those who wrote what was pushed
+     * @param baseTree of the stack at its baseline (see {@link Baselines}); empty where it cannot be read
+     * @param emails of those who wrote what was pushed, and the unapplied commits
      * @param shared effects of the edits outside this stack
+     * @param unapplied commits below the change commit whose edits the plan includes
      */
     public record Standing(
             String changeCommit,
@@ -65,7 +67,8 @@ public final class ChangeBranch {
             Tree tree,
             Optional<Tree> baseTree,
             Set<String> emails,
-            SharedEdits shared) {
+            SharedEdits shared,
+            UnappliedCommits unapplied) {
         /** For a change that affects its own stack only. */
         public Standing(
                 String changeCommit,
@@ -75,15 +78,27 @@ public final class ChangeBranch {
                 Tree tree,
                 Optional<Tree> baseTree,
                 Set<String> emails) {
-            this(changeCommit, base, head, sourceCommit, tree, baseTree, emails, SharedEdits.NONE);
+            this(
+                    changeCommit,
+                    base,
+                    head,
+                    sourceCommit,
+                    tree,
+                    baseTree,
+                    emails,
+                    SharedEdits.NONE,
+                    UnappliedCommits.NONE);
         }
 
-        /** The remarks of the review: on other stacks, and on the roster. */
+        /** The remarks of the review: on unapplied commits, on other stacks, and on the roster. */
         public List<String> remarks(ChangeContext context, InfrastructurePlan plan) {
-            List<String> remarks = new ArrayList<>(shared.remarks(context, plan));
+            List<String> remarks = new ArrayList<>(unapplied.remarks());
+            remarks.addAll(shared.remarks(context, plan));
             if (!remarks.isEmpty() && !context.standing(plan).isEmpty()) {
-                remarks.add(
-                        "Auto-approval rules do not apply, because the plan does not show all effects of this change");
+                remarks.add("Auto-approval rules do not apply, because the plan "
+                        + (unapplied.isEmpty()
+                                ? "does not show all effects of this change"
+                                : "includes unapplied commits"));
             }
             remarks.addAll(context.remarks(plan));
             return remarks;
@@ -92,7 +107,16 @@ public final class ChangeBranch {
         /** The auto-approval rules that may cover the plan. A rule judges the plan alone, so none covers effects outside it. */
         public List<SignedAutoApprovalRule> rules(ChangeContext context, InfrastructurePlan plan) {
             List<SignedAutoApprovalRule> rules = context.standing(plan);
-            return rules.isEmpty() || shared.remarks(context, plan).isEmpty() ? rules : List.of();
+            return rules.isEmpty()
+                            || (unapplied.isEmpty()
+                                    && shared.remarks(context, plan).isEmpty())
+                    ? rules
+                    : List.of();
+        }
+
+        /** Findings for the verdict that neither the plan nor the files show. */
+        public List<ScanFinding> findings(ChangeContext context, InfrastructurePlan plan) {
+            return unapplied.findings(context, plan);
         }
     }
 
@@ -179,11 +203,18 @@ public final class ChangeBranch {
             return Found.only(
                     new SourceStatus.Moved("the base branch changed files of the stack since the change was made"));
         }
+        if (baselines.isOutdated(context, diff.base(), baseHead(context))) {
+            return Found.only(
+                    new SourceStatus.Moved("another change was applied to the stack since this one was made"));
+        }
         List<Objection> findings = new ArrayList<>(judge(context, diff));
         findings.addAll(RequesterChecks.strangers(context, ready.emails()));
         if (!findings.isEmpty()) {
             return Found.only(new SourceStatus.Refused(findings));
         }
+        UnappliedCommits unapplied = baselines.unapplied(context, diff.base());
+        Set<String> emails = new HashSet<>(ready.emails());
+        emails.addAll(unapplied.emails());
         return switch (diff.after().tree()) {
             case Tree.Reading.Refused refused -> Found.only(new SourceStatus.Refused(objections(refused.findings())));
             case Tree.Reading.Sound sound ->
@@ -195,9 +226,10 @@ public final class ChangeBranch {
                                 commits.head(),
                                 ready.sourceCommit(),
                                 sound.tree(),
-                                diff.baseTree(),
-                                ready.emails(),
-                                SharedEditRemarks.of(others, diff))));
+                                baselines.tree(context, diff, unapplied),
+                                emails,
+                                SharedEditRemarks.of(others, diff),
+                                unapplied)));
         };
     }
 
@@ -230,18 +262,20 @@ public final class ChangeBranch {
     /** Why a change is refused before any of its code runs. */
     private List<Objection> judge(ChangeContext context, ChangeDiff diff) {
         List<Objection> findings = new ArrayList<>(others.objections(context, diff, baseHead(context)));
+        UnappliedCommits unapplied = baselines.unapplied(context, diff.base());
+        findings.addAll(Baselines.objections(context, unapplied));
         findings.addAll(
                 switch (diff.after().tree()) {
                     case Tree.Reading.Refused refused -> objections(refused.findings());
-                    case Tree.Reading.Sound sound -> scan(context, diff, sound.tree());
+                    case Tree.Reading.Sound sound -> scan(context, diff, sound.tree(), unapplied);
                 });
         return findings;
     }
 
-    private List<Objection> scan(ChangeContext context, ChangeDiff diff, Tree tree) {
+    private List<Objection> scan(ChangeContext context, ChangeDiff diff, Tree tree, UnappliedCommits unapplied) {
         StackSpec stack = context.settings().stack().getSpec();
         List<ScanFinding> refused = ports.rounds().scan(tree, stack);
-        return (refused.isEmpty() ? StaticScan.secretChanges(diff.baseTree(), Optional.of(tree), stack) : refused)
+        return (refused.isEmpty() ? baselines.secretChanges(context, diff, unapplied) : refused)
                 .stream()
                         .map(it -> new Objection(it.rule(), it.place(), it.saw(), it.remedy()))
                         .toList();

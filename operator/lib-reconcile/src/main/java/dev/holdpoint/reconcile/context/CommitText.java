@@ -1,13 +1,19 @@
 package dev.holdpoint.reconcile.context;
 
+import dev.holdpoint.core.text.Excerpt;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** The header of a raw commit object. */
 final class CommitText {
     private static final String PARENT = "parent ";
     private static final String SIGNATURE = "gpgsig ";
+    private static final Pattern AUTHOR = Pattern.compile("\nauthor [^<\n]*+<([^<>\n]*+)>");
+    private static final int LONGEST = 320;
 
     private CommitText() {}
 
@@ -24,6 +30,22 @@ final class CommitText {
             next = next + 1 + text.substring(next + 1).indexOf('\n');
         }
         return (text.substring(0, start) + text.substring(next)).getBytes(StandardCharsets.ISO_8859_1);
+    }
+
+    /** In lower case; empty if the header has none. */
+    static String authorEmail(byte[] raw) {
+        Matcher author = AUTHOR.matcher(new String(raw, StandardCharsets.UTF_8).split("\n\n", 2)[0]);
+        return author.find() ? cut(author.group(1).strip()).toLowerCase(Locale.ROOT) : "";
+    }
+
+    /** The start of the message's first line. */
+    static String subject(byte[] raw) {
+        String[] parts = new String(raw, StandardCharsets.UTF_8).split("\n\n", 2);
+        return parts.length < 2 ? "" : cut(parts[1].strip().lines().findFirst().orElse(""));
+    }
+
+    private static String cut(String text) {
+        return Excerpt.of(text, LONGEST);
     }
 
     /** Ids of the parents, in order; the header ends at the first empty line. */

@@ -5,6 +5,7 @@ import dev.holdpoint.core.approval.Origin;
 import dev.holdpoint.core.approval.Parsed;
 import dev.holdpoint.core.change.EditRules;
 import dev.holdpoint.core.flow.Objection;
+import dev.holdpoint.core.intake.Requester;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -14,7 +15,7 @@ final class RequesterChecks {
     /** As many as a repository reads. */
     private static final int MAX_AUTHORS = 1000;
 
-    private static final String AUTHOR_UNKNOWN = "author-unknown";
+    static final String AUTHOR_UNKNOWN = "author-unknown";
 
     private RequesterChecks() {}
 
@@ -22,7 +23,9 @@ final class RequesterChecks {
     static List<Objection> mayAsk(ChangeContext context) {
         ChangeSpec spec = context.change().getSpec();
         List<Objection> findings = new ArrayList<>(StateImports.objections(context));
-        if (!OtherStacks.allows(context.settings().stack().getSpec(), spec.requester)) {
+        if (spec.source.unapplied != null || spec.requester.equals(Requester.OPERATOR)) {
+            findings.addAll(unapplied(context));
+        } else if (!OtherStacks.allows(context.settings().stack().getSpec(), spec.requester)) {
             findings.add(new Objection(
                     "requester-not-allowed",
                     "",
@@ -44,6 +47,23 @@ final class RequesterChecks {
                     "requester-unanswered", "", reason + ".", "Ask the platform team to put it on the roster."));
         }
         return findings;
+    }
+
+    /** The operator is on no list of requesters. The stack's trigger allows it one source, which nobody else may use. */
+    private static List<Objection> unapplied(ChangeContext context) {
+        ChangeSpec spec = context.change().getSpec();
+        boolean allowed = spec.source.unapplied != null
+                && spec.requester.equals(Requester.OPERATOR)
+                && UnappliedCommits.areTracked(context.settings().stack().getSpec());
+        return allowed
+                ? List.of()
+                : List.of(
+                        new Objection(
+                                "requester-not-allowed",
+                                "",
+                                "the operator requests only changes for unapplied commits, nobody else may request them, and the stack "
+                                        + context.stack() + " must have the trigger BaseBranch.",
+                                "Withdraw this change, or ask the platform team to add the trigger to the InfrastructureStack."));
     }
 
     /** Nobody could be barred from voting for what an unknown author wrote, so such commits are refused. */

@@ -72,7 +72,8 @@ public final class RoundReader {
                 standing.base(),
                 standing.changeCommit(),
                 StateImports.plannedState(context, ports.stateStore()),
-                state.established()));
+                state.established(),
+                standing.findings(context, plan)));
     }
 
     /** What is put before the reviewers, derived from these sources. */

@@ -4,6 +4,7 @@ import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.InfrastructurePlan;
 import dev.holdpoint.core.approval.SignedAutoApprovalRule;
 import dev.holdpoint.core.change.Tree;
+import dev.holdpoint.core.scan.ScanFinding;
 import java.util.List;
 import java.util.Optional;
 
@@ -20,11 +21,12 @@ import java.util.Optional;
  * @param planFile bytes of the plan, proven by the digest
  * @param planJson made from the plan file by the deriver's own render run
  * @param tree of the stack at the change commit, read from Git
- * @param baseTree of the stack at the commit below; empty where it cannot be read, as a hostile one from before Holdpoint
+ * @param baseTree of the stack at the commit below, or at the last applied commit if unapplied ones follow it; empty where it cannot be read, as a hostile one from before Holdpoint
  * @param base commit that the change stands on
  * @param changeCommit commit with the edits, as the deriver found it in Git
  * @param state bytes of the registered state that the plan was made against; empty when there was none
  * @param established whether the stack's state ever held a managed resource
+ * @param findings about the change's commits; they join those of the static scan
  */
 public record RoundSources(
         InfrastructureChange change,
@@ -40,4 +42,5 @@ public record RoundSources(
         String base,
         String changeCommit,
         Optional<byte[]> state,
-        boolean established) {}
+        boolean established,
+        List<ScanFinding> findings) {}

@@ -123,7 +123,8 @@ final class OrderObservation {
                 standing.get().base(),
                 standing.get().changeCommit(),
                 assignment.state(),
-                new StateView(context.state()).established());
+                new StateView(context.state()).established(),
+                standing.get().findings(context, plan.get()));
         return judged(context, standing.get(), sources);
     }
 

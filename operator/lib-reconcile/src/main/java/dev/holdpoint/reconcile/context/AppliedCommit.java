@@ -1,0 +1,35 @@
+package dev.holdpoint.reconcile.context;
+
+import dev.holdpoint.core.ledger.ChangeEnded;
+import dev.holdpoint.core.ledger.History;
+import dev.holdpoint.core.ledger.Proven;
+import dev.holdpoint.ports.Repository;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The commit last applied to a stack, as the ledger records it. A state import counts as an apply; a failed apply does not. */
+public record AppliedCommit(String changeCommit, Optional<String> mergeCommit) {
+    /** By stack name. A stack that was never applied is absent. */
+    public static Map<String, AppliedCommit> byStack(History history) {
+        Map<String, AppliedCommit> last = new HashMap<>();
+        for (Proven entry : history.proven()) {
+            if (entry.fact() instanceof ChangeEnded ended && ended.end() == ChangeEnded.End.APPLIED) {
+                ended.order()
+                        .flatMap(order -> history.approval(order.place()))
+                        .ifPresent(approved -> last.put(
+                                approved.place().stack(),
+                                new AppliedCommit(approved.template().subject().changeCommit(), ended.mergeCommit())));
+            }
+        }
+        return last;
+    }
+
+    /** The change commit if it is in the history of {@code commit}; else the merge commit, as after a squash by hand; else empty. */
+    Optional<String> in(Repository repository, String commit) {
+        return Stream.concat(Stream.of(changeCommit), mergeCommit.stream())
+                .filter(candidate -> repository.contains(commit, candidate))
+                .findFirst();
+    }
+}
