@@ -65,6 +65,11 @@ public record GitRemote(
         public static final Guests USUAL = new Guests(32L << 20, 256L << 20, 500);
     }
 
+    /** The same remote with another credential. */
+    GitRemote as(Optional<Credential> who) {
+        return new GitRemote(url, authority, hostKey, who, limits);
+    }
+
     /** The URL as a checked one: no other scheme, no credentials in it. */
     URI checked() {
         URI uri;

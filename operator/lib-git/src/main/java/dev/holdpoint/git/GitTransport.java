@@ -6,6 +6,7 @@ import java.net.URI;
 import java.net.URISyntaxException;
 import java.util.Optional;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Supplier;
 import javax.net.ssl.SSLSocketFactory;
 import org.eclipse.jgit.errors.TransportException;
 import org.eclipse.jgit.lib.Repository;
@@ -21,16 +22,35 @@ final class GitTransport implements AutoCloseable {
     private final Optional<SSLSocketFactory> trust;
 
     /** For an ssh URL alone: whoever speaks https loads nothing of the library behind it. */
-    private final Optional<SshLogin> login;
+    private Optional<SshLogin> login = Optional.empty();
+
+    private final Supplier<Optional<GitRemote.Credential>> credentials;
+    private Optional<GitRemote.Credential> credential = Optional.empty();
 
     private final ReentrantLock lock = new ReentrantLock();
 
-    /** @throws Stalled when the remote's URL, CA, host key or our own key cannot be used */
-    GitTransport(GitRemote remote) {
+    /**
+     * @param credentials asked before each conversation
+     * @throws Stalled when the remote's URL, CA, host key or our own key cannot be used
+     */
+    GitTransport(GitRemote remote, Supplier<Optional<GitRemote.Credential>> credentials) {
+        this.credentials = credentials;
         this.remote = remote;
         this.url = remote.checked();
         this.trust = remote.authority().map(Trust::in);
-        this.login = GitRemote.isSsh(url) ? Optional.of(new SshLogin(remote)) : Optional.empty();
+        if (GitRemote.isSsh(url)) {
+            use(credentials.get());
+        }
+    }
+
+    /** A new SSH key ends the session of the old one. */
+    private void use(Optional<GitRemote.Credential> current) {
+        if (GitRemote.isSsh(url) && (login.isEmpty() || !current.equals(credential))) {
+            SshLogin next = new SshLogin(remote.as(current));
+            leave();
+            login = Optional.of(next);
+        }
+        credential = current;
     }
 
     /** What is said to the remote. */
@@ -49,6 +69,7 @@ final class GitTransport implements AutoCloseable {
     <T> T talk(Repository local, long mostBytes, Talk<T> talk) throws IOException {
         lock.lock();
         try {
+            use(credentials.get());
             return talk(local, new TransportSession(trust, remote.limits(), mostBytes), talk);
         } finally {
             lock.unlock();
@@ -63,7 +84,7 @@ final class GitTransport implements AutoCloseable {
             if (transport instanceof TransportHttp http) {
                 http.setHttpConnectionFactory(session);
                 // Never a CredentialsProvider: JGit would also ask it whether to trust an unknown certificate.
-                remote.credential().ifPresent(who -> http.setPreemptiveBasicAuthentication(who.user(), who.secret()));
+                credential.ifPresent(who -> http.setPreemptiveBasicAuthentication(who.user(), who.secret()));
             }
             if (transport instanceof SshTransport ssh) {
                 login.orElseThrow().carry(ssh, session);

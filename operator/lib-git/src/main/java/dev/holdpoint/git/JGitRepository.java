@@ -19,6 +19,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.function.BiPredicate;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.eclipse.jgit.errors.TransportException;
 import org.eclipse.jgit.lib.Constants;
 import org.eclipse.jgit.lib.ObjectId;
@@ -46,6 +47,7 @@ public final class JGitRepository implements Repository, AutoCloseable {
     private final LocalReading reading;
     private final Repacker repacker;
     private final SingleFlight<Refs> fetches = new SingleFlight<>();
+    private final CircuitBreaker breaker;
 
     /** All branches and tags of the remote. */
     public JGitRepository(Path folder, GitRemote remote) {
@@ -59,13 +61,28 @@ public final class JGitRepository implements Repository, AutoCloseable {
      * @throws Stalled when the remote's URL, CA or keys cannot be used, or the folder not be written
      */
     public JGitRepository(Path folder, GitRemote remote, RefScope scope) {
-        this(folder, remote, scope, System::nanoTime);
+        this(folder, remote, scope, remote::credential, System::nanoTime);
     }
 
-    JGitRepository(Path folder, GitRemote remote, RefScope scope, LongSupplier clock) {
+    /** For tests of the background work. */
+    static JGitRepository withClock(Path folder, GitRemote remote, RefScope scope, LongSupplier clock) {
+        return new JGitRepository(folder, remote, scope, remote::credential, clock);
+    }
+
+    /** @param credential asked before each fetch and push, in place of the remote's own */
+    public JGitRepository(Path folder, GitRemote remote, RefScope scope, Supplier<GitRemote.Credential> credential) {
+        this(folder, remote, scope, () -> Optional.of(credential.get()), System::nanoTime);
+    }
+
+    private JGitRepository(
+            Path folder,
+            GitRemote remote,
+            RefScope scope,
+            Supplier<Optional<GitRemote.Credential>> credentials,
+            LongSupplier clock) {
         this.remote = remote;
         this.scope = scope;
-        this.gitTransport = new GitTransport(remote);
+        this.gitTransport = new GitTransport(remote, credentials);
         try {
             Files.createDirectories(folder);
             this.own = BoundedRepository.in(folder, remote.limits().object());
@@ -74,6 +91,7 @@ public final class JGitRepository implements Repository, AutoCloseable {
         } catch (IOException e) {
             throw new Stalled("The cache folder of " + remote.shown() + " cannot be written.", e);
         }
+        this.breaker = new CircuitBreaker(clock);
         this.repacker = new Repacker(own, clock);
         // Below the quarantine's folder, which is emptied at each start.
         LargeFiles files = new LargeFiles(
@@ -108,7 +126,7 @@ public final class JGitRepository implements Repository, AutoCloseable {
 
     @Override
     public Refs fetch() {
-        return fetches.look(this::ask);
+        return breaker.call(() -> fetches.look(this::ask));
     }
 
     private Refs ask() {

@@ -7,6 +7,7 @@ import dev.holdpoint.ports.PushResult;
 import dev.holdpoint.ports.RefMove;
 import dev.holdpoint.ports.Refs;
 import dev.holdpoint.ports.Repository;
+import dev.holdpoint.ports.Unavailable;
 import dev.holdpoint.ports.UntrustedRef;
 import java.time.Duration;
 import java.util.Collection;
@@ -31,6 +32,11 @@ public final class RecentRefs implements Repository {
     /** Held while the remote is asked: before Java 24, {@code synchronized} would hold a processor's thread as well. */
     private final ReentrantLock lock = new ReentrantLock();
 
+    private final CircuitBreaker breaker;
+
+    /** The last failure of the remote. Callers that waited for that attempt share it. */
+    private volatile Unavailable failure;
+
     private Refs refs;
     private long readAt;
 
@@ -39,12 +45,21 @@ public final class RecentRefs implements Repository {
         this.source = source;
         this.nanos = atMost.toNanos();
         this.clock = clock;
+        this.breaker = new CircuitBreaker(clock);
     }
 
     @Override
     public Refs fetch() {
+        return breaker.call(this::recent);
+    }
+
+    private Refs recent() {
+        Optional<Unavailable> before = Optional.ofNullable(failure);
         lock.lock();
         try {
+            if (refs == null && !before.equals(Optional.ofNullable(failure))) {
+                throw failure;
+            }
             if (refs == null || clock.getAsLong() - readAt >= nanos) {
                 refs = null;
                 long began = clock.getAsLong();
@@ -52,6 +67,9 @@ public final class RecentRefs implements Repository {
                 readAt = began;
             }
             return refs;
+        } catch (Unavailable e) {
+            failure = e;
+            throw e;
         } finally {
             lock.unlock();
         }

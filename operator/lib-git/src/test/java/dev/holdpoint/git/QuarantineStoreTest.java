@@ -63,7 +63,7 @@ class QuarantineStoreTest {
                 16 * MIB,
                 99,
                 new GitRemote.Guests(4 * MIB, 8 * MIB, 100));
-        repository = new JGitRepository(
+        repository = JGitRepository.withClock(
                 cache,
                 new GitRemote(
                         git.server.toUri().toString(), Optional.empty(), Optional.empty(), Optional.empty(), limits),

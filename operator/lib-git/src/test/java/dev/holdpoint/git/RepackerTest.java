@@ -53,7 +53,7 @@ class RepackerTest {
         Path git = Files.createDirectory(folder.resolve("git"));
         Path clone = new GitShop(git).clone("people");
         GitRemote remote = GitShop.originOf(clone);
-        JGitRepository repository = new JGitRepository(folder.resolve("objects"), remote, RefScope.ALL, now::get);
+        JGitRepository repository = JGitRepository.withClock(folder.resolve("objects"), remote, RefScope.ALL, now::get);
         grow(clone, repository);
         assertThat(packs()).hasSizeGreaterThanOrEqualTo(PACKS);
 
@@ -66,7 +66,7 @@ class RepackerTest {
         repository.close();
 
         assertThat(packs()).hasSizeLessThan(5);
-        try (JGitRepository again = new JGitRepository(folder.resolve("objects"), remote, RefScope.ALL, now::get)) {
+        try (JGitRepository again = JGitRepository.withClock(folder.resolve("objects"), remote, RefScope.ALL, now::get)) {
             assertThat(again.file(head, "n")).isPresent();
         }
     }

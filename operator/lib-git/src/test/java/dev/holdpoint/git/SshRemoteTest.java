@@ -262,6 +262,21 @@ class SshRemoteTest {
     }
 
     @Test
+    void a_new_key_is_used_at_the_next_fetch() {
+        GitRemote.Credential first = server.user("operator");
+        GitRemote.Credential[] current = {first};
+        try (JGitRepository repository =
+                new JGitRepository(folder.resolve("rotated"), known(first), RefScope.ALL, () -> current[0])) {
+            repository.fetch();
+            repository.fetch();
+            assertThat(server.logins).hasValue(1);
+            current[0] = server.user("successor");
+            repository.fetch();
+            assertThat(server.logins).hasValue(2);
+        }
+    }
+
+    @Test
     void a_user_in_the_url_belongs_into_the_secret() {
         GitRemote remote = new GitRemote(
                 server.url(shop.server).replace("ssh://", "ssh://git@"),

@@ -11,6 +11,7 @@ import dev.holdpoint.ports.Repository;
 import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.ports.Unavailable;
 import dev.holdpoint.reconcile.Ports;
+import dev.holdpoint.reconcile.RepositoryTasks;
 import dev.holdpoint.reconcile.context.LedgerHeads;
 import dev.holdpoint.reconcile.context.StateFloor;
 import dev.holdpoint.reconcile.context.StateView;
@@ -39,10 +40,12 @@ public final class LateMerges {
     private final KubernetesClient client;
     private final Ports ports;
     private final Throttle pace;
+    private final RepositoryTasks<List<InfrastructureStack>> tasks;
 
     public LateMerges(KubernetesClient client, Ports ports) {
         this.client = client;
         this.ports = ports;
+        this.tasks = RepositoryTasks.ofStacks("merges", ports.steady());
         this.pace = new Throttle(ports.steady(), EVERY);
     }
 
@@ -51,8 +54,11 @@ public final class LateMerges {
         if (!pace.isDue()) {
             return;
         }
-        for (InfrastructureStack stack :
-                client.resources(InfrastructureStack.class).list().getItems()) {
+        tasks.run(RepositoryTasks.grouped(client.resources(InfrastructureStack.class).list().getItems()), this::clearAll);
+    }
+
+    private void clearAll(List<InfrastructureStack> stacks) {
+        for (InfrastructureStack stack : stacks) {
             String name = stack.getMetadata().getName();
             try {
                 Optional<StackState> state = ports.stateStore().find(name);

@@ -13,6 +13,7 @@ import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.ports.Unavailable;
 import dev.holdpoint.reconcile.Alarms;
 import dev.holdpoint.reconcile.Ports;
+import dev.holdpoint.reconcile.RepositoryTasks;
 import dev.holdpoint.reconcile.context.LedgerHeads;
 import dev.holdpoint.reconcile.settings.LedgerAlarm;
 import dev.holdpoint.reconcile.settings.RosterElsewhere;
@@ -38,6 +39,7 @@ public final class SettingsRecorder {
     private final Function<ChangeRepository, Ledger> ledgers;
     private final PendingSettings pendingSettings;
     private final LedgerAlarm alarm;
+    private final RepositoryTasks<ChangeRepository> tasks;
 
     public SettingsRecorder(
             KubernetesClient client,
@@ -48,6 +50,7 @@ public final class SettingsRecorder {
         this.ports = ports;
         this.ledgers = ledgers;
         this.pendingSettings = pendingSettings;
+        this.tasks = new RepositoryTasks<>("ledgers", it -> it.getMetadata().getName(), ports.steady());
         this.alarm = new LedgerAlarm(ports.repositories(), new Alarms(client, ports.clock()));
     }
 
@@ -62,7 +65,7 @@ public final class SettingsRecorder {
         List<ChangeRepository> repositories =
                 client.resources(ChangeRepository.class).list().getItems();
         RosterElsewhere elsewhere = new RosterElsewhere(ledgers, ports.stateStore(), repositories, stacks);
-        for (ChangeRepository repository : repositories) {
+        tasks.run(repositories, repository -> {
             try {
                 record(rosters.getFirst(), repository, stacks, elsewhere);
             } catch (Unavailable e) {
@@ -71,7 +74,7 @@ public final class SettingsRecorder {
             } catch (Stalled e) {
                 LOG.warn("ledger={} stalled={}", repository.getMetadata().getName(), e.getMessage());
             }
-        }
+        });
     }
 
     private void record(

@@ -8,6 +8,7 @@ import dev.holdpoint.core.ledger.History;
 import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.ports.Unavailable;
 import dev.holdpoint.reconcile.Ports;
+import dev.holdpoint.reconcile.RepositoryTasks;
 import dev.holdpoint.reconcile.context.LedgerHeads;
 import dev.holdpoint.reconcile.context.StateView;
 import dev.holdpoint.reconcile.housekeeping.Throttle;
@@ -15,11 +16,11 @@ import dev.holdpoint.review.derive.SettingsInForce;
 import dev.holdpoint.settings.SettingsVerifier;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -31,15 +32,17 @@ public final class OutputPublisher {
     private final KubernetesClient client;
     private final Ports ports;
     private final Throttle pace;
+    private final RepositoryTasks<List<InfrastructureStack>> tasks;
 
     /** By stack name. */
-    private final Map<String, Published> published = new HashMap<>();
+    private final Map<String, Published> published = new ConcurrentHashMap<>();
 
     private record Published(String stateDigest, List<String> readers) {}
 
     public OutputPublisher(KubernetesClient client, Ports ports) {
         this.client = client;
         this.ports = ports;
+        this.tasks = RepositoryTasks.ofStacks("outputs", ports.steady());
         this.pace = new Throttle(ports.steady(), EVERY);
     }
 
@@ -48,8 +51,11 @@ public final class OutputPublisher {
         if (!pace.isDue()) {
             return;
         }
-        for (InfrastructureStack stack :
-                client.resources(InfrastructureStack.class).list().getItems()) {
+        tasks.run(RepositoryTasks.grouped(client.resources(InfrastructureStack.class).list().getItems()), this::publishAll);
+    }
+
+    private void publishAll(List<InfrastructureStack> stacks) {
+        for (InfrastructureStack stack : stacks) {
             try {
                 publish(stack);
             } catch (Unavailable | Stalled e) {

@@ -18,6 +18,7 @@ import dev.holdpoint.ports.Unavailable;
 import dev.holdpoint.reconcile.Changes;
 import dev.holdpoint.reconcile.CommitSignatures;
 import dev.holdpoint.reconcile.Ports;
+import dev.holdpoint.reconcile.RepositoryTasks;
 import dev.holdpoint.reconcile.context.LedgerHeads;
 import dev.holdpoint.reconcile.context.StateView;
 import dev.holdpoint.reconcile.housekeeping.Throttle;
@@ -34,6 +35,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.slf4j.Logger;
@@ -62,15 +64,17 @@ public final class StaleRefCollector {
     private final Changes changes;
     private final CommitSignatures signatures;
     private final Throttle pace;
+    private final RepositoryTasks<ChangeRepository> tasks;
 
     /** By the repository's UID: what had no change at the last look, and where it pointed. */
-    private final Map<String, SortedMap<String, String>> left = new HashMap<>();
+    private final Map<String, SortedMap<String, String>> left = new ConcurrentHashMap<>();
 
     public StaleRefCollector(KubernetesClient client, Ports ports, Changes changes, CommitSignatures signatures) {
         this.client = client;
         this.ports = ports;
         this.changes = changes;
         this.signatures = signatures;
+        this.tasks = new RepositoryTasks<>("left-refs", it -> it.getMetadata().getUid(), ports.steady());
         this.pace = new Throttle(ports.steady(), EVERY);
     }
 
@@ -79,8 +83,7 @@ public final class StaleRefCollector {
         if (!pace.isDue()) {
             return;
         }
-        for (ChangeRepository repository :
-                client.resources(ChangeRepository.class).list().getItems()) {
+        tasks.run(client.resources(ChangeRepository.class).list().getItems(), repository -> {
             try {
                 look(repository);
             } catch (Unavailable | Stalled | KubernetesClientException e) {
@@ -90,7 +93,7 @@ public final class StaleRefCollector {
                         repository.getMetadata().getName(),
                         e.getMessage());
             }
-        }
+        });
     }
 
     /** The refs are read first, so that the branch of a change that was just made is never taken for one without. */
