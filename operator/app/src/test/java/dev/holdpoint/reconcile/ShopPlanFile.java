@@ -11,7 +11,7 @@ import java.util.zip.ZipInputStream;
 import java.util.zip.ZipOutputStream;
 
 /** A real engine's plan file for a stack without a state, with the configuration that a branch of the shop has. */
-final class ShopPlanFile {
+public final class ShopPlanFile {
     private static final String ROOT = "tfconfig/m-/";
     private static final String MODULES = "tfconfig/modules.json";
 
@@ -22,7 +22,7 @@ final class ShopPlanFile {
      *
      * @param plan name of a plan below {@code engine}
      */
-    static byte[] of(GitShop git, String branch, String plan) {
+    public static byte[] of(GitShop git, String branch, String plan) {
         ByteArrayOutputStream file = new ByteArrayOutputStream();
         try (var engine = ShopPlanFile.class.getResourceAsStream("/engine/" + plan + ".tfplan");
                 ZipInputStream in = new ZipInputStream(new ByteArrayInputStream(engine.readAllBytes()));

@@ -66,7 +66,8 @@ class RepackerTest {
         repository.close();
 
         assertThat(packs()).hasSizeLessThan(5);
-        try (JGitRepository again = JGitRepository.withClock(folder.resolve("objects"), remote, RefScope.ALL, now::get)) {
+        try (JGitRepository again =
+                JGitRepository.withClock(folder.resolve("objects"), remote, RefScope.ALL, now::get)) {
             assertThat(again.file(head, "n")).isPresent();
         }
     }

@@ -61,13 +61,17 @@ public final class RepositoryTasks<T> {
 
     /** One list for each repository. */
     public static Collection<List<InfrastructureStack>> grouped(List<InfrastructureStack> stacks) {
-        return stacks.stream().collect(Collectors.groupingBy(stack -> stack.getSpec().repository)).values();
+        return stacks.stream()
+                .collect(Collectors.groupingBy(stack -> stack.getSpec().repository))
+                .values();
     }
 
     /** Returns when the fast repositories are done. The only repository of an installation is handled in this thread. */
     public void run(Collection<T> repositories, Consumer<T> task) {
         Set<Object> keys = repositories.stream().map(key).collect(Collectors.toSet());
-        runs.entrySet().removeIf(run -> !keys.contains(run.getKey()) && !run.getValue().thread.isAlive());
+        runs.entrySet()
+                .removeIf(run ->
+                        !keys.contains(run.getKey()) && !run.getValue().thread.isAlive());
         if (repositories.size() == 1 && runs.isEmpty()) {
             repositories.forEach(only -> logged(() -> task.accept(only)));
             return;

@@ -24,7 +24,6 @@ import dev.holdpoint.ports.LedgerReader;
 import dev.holdpoint.ports.Repository;
 import dev.holdpoint.ports.Runs;
 import dev.holdpoint.ports.ServerTime;
-import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.ports.SteadyClock;
 import dev.holdpoint.reconcile.OperatorSignatures;
 import dev.holdpoint.reconcile.Ports;
@@ -87,26 +86,21 @@ final class Adapters {
     /**
      * How a process reaches its repositories.
      *
-     * @param login none in a run whose gate was asked already: it reads nothing any more
+     * @param logins asked before each fetch and push
      * @param folder for Git objects; losing it costs a fetch
      * @param view what it sees of a repository: the thing itself, or one that remembers for a moment
      * @param scope which refs of it
      * @param limits how much of it
      */
     record Git(
-            Optional<GitLogin> login,
+            GitLogins logins,
             Path folder,
             UnaryOperator<Repository> view,
             Function<ChangeRepository, RefScope> scope,
             GitRemote.Limits limits) {
         /** The refs that a role polls. */
-        Git(GitLogin login, Path folder, UnaryOperator<Repository> view) {
-            this(
-                    Optional.of(login),
-                    folder,
-                    view,
-                    spec -> RefScope.ofRole(spec.getSpec().baseBranch),
-                    GitRemote.Limits.USUAL);
+        Git(GitLogins logins, Path folder, UnaryOperator<Repository> view) {
+            this(logins, folder, view, spec -> RefScope.ofRole(spec.getSpec().baseBranch), GitRemote.Limits.USUAL);
         }
     }
 
@@ -149,18 +143,11 @@ final class Adapters {
     }
 
     private Repository repository(ChangeRepository spec) {
+        git.logins().check(spec);
         return repositories.computeIfAbsent(key(spec), k -> git.view().apply(source(spec)));
     }
 
     private Repository source(ChangeRepository spec) {
-        GitLogin login = git.login()
-                .orElseThrow(() ->
-                        new Stalled("this run cannot read " + spec.getMetadata().getName()
-                                + " any more: its companion was started again after its gate was asked"));
-        if (!login.url().equals(spec.getSpec().url)) {
-            throw new Stalled("the Git credential of this role is for " + login.url() + ", and the ChangeRepository "
-                    + spec.getMetadata().getName() + " names another URL; correct the one that is wrong");
-        }
         return sources.computeIfAbsent(
                 key(spec),
                 k -> new JGitRepository(
@@ -169,9 +156,15 @@ final class Adapters {
                                 spec.getSpec().url,
                                 Optional.ofNullable(spec.getSpec().caBundle),
                                 Optional.ofNullable(spec.getSpec().hostKey),
-                                Optional.of(new GitRemote.Credential(login.user(), login.secret())),
+                                Optional.empty(),
                                 git.limits()),
-                        git.scope().apply(spec)));
+                        git.scope().apply(spec),
+                        () -> credential(spec)));
+    }
+
+    private GitRemote.Credential credential(ChangeRepository spec) {
+        GitLogin login = git.logins().login(spec);
+        return new GitRemote.Credential(login.user(), login.secret());
     }
 
     /** Another URL, proof of the remote or base branch is another local copy. */

@@ -25,7 +25,12 @@ final class AttestorCommand extends RoleCommand {
     }
 
     @Override
-    Working assemble(RoleDependencies parts, Adapters adapters, RoleFiles files) {
+    RoleCredentials credentials(RoleFiles files) {
+        return RoleCredentials.ofAttestor(RoleFiles.GIT, files.decryption());
+    }
+
+    @Override
+    Working assemble(RoleDependencies parts, Adapters adapters, RoleFiles files, RoleCredentials credentials) {
         SshSigner signer = files.signer(RoleFiles.KEY);
         AttestorWiring attestor = new AttestorWiring(
                 parts, repository -> adapters.ledger(repository, signer, serverTime()), adapters.pendingSettings());

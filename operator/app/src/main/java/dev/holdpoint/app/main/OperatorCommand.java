@@ -26,9 +26,14 @@ final class OperatorCommand extends RoleCommand {
     }
 
     @Override
-    Working assemble(RoleDependencies parts, Adapters adapters, RoleFiles files) {
+    RoleCredentials credentials(RoleFiles files) {
+        return RoleCredentials.ofOperator(RoleFiles.GIT, files.decryption());
+    }
+
+    @Override
+    Working assemble(RoleDependencies parts, Adapters adapters, RoleFiles files, RoleCredentials credentials) {
         ControllerWiring controller = new ControllerWiring(parts, files.signer(RoleFiles.KEY));
-        ReaderRunApi desk = new ReaderRunApi(controller.desk(), files.reader(RoleFiles.GIT));
+        ReaderRunApi desk = ReaderRunApi.of(controller.desk(), parts, credentials);
         return new Working(
                 Map.of("changes", controller.reconciler(), "pull-requests", controller.pullRequests()),
                 desk,

@@ -46,7 +46,11 @@ final class PodDependencies implements RunDependencies {
         Adapters adapters = new Adapters(
                 client,
                 Sha256.parse(value(Installation.ROSTER_PIN)),
-                git(assignment.reader(), paths, change[0], change[1]),
+                git(
+                        new ReaderLogin(assignment.reader(), this::currentReader, System::nanoTime),
+                        paths,
+                        change[0],
+                        change[1]),
                 HybridCipher.toward(Installation.value(environment, Installation.STATES_KEY)),
                 // It stores none.
                 PlanShare.of(0));
@@ -62,8 +66,12 @@ final class PodDependencies implements RunDependencies {
                 assignment);
     }
 
+    private Optional<GitLogin> currentReader() {
+        return RunApiClient.of(environment).assignment().flatMap(Assignment::reader);
+    }
+
     /** Of all that agents push, a run sees its own change alone, in a volume of its own. */
-    static Adapters.Git git(Optional<GitLogin> reader, RunPaths paths, String namespace, String change) {
+    static Adapters.Git git(GitLogins reader, RunPaths paths, String namespace, String change) {
         return new Adapters.Git(
                 reader,
                 paths.gitObjects(),

@@ -61,7 +61,9 @@ abstract class RoleCommand implements Callable<Integer> {
         return time;
     }
 
-    abstract Working assemble(RoleDependencies parts, Adapters adapters, RoleFiles files);
+    abstract RoleCredentials credentials(RoleFiles files);
+
+    abstract Working assemble(RoleDependencies parts, Adapters adapters, RoleFiles files, RoleCredentials credentials);
 
     @Override
     public Integer call() throws InterruptedException {
@@ -86,19 +88,20 @@ abstract class RoleCommand implements Callable<Integer> {
             throws InterruptedException {
         Installation installation = Installation.of(System.getenv());
         RoleFiles files = RoleFiles.of(Installation.value(System.getenv(), Installation.KEYS));
+        RoleCredentials credentials = credentials(files);
+        credentials.checkAtStart();
         Adapters adapters = new Adapters(
                 client,
                 Sha256.parse(installation.rosterPin()),
-                new Adapters.Git(
-                        files.login(RoleFiles.GIT), Path.of(System.getProperty("java.io.tmpdir"), "git"), this::view),
+                new Adapters.Git(credentials, Path.of(System.getProperty("java.io.tmpdir"), "git"), this::view),
                 files.cipher(RoleFiles.STATES, installation.statesKey()),
                 PlanShare.of(Installation.stateStore(System.getenv())));
         try (RunApiServer handover = new RunApiServer(DESK, Instant.now())) {
             RunEndpoint desk = handover.desk(asker, podIp());
             OwnJobs own = new OwnJobs();
             RoleDependencies parts = adapters.parts(new KubeRuns(client, installation, desk, own))
-                    .with(new RoleForges(files.login(RoleFiles.GIT).url(), () -> files.forgeToken(RoleFiles.GIT)));
-            Working working = assemble(parts, adapters, files);
+                    .with(new RoleForges(credentials));
+            Working working = assemble(parts, adapters, files, credentials);
             handover.serve(
                     new KubePodProof(client, desk, own),
                     new ProviderRunApi(

@@ -8,43 +8,45 @@ import dev.holdpoint.forge.GiteaForge;
 import dev.holdpoint.git.Trust;
 import dev.holdpoint.ports.Forge;
 import dev.holdpoint.ports.Forges;
-import dev.holdpoint.ports.Stalled;
 import java.time.Clock;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
+import javax.net.ssl.SSLContext;
 
-/** The forge adapters of one role, one for each set of repository settings. */
+/** The forge adapters of one role, one for each set of repository settings. Each asks for its token before every request. */
 final class RoleForges implements Forges {
-    private final String url;
-    private final Supplier<String> token;
+    private final RoleCredentials credentials;
+    private final Clock clock = Clock.systemUTC();
     private final Map<Key, Forge> forges = new ConcurrentHashMap<>();
 
-    private record Key(ForgeType type, ForgeAddress address, Optional<String> caBundle) {}
+    /** @param account an adapter remembers which account it is, so another account needs another adapter */
+    private record Key(String url, ForgeType type, ForgeAddress address, Optional<String> caBundle, String account) {
+        Optional<SSLContext> trust() {
+            return caBundle.map(Trust::context);
+        }
+    }
 
-    /**
-     * @param url the one repository that the role's credential is for
-     * @param token read when a repository first names a forge
-     */
-    RoleForges(String url, Supplier<String> token) {
-        this.url = url;
-        this.token = token;
+    RoleForges(RoleCredentials credentials) {
+        this.credentials = credentials;
     }
 
     @Override
     public Forge of(ChangeRepository repository) {
+        Supplier<String> token = () -> credentials.forgeToken(repository);
+        return forges.computeIfAbsent(key(repository), key -> switch (key.type()) {
+            case Gitea, Forgejo -> new GiteaForge(key.address(), token, key.trust(), clock);
+        });
+    }
+
+    private Key key(ChangeRepository repository) {
         RepositorySpec spec = repository.getSpec();
-        if (!spec.url.equals(url)) {
-            throw new Stalled("the forge token of this role is for " + url + ", and the ChangeRepository "
-                    + repository.getMetadata().getName() + " names another URL; correct the one that is wrong");
-        }
-        return forges.computeIfAbsent(
-                new Key(spec.forge.type, ForgeAddress.of(repository), Optional.ofNullable(spec.caBundle)),
-                key -> switch (key.type()) {
-                    case Gitea, Forgejo ->
-                        new GiteaForge(
-                                key.address(), token.get(), key.caBundle().map(Trust::context), Clock.systemUTC());
-                });
+        return new Key(
+                spec.url,
+                spec.forge.type,
+                ForgeAddress.of(repository),
+                Optional.ofNullable(spec.caBundle),
+                credentials.forgeAccount(repository));
     }
 }

@@ -43,11 +43,15 @@ class AdaptersTest {
         kube.close();
     }
 
+    private RoleCredentials credentials() {
+        return RoleCredentials.ofAttestor(secret, SecretDecryption.none());
+    }
+
     private Ports ports() {
         return new Adapters(
                         kube.client(),
                         Sha256.of(new byte[0]),
-                        new Adapters.Git(RoleFiles.plain().login(secret), folder.resolve("git"), source -> source),
+                        new Adapters.Git(credentials(), folder.resolve("git"), source -> source),
                         Cipher.NONE,
                         new PlanShare(1L << 20))
                 .parts(new NoRuns())
@@ -64,7 +68,7 @@ class AdaptersTest {
 
     @Test
     void the_credential_is_read_with_the_url_that_it_is_for() {
-        assertThat(RoleFiles.plain().login(secret)).isEqualTo(new GitLogin(OURS, "operator", "hunter2"));
+        assertThat(credentials().login(repository(OURS))).isEqualTo(new GitLogin(OURS, "operator", "hunter2"));
     }
 
     @Test
@@ -101,7 +105,7 @@ class AdaptersTest {
     void a_secret_that_names_no_url_is_no_credential() throws IOException {
         Files.delete(secret.resolve("url"));
 
-        assertThatThrownBy(() -> RoleFiles.plain().login(secret))
+        assertThatThrownBy(() -> credentials().login(repository(OURS)))
                 .isInstanceOf(Stalled.class)
                 .hasMessageContaining("url")
                 .message()

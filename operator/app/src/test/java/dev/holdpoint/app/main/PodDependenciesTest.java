@@ -6,7 +6,6 @@ import dev.holdpoint.api.ChangeRepository;
 import dev.holdpoint.api.RepositorySpec;
 import dev.holdpoint.git.GitRemote;
 import dev.holdpoint.git.RefScope;
-import dev.holdpoint.ports.GitLogin;
 import dev.holdpoint.ports.RunPaths;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -15,7 +14,7 @@ import org.junit.jupiter.api.Test;
 class PodDependenciesTest {
     private final RunPaths paths = new RunPaths(Path.of("/"));
     private final Adapters.Git git = PodDependencies.git(
-            Optional.of(new GitLogin("https://git.example/infra.git", "reader", "pw")), paths, "payments", "chg");
+            new ReaderLogin(Optional.empty(), Optional::empty, System::nanoTime), paths, "payments", "chg");
 
     @Test
     void an_apply_run_sees_the_base_branch_the_ledger_shared_modules_and_its_own_change() {

@@ -17,7 +17,7 @@ class ReaderRunApiTest {
     @ParameterizedTest
     @EnumSource(RunKind.class)
     void only_an_apply_gets_what_reads_the_repository(RunKind kind) {
-        RunApi.Assignment given = new ReaderRunApi(new Desk(), READER)
+        RunApi.Assignment given = new ReaderRunApi(new Desk(), pod -> READER)
                 .assignment(new RunApi.RunPod(kind, "n", "p", "u", "j", "c", 1))
                 .orElseThrow();
 

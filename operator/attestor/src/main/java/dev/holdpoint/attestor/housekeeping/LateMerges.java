@@ -54,7 +54,10 @@ public final class LateMerges {
         if (!pace.isDue()) {
             return;
         }
-        tasks.run(RepositoryTasks.grouped(client.resources(InfrastructureStack.class).list().getItems()), this::clearAll);
+        tasks.run(
+                RepositoryTasks.grouped(
+                        client.resources(InfrastructureStack.class).list().getItems()),
+                this::clearAll);
     }
 
     private void clearAll(List<InfrastructureStack> stacks) {

@@ -51,7 +51,10 @@ public final class OutputPublisher {
         if (!pace.isDue()) {
             return;
         }
-        tasks.run(RepositoryTasks.grouped(client.resources(InfrastructureStack.class).list().getItems()), this::publishAll);
+        tasks.run(
+                RepositoryTasks.grouped(
+                        client.resources(InfrastructureStack.class).list().getItems()),
+                this::publishAll);
     }
 
     private void publishAll(List<InfrastructureStack> stacks) {
