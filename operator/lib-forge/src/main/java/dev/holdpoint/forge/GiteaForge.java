@@ -130,7 +130,8 @@ public final class GiteaForge implements Forge {
 
     @Override
     public Set<Long> pushers(PullRequest pullRequest) {
-        return pushers.of(pullRequest.number());
+        long own = self();
+        return pushers.of(pullRequest.number()).stream().filter(id -> id != own).collect(Collectors.toSet());
     }
 
     @Override

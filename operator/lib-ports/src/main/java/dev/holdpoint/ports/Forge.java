@@ -40,8 +40,8 @@ public interface Forge {
     String headRef(long number);
 
     /**
-     * The ids of the accounts that pushed to a pull request's branch, also before it was opened as far as the forge tells. In case
-     * of doubt an account is included.
+     * The ids of the accounts other than ours that pushed to a pull request's branch, also before it was opened as far as the forge
+     * tells. In case of doubt an account is included. A push may take some seconds to show.
      */
     Set<Long> pushers(PullRequest pullRequest);
 
