@@ -63,7 +63,8 @@ abstract class ForgeContract extends OnForge {
 
     /** Opens one of Ada's pull requests for each name, on a branch of that name. */
     private List<Long> openEach(String... branches) {
-        ada.git(Stream.concat(Stream.of("push", "-q", "origin"), Stream.of(branches).map(it -> "HEAD:refs/heads/" + it))
+        ada.git(Stream.concat(
+                        Stream.of("push", "-q", "origin"), Stream.of(branches).map(it -> "HEAD:refs/heads/" + it))
                 .toArray(String[]::new));
         return Stream.of(branches).map(it -> hosted.open("ada", it, it, "")).toList();
     }
@@ -84,13 +85,26 @@ abstract class ForgeContract extends OnForge {
         assertThat(hosted.pullRequests()).containsExactly(number);
         assertThat(get(number))
                 .isEqualTo(new PullRequest(
-                        number, hosted.page(number).url(), PullRequestState.Open, "edit", "main", true, "Why.",
-                        Set.of(), Optional.empty(), "More", head, hosted.id("operator"), false));
+                        number,
+                        hosted.page(number).url(),
+                        PullRequestState.Open,
+                        "edit",
+                        "main",
+                        true,
+                        "Why.",
+                        Set.of(),
+                        Optional.empty(),
+                        "More",
+                        head,
+                        hosted.id("operator"),
+                        false));
         assertThat(forge.listOpen()).containsExactly(get(number));
         assertThat(hosted.forge("attestor").get(number).orElseThrow().own()).isFalse();
         assertThat(forge.get(number + 100)).isEmpty();
         assertThat(forge.address()).isEqualTo(hosted.host());
-        assertThat(forge.fileUrl(head, "a/b.tf")).startsWith("https://" + hosted.host()).endsWith(head + "/a/b.tf");
+        assertThat(forge.fileUrl(head, "a/b.tf"))
+                .startsWith("https://" + hosted.host())
+                .endsWith(head + "/a/b.tf");
 
         forge.close(number);
         forge.close(number);
@@ -110,7 +124,9 @@ abstract class ForgeContract extends OnForge {
 
         cloneAs("operator").checkout("edit").commit("preview", "").push("edit");
         // Carl pushes a commit that names Ben as its author.
-        ben.checkout("edit").commit("carl.tf", "").git("push", "-q", hosted.withLogin(hosted.gitUrl(), "carl"), "HEAD:refs/heads/edit");
+        ben.checkout("edit")
+                .commit("carl.tf", "")
+                .git("push", "-q", hosted.withLogin(hosted.gitUrl(), "carl"), "HEAD:refs/heads/edit");
         await("Carl's push is known", () -> forge.pushers(get(number)).contains(hosted.id("carl")));
 
         assertThat(get(number))
@@ -123,7 +139,8 @@ abstract class ForgeContract extends OnForge {
     @Test
     void a_forks_branch_is_never_taken_for_ours_of_the_same_name() throws IOException {
         String fork = hosted.fork("mallory");
-        String commit = cloneAs("mallory").checkout("edit").commit("fork.tf", "").pushToFork(fork, "edit");
+        String commit =
+                cloneAs("mallory").checkout("edit").commit("fork.tf", "").pushToFork(fork, "edit");
         long number = hosted.openFromFork("mallory", "edit", "More");
 
         assertThat(get(number))
@@ -142,13 +159,15 @@ abstract class ForgeContract extends OnForge {
 
         String text = MARKER + "\n\"quoted\" \\ \\n %s ${x} &amp; <b> ü 名 🙂\n\n```\n\ttab\n```";
         hosted.loseAnswerOf(Creation.COMMENT);
-        assertThatThrownBy(() -> forge.writeComment(number, Optional.empty(), text)).isInstanceOf(Unavailable.class);
+        assertThatThrownBy(() -> forge.writeComment(number, Optional.empty(), text))
+                .isInstanceOf(Unavailable.class);
         Forge.Comment ours = forge.comment(number, Optional.empty(), MARKER).orElseThrow();
         assertThat(ours.text()).isEqualTo(text);
 
         String longest = MARKER + "x".repeat(forge.commentLimit() - MARKER.length());
         assertThat(forge.writeComment(number, Optional.of(ours.id()), longest)).isEqualTo(ours.id());
-        assertThat(forge.comment(number, Optional.of(ours.id()), MARKER)).contains(new Forge.Comment(ours.id(), longest));
+        assertThat(forge.comment(number, Optional.of(ours.id()), MARKER))
+                .contains(new Forge.Comment(ours.id(), longest));
         assertThat(forge.comment(number, Optional.of(ours.id() + 1000), MARKER)).isEmpty();
         assertThat(hosted.comments(number)).containsExactly(MARKER + "\nApproved.", longest);
 
@@ -175,8 +194,13 @@ abstract class ForgeContract extends OnForge {
 
         for (String name : List.of("PENDING", "PENDING", "FAILURE", "PENDING", "SUCCESS", "SUCCESS")) {
             CommitStatus.State state = CommitStatus.State.valueOf(name);
-            forge.setStatus(head, new CommitStatus(state, "A status", get(number).url(),
-                    List.of(new Forge.Annotation("more.tf", 1, false, "a-rule", "A finding."))));
+            forge.setStatus(
+                    head,
+                    new CommitStatus(
+                            state,
+                            "A status",
+                            get(number).url(),
+                            List.of(new Forge.Annotation("more.tf", 1, false, "a-rule", "A finding."))));
             assertThat(hosted.status(head)).contains(state);
         }
 
@@ -207,8 +231,13 @@ abstract class ForgeContract extends OnForge {
                         tuple(account("carl"), Decision.APPROVE, false),
                         tuple(account("dora"), Decision.APPROVE, true),
                         tuple(account("ben"), Decision.REJECT, false));
-        assertThat(reviews).filteredOn(review -> !review.dismissed()).extracting(ForgeReview::commit).containsOnly(head);
-        assertThat(hosted.forge("attestor").reviews(number)).as("as another process reads them").isEqualTo(reviews);
+        assertThat(reviews)
+                .filteredOn(review -> !review.dismissed())
+                .extracting(ForgeReview::commit)
+                .containsOnly(head);
+        assertThat(hosted.forge("attestor").reviews(number))
+                .as("as another process reads them")
+                .isEqualTo(reviews);
 
         String moved = ada.reword().forcePush("edit");
         await("the head has moved", () -> get(number).headCommit().equals(moved));
@@ -232,7 +261,8 @@ abstract class ForgeContract extends OnForge {
         hosted.limitPageSize(2);
         assertThat(forge.listOpen()).extracting(PullRequest::number).containsExactlyInAnyOrderElementsOf(numbers);
 
-        AtomicReference<Instant> cursor = new AtomicReference<>(forge.activity(Optional.empty()).cursor());
+        AtomicReference<Instant> cursor =
+                new AtomicReference<>(forge.activity(Optional.empty()).cursor());
         await("nothing is reported", () -> poll(cursor).isEmpty());
 
         ada.commit("again.tf", "").push("pushed");
@@ -251,11 +281,13 @@ abstract class ForgeContract extends OnForge {
         assertThat(changed).isEqualTo(expected);
 
         long ours = forge.writeComment(commented, Optional.empty(), MARKER);
-        assertThat(forge.comment(commented, Optional.empty(), MARKER).map(Forge.Comment::id)).contains(ours);
+        assertThat(forge.comment(commented, Optional.empty(), MARKER).map(Forge.Comment::id))
+                .contains(ours);
         assertThat(forge.comments(commented)).extracting(UserComment::text).isEqualTo(people);
         assertThat(forge.reviews(numbers.get(3)))
                 .extracting(ForgeReview::account)
-                .containsExactlyInAnyOrderElementsOf(people.stream().map(this::account).toList());
+                .containsExactlyInAnyOrderElementsOf(
+                        people.stream().map(this::account).toList());
     }
 
     private Set<Long> poll(AtomicReference<Instant> cursor) {
@@ -286,17 +318,22 @@ abstract class ForgeContract extends OnForge {
                 () -> forge.activity(Optional.empty()));
 
         hosted.failWith(502);
-        calls.forEach(call -> assertThatThrownBy(call).isInstanceOf(Unavailable.class).hasMessageContaining("502"));
+        calls.forEach(
+                call -> assertThatThrownBy(call).isInstanceOf(Unavailable.class).hasMessageContaining("502"));
         hosted.failWith(401);
-        calls.forEach(call -> assertThatThrownBy(call).isInstanceOf(Stalled.class).hasMessageContaining("401"));
+        calls.forEach(
+                call -> assertThatThrownBy(call).isInstanceOf(Stalled.class).hasMessageContaining("401"));
 
         hosted.failWith(429);
         int requests = hosted.requests().size();
-        calls.forEach(call -> assertThatThrownBy(call).isInstanceOf(Unavailable.class).hasMessageContaining("rate"));
+        calls.forEach(
+                call -> assertThatThrownBy(call).isInstanceOf(Unavailable.class).hasMessageContaining("rate"));
         hosted.failWith(0);
         hosted.advance(HostedRepository.RETRY_AFTER.minusSeconds(10));
         assertThatThrownBy(() -> forge.get(number)).isInstanceOf(Unavailable.class);
-        assertThat(hosted.requests()).as("no request before Retry-After has passed").hasSize(requests + 1);
+        assertThat(hosted.requests())
+                .as("no request before Retry-After has passed")
+                .hasSize(requests + 1);
 
         hosted.advance(Duration.ofSeconds(11));
         assertThat(get(number).state()).isEqualTo(PullRequestState.Open);

@@ -21,6 +21,7 @@ import dev.holdpoint.core.ledger.ChangeEnded;
 import dev.holdpoint.core.ledger.Fact;
 import dev.holdpoint.core.ledger.History;
 import dev.holdpoint.git.JGitRepository;
+import dev.holdpoint.git.RefScope;
 import dev.holdpoint.git.ledger.GitLedgerReader;
 import dev.holdpoint.kubernetes.KubeAdmissionHealth;
 import dev.holdpoint.kubernetes.KubeGrants;
@@ -119,7 +120,7 @@ public final class ShopWorld implements AutoCloseable {
                 shop.signed(shop.policy(1), "ada", "ben"),
                 shop.signed(shop.stack(1), "ada", "ben"),
                 state(Shop.STACK));
-        repository = git.repository();
+        repository = git.repository(RefScope.ofRole("main"));
         GitLedgerReader ledger = new GitLedgerReader(repository, shop.root());
         KubeSettings settings = new KubeSettings(kube.client());
         ports = new Ports(

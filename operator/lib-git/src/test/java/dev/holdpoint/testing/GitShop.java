@@ -4,6 +4,7 @@ import dev.holdpoint.core.ledger.Fact;
 import dev.holdpoint.core.ledger.History;
 import dev.holdpoint.git.GitRemote;
 import dev.holdpoint.git.JGitRepository;
+import dev.holdpoint.git.RefScope;
 import dev.holdpoint.git.ledger.GitLedger;
 import dev.holdpoint.ports.Ledger;
 import java.io.IOException;
@@ -56,22 +57,26 @@ public final class GitShop {
         }
     }
 
-    /** The operator's own git on this repository. */
+    /** Holdpoint's Git adapter on this repository, with all branches and tags. */
     public JGitRepository repository() {
-        return hosted.map(it -> new JGitRepository(folder.resolve("objects" + clones++), it.remote()))
-                .orElseGet(() -> open(server));
+        return repository(RefScope.ALL);
+    }
+
+    /** The same with only these refs. */
+    public JGitRepository repository(RefScope scope) {
+        return open(
+                hosted.map(Hosted::remote).orElseGet(() -> remote(server.toUri().toString())), scope);
     }
 
     /** The same on a second repository of the shop, empty. */
     public JGitRepository second() {
         Path second = folder.resolve("second.git");
         Processes.must(folder, "git", "init", "-q", "--bare", "-b", "main", second.toString());
-        return open(second);
+        return open(remote(second.toUri().toString()), RefScope.ALL);
     }
 
-    private JGitRepository open(Path bare) {
-        return new JGitRepository(
-                folder.resolve("objects" + clones++), remote(bare.toUri().toString()));
+    private JGitRepository open(GitRemote remote, RefScope scope) {
+        return new JGitRepository(folder.resolve("objects" + clones++), remote, scope);
     }
 
     private static GitRemote remote(String url) {
