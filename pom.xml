@@ -58,6 +58,7 @@
     <tink.version>1.24.0</tink.version>
     <aws.version>2.59.7</aws.version>
     <bouncycastle.version>1.87</bouncycastle.version>
+    <jetty.version>12.1.15</jetty.version>
     <errorprone.version>2.50.0</errorprone.version>
     <!-- Tests end before the optimizing JIT pays off: it took nearly half of their processor time. -->
     <test.compilers>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</test.compilers>
@@ -290,6 +291,11 @@
         <version>${aws.version}</version>
         <type>pom</type>
         <scope>import</scope>
+      </dependency>
+      <dependency>
+        <groupId>org.eclipse.jetty</groupId>
+        <artifactId>jetty-server</artifactId>
+        <version>${jetty.version}</version>
       </dependency>
       <dependency>
         <groupId>info.picocli</groupId>

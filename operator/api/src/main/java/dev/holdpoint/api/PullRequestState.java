@@ -4,5 +4,6 @@ package dev.holdpoint.api;
 public enum PullRequestState {
     Open,
     Closed,
-    Merged
-}
+    Merged,
+/** Still open on the forge, but this change no longer updates it. */
+Detached }

@@ -29,7 +29,7 @@ public final class PullRequestStatus {
 
     @Size(max = 1024)
     @JsonPropertyDescription(
-            "Set when the pull request was closed or merged by hand before the apply, which withdraws the change.")
+            "Why the change was withdrawn on the forge, for example because its pull request was closed.")
     public String withdrawal;
 
     @Size(max = 1024)
@@ -39,4 +39,7 @@ public final class PullRequestStatus {
     @Size(max = 64)
     @JsonPropertyDescription("Who must act on the problem: platform or, while retries go on, holdpoint.")
     public String nextActor;
+
+@JsonPropertyDescription("True if Holdpoint could not push to the source pull request, and opened its own instead.")
+public Boolean linked;
 }

@@ -1,5 +1,10 @@
 package dev.holdpoint.controller.pullrequest;
 
+import dev.holdpoint.api.FindingStatus;
+import dev.holdpoint.api.InfrastructureChange;
+import java.util.Objects;
+import java.util.regex.Pattern;
+import dev.holdpoint.reconcile.context.PullRequestAuthors;
 import dev.holdpoint.api.ChangeStatus;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.PlanStatus;
@@ -16,7 +21,9 @@ import java.util.Optional;
 
 /** Shows a change's status on its pull request: the comment, the label and the commit status. Writes only what differs. */
 final class PullRequestDisplay {
-    /** By UID, the commit status that was set last. After a restart it is set once more, which is harmless. */
+    private static final Pattern FILE_AND_LINE = Pattern.compile("^([^:]+):([1-9][0-9]{0,8})(?::[0-9]+)?$");
+
+    /** By pull request, the commit status that was set last. After a restart it is set once more, which is harmless. */
     private final BoundedCache<List<Object>> statuses = new BoundedCache<>();
 
     /**
@@ -25,18 +32,49 @@ final class PullRequestDisplay {
      * @param note a sentence for the comment; may be empty
      */
     long show(ChangeContext context, Forge forge, Forge.PullRequest pull, String note) {
+        return show(context, forge, pull, note, context.refs().at(context.branchRef()));
+    }
+
+    /** @param head the commit that gets the status, if any */
+    long show(ChangeContext context, Forge forge, Forge.PullRequest pull, String note, Optional<String> head) {
+        ChangeStatus status = context.change().getStatus();
         PullRequestText text = new PullRequestText(context.change());
-        long comment = comment(context, forge, pull.number(), text, note);
-        forge.setLabel(pull, label(context.change().getStatus()));
-        context.refs().at(context.branchRef()).ifPresent(head -> {
-            Forge.CommitStatus status =
-                    new Forge.CommitStatus(state(context.change().getStatus(), head), text.summary(), pull.url());
-            if (!statuses.get(context.uid()).equals(Optional.of(List.of(head, status)))) {
-                forge.setStatus(head, status);
-                statuses.put(context.uid(), List.of(head, status));
-            }
-        });
+        long comment = comment(context, forge, pull.number(), text, note.isEmpty() ? advice(context) : note);
+        forge.setLabel(pull, label(status));
+        head.ifPresent(commit -> status(forge, pull, commit, new Forge.CommitStatus(state(status, commit), text.summary(), pull.url(), annotations(status))));
         return comment;
+    }
+
+    void status(Forge forge, Forge.PullRequest pull, String commit, Forge.CommitStatus status) {
+        if (!statuses.get(pull.url()).equals(Optional.of(List.of(commit, status)))) {
+            forge.setStatus(commit, status);
+            statuses.put(pull.url(), List.of(commit, status));
+        }
+    }
+
+    /** Writes or replaces the comment that has the same first line. */
+    void notice(Forge forge, long number, String text) {
+        Optional<Forge.Comment> existing = forge.comment(number, Optional.empty(), text.substring(0, text.indexOf('\n') + 1));
+        if (existing.filter(comment -> comment.text().strip().equals(text.strip())).isEmpty()) { forge.writeComment(number, existing.map(Forge.Comment::id), text); }
+    }
+
+    /** The command that helps now, if there is one. */
+    private static String advice(ChangeContext context) {
+        InfrastructureChange change = context.change();
+        ChangeStatus status = change.getStatus();
+        boolean ordinary = change.getSpec().source.pullRequest != null;
+        if (status.phase == Phase.Failed && (ordinary || (FailedChanges.canContinue(change) && PullRequestAuthors.arePlanned(context.settings().stack().getSpec())))) {
+            return "To plan again from the state as it is now, comment `/holdpoint plan`" + (SourcePullRequests.showsPlan(change) || !ordinary ? "." : " on the original pull request.");
+        }
+        boolean undeclared = status.phase == Phase.Refused && status.findings != null && status.findings.stream().anyMatch(finding -> "undeclared-effect".equals(finding.rule));
+        return ordinary && undeclared ? "To declare an effect on a pull request, comment for example `/holdpoint plan -expect=delete:1`." : "";
+    }
+
+    /** The findings that name a line of a file. */
+    private static List<Forge.Annotation> annotations(ChangeStatus status) {
+        return Objects.requireNonNullElse(status.findings, List.<FindingStatus>of()).stream()
+                .flatMap(finding -> FILE_AND_LINE.matcher(Objects.requireNonNullElse(finding.address, "")).results().map(place -> new Forge.Annotation(place.group(1), Integer.parseInt(place.group(2)), "refuse".equals(finding.severity), finding.rule, finding.saw + " " + String.join(" ", Objects.requireNonNullElse(finding.remedy, List.<String>of())))))
+                .toList();
     }
 
     /** Anyone who can write to the repository can edit our comment, so it is compared with the forge's copy each time. */
@@ -84,7 +122,7 @@ final class PullRequestDisplay {
     }
 
     /** Only the applied edits turn green, never a preview commit, so that a required status keeps the merge button off. */
-    private static Forge.CommitStatus.State state(ChangeStatus status, String head) {
+    static Forge.CommitStatus.State state(ChangeStatus status, String head) {
         return switch (status.phase) {
             case Pending, Open, Planning, AwaitingApproval, Approved, Applying -> Forge.CommitStatus.State.PENDING;
             case Applied ->

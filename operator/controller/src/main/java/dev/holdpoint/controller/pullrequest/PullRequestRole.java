@@ -1,5 +1,10 @@
 package dev.holdpoint.controller.pullrequest;
 
+import dev.holdpoint.controller.pullrequest.CommentCommands.Discussion;
+import dev.holdpoint.review.text.PullRequestNotices.Problem;
+
+import java.util.concurrent.Executor;
+import dev.holdpoint.reconcile.context.PullRequestAuthors;
 import dev.holdpoint.api.ChangeStatus;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.Phase;
@@ -36,27 +41,29 @@ public final class PullRequestRole implements Role {
     /** A requester who may not ask at all gets no pull request. */
     private static final Set<String> NOT_A_REQUESTER = Set.of("requester-not-allowed", "requester-unanswered");
 
-    private static final String REQUIRE_STATUS =
-            ". To prevent this, require the status check " + Forge.STATUS_NAME + " on that branch.";
     private static final int MAX_PROBLEM = 1000;
 
+    private final PullRequestDependencies parts;
     private final Ports ports;
-    private final Forges forges;
-    private final SshSigner operator;
     private final ForgePoller poller;
     private final PullRequestStatusWriter writer;
-    private final PullRequestDisplay display = new PullRequestDisplay();
-    private final Alarms alarms;
+    private final PullRequestDisplay display;
+    private final IntakeQueue intake;
+    private final SourcePullRequests sources;
 
     /** @param ports with the settings as the controller reads them */
-    public PullRequestRole(RoleDependencies parts, Ports ports, SshSigner operator, ForgePoller poller) {
+    public PullRequestRole(RoleDependencies role, Ports ports, SshSigner operator, ForgePoller poller) {
+        this.parts = PullRequestDependencies.of(role, ports, operator, poller);
         this.ports = ports;
-        this.forges = parts.forges();
-        this.operator = operator;
         this.poller = poller;
-        this.writer = new PullRequestStatusWriter(parts.client());
-        this.alarms = new Alarms(parts.client(), ports.clock());
+        this.writer = parts.writer();
+        this.display = parts.display();
+        this.intake = new IntakeQueue(parts);
+        this.sources = new SourcePullRequests(parts, intake);
     }
+
+    /** Turns updated pull requests into changes. To be called after each poll, by one thread. */
+    public void takeIn(Executor executor) { intake.run(executor); }
 
     @Override
     public String name() {
@@ -78,20 +85,20 @@ public final class PullRequestRole implements Role {
                         && known.filter(pull -> pull.state == PullRequestState.Open)
                                 .isEmpty())) {
             poller.forget(change);
-            writer.write(change, PullRequestRole::resolved);
+            writer.resolved(change, it -> {});
             return ended ? RequeueIntervals.OVER : RequeueIntervals.IDLE;
         }
         if (!(new ChangeContextLoader(ports).of(change) instanceof ChangeContextLoader.Found.Set(var context))
                 || !context.settings().hasForge()) {
             return RequeueIntervals.IDLE;
         }
-        Forge forge = forges.of(context.settings().repository());
-        if (known.isEmpty()) {
-            return open(context, forge);
-        }
+        Forge forge = parts.forges().of(context.settings().repository());
+        if (SourcePullRequests.showsPlan(change)) { return sources.reconcile(context, forge); }
+if (known.isEmpty()) { return open(context, forge); }
         poller.watch(change, forge, known.get().number);
         Optional<Forge.PullRequest> pull = forge.get(known.get().number);
-        return ended ? finish(context, forge, pull) : update(context, forge, pull);
+        if (change.getSpec().source.pullRequest != null) { sources.link(context, forge); }
+return ended ? finish(context, forge, pull) : update(context, forge, pull);
     }
 
     /** Spares installations without a forge the fetch of a full reconcile. */
@@ -113,7 +120,7 @@ public final class PullRequestRole implements Role {
             return RequeueIntervals.IDLE;
         }
         if (context.refs().at(context.branchRef()).isEmpty()) {
-            return refused && moveBranch(context, PlaceholderCommit.write(context, operator))
+            return refused && moveBranch(context, PlaceholderCommit.write(context, parts.operator()))
                     ? RequeueIntervals.AT_ONCE
                     : RequeueIntervals.QUEUED;
         }
@@ -128,8 +135,7 @@ public final class PullRequestRole implements Role {
             forge.close(pull.number());
             return RequeueIntervals.AGAIN;
         }
-        writer.write(context.change(), it -> {
-            resolved(it);
+        writer.resolved(context.change(), it -> {
             it.number = pull.number();
             it.url = pull.url();
             it.state = PullRequestState.Open;
@@ -140,63 +146,47 @@ public final class PullRequestRole implements Role {
     private Duration update(ChangeContext context, Forge forge, Optional<Forge.PullRequest> found) {
         Optional<Forge.PullRequest> open = found.filter(pull -> pull.state() == PullRequestState.Open);
         if (open.isEmpty()) {
-            String reason = found.flatMap(pull -> mergedByHand(context, pull)).orElse("the pull request was closed");
-            // The apply pod checks for a withdrawal once more under the lock; a merge at that point is no reason to
-            // stop it.
-            boolean goesOn = context.change().getStatus().phase == Phase.Applying
-                    && found.filter(pull -> pull.state() == PullRequestState.Merged)
-                            .isPresent();
-            writer.write(context.change(), it -> {
-                resolved(it);
-                it.withdrawal = it.withdrawal != null || goesOn ? it.withdrawal : reason;
-            });
+            Optional<String> reason = parts.handMerges().withdrawal(context, found);
+            writer.resolved(context.change(), it -> it.withdrawal = it.withdrawal != null ? it.withdrawal : reason.orElse(null));
             return RequeueIntervals.IDLE;
         }
         long comment = display.show(context, forge, open.get(), "");
         Optional<Integer> requested =
-                ReviewerRequests.request(context, forge, open.get().number());
-        writer.write(context.change(), it -> {
-            resolved(it);
+                ReviewerRequests.request(context, forge, open.get().number(), Optional.empty()); answer(new Discussion(context, forge, open.get())).ifPresent(plan -> parts.commands().reject(new Discussion(context, forge, open.get()), plan, Problem.AUTOMATIC));
+        writer.resolved(context.change(), it -> {
             it.comment = comment;
             requested.ifPresent(round -> it.reviewersRound = round);
         });
         return RequeueIntervals.IDLE;
     }
 
-    /** Raises the alarm, and returns the reason to withdraw, if the pull request was merged while its plan was not applied. */
-    private Optional<String> mergedByHand(ChangeContext context, Forge.PullRequest pull) {
-        if (pull.state() != PullRequestState.Merged) {
-            return Optional.empty();
-        }
-        Phase phase = context.change().getStatus().phase;
-        String base = context.settings().repository().getSpec().baseBranch;
-        String folder = RoundDerivation.folder(context.change());
-        String merged = "pull request " + pull.number() + " was merged by hand";
-        if (phase == Phase.Applying || phase == Phase.Applied) {
-            if (context.refs()
-                    .at(context.baseRef())
-                    .flatMap(head -> context.repository().file(head, folder + "REVIEW.md"))
-                    .isPresent()) {
-                alarms.raise(
-                        context.change(),
-                        merged + " during the apply. Delete " + folder + " from " + base + REQUIRE_STATUS);
-            }
-            return Optional.empty();
-        }
-        String reason = merged + " before the apply, so " + base + " has edits that are not applied. Revert "
-                + pull.mergeCommit().map(commit -> "commit " + commit).orElse("the merge") + " and open a new change"
-                + REQUIRE_STATUS;
-        alarms.raise(context.change(), reason);
-        return Optional.of(reason);
-    }
+    /** Returns a command to plan again, which the caller must answer. */
+private Optional<CommentCommand> answer(Discussion discussion) {
+    ChangeContext context = discussion.context();
+    return parts.commands().carryOut(discussion, CommentCommands.read(discussion), Optional.of(context.change()), context.stack());
+}
 
-    private Duration finish(ChangeContext context, Forge forge, Optional<Forge.PullRequest> found) {
+/** The pull request of a failed change stays open. Once a comment has planned it again, the new change updates it. */
+private Duration awaitRetry(ChangeContext context, Forge forge, Forge.PullRequest pull, boolean retried) {
+    if (pull.state() != PullRequestState.Open) { return finished(context, pull.state(), Optional.empty()); }
+    if (!retried) {
+        long comment = display.show(context, forge, pull, "");
+        writer.resolved(context.change(), it -> it.comment = comment);
+    }
+    return RequeueIntervals.IDLE;
+}
+
+private Duration finish(ChangeContext context, Forge forge, Optional<Forge.PullRequest> found) {
         if (found.isEmpty()) {
             return finished(context, PullRequestState.Closed, Optional.empty());
         }
         Forge.PullRequest pull = found.get();
         ChangeStatus status = context.change().getStatus();
-        mergedByHand(context, pull);
+        if (FailedChanges.canContinue(context.change())) {
+    boolean retried = parts.sources().last(context, pull.number()).isPresent();
+    if (retried || (pull.state() == PullRequestState.Open && PullRequestAuthors.arePlanned(context.settings().stack().getSpec()))) { return awaitRetry(context, forge, pull, retried); }
+}
+parts.handMerges().check(context, pull);
         if (pull.state() != PullRequestState.Open) {
             return finished(context, pull.state(), Optional.of(display.show(context, forge, pull, "")));
         }
@@ -229,11 +219,9 @@ public final class PullRequestRole implements Role {
 
     private Duration finished(ChangeContext context, PullRequestState state, Optional<Long> comment) {
         poller.forget(context.change());
-        writer.write(context.change(), it -> {
-            resolved(it);
+        writer.resolved(context.change(), it -> {
             it.state = state;
-            comment.ifPresent(id -> it.comment = id);
-        });
+            comment.ifPresent(id -> it.comment = id); }); sources.recheck(context);
         return RequeueIntervals.OVER;
     }
 
@@ -247,11 +235,6 @@ public final class PullRequestRole implements Role {
                 throw new Stalled("the Git server does not let the operator move " + denied.ref() + ": " + denied.why()
                         + "; allow its account to force-push there");
         };
-    }
-
-    private static void resolved(PullRequestStatus pull) {
-        pull.problem = null;
-        pull.nextActor = null;
     }
 
     @Override

@@ -21,21 +21,22 @@ final class ReviewerRequests {
 
     private ReviewerRequests() {}
 
-    /** Returns the round if reviews were requested for it now. */
-    static Optional<Integer> request(ChangeContext context, Forge forge, long number) {
+    /**
+ * Returns the round if reviews were requested for it now.
+ *
+ * @param shown the commit that people review, if it is not the preview commit itself
+ */
+    static Optional<Integer> request(ChangeContext context, Forge forge, long number, Optional<String> shown) {
         ChangeStatus status = context.change().getStatus();
         if (status.phase != Phase.AwaitingApproval || status.round.equals(status.pullRequest.reviewersRound)) {
             return Optional.empty();
         }
         // A new request would turn the approval of somebody who was quicker than we are back into "review requested".
         Set<ForgeAccount> done = forge.reviews(number).stream()
-                .filter(review -> review.commit().equals(status.plan.head))
+                .filter(review -> review.commit().equals(shown.orElse(status.plan.head)))
                 .map(ForgeReview::account)
                 .collect(Collectors.toSet());
-        Tier tier = Tier.valueOf(status.plan.tier.name().toUpperCase(Locale.ROOT));
-        List<Long> accounts = context.settings().roster().content().people().stream()
-                .filter(person -> status.plan.required > 0 && !status.plan.barred.contains(person.name()))
-                .filter(person -> person.mayVoteOn(context.stack()) && tier.compareTo(person.maxTier()) <= 0)
+        List<Long> accounts = eligible(context).stream()
                 .map(Person::forgeAccounts)
                 .flatMap(Set::stream)
                 .filter(account -> account.forge().equals(forge.address()) && !done.contains(account))
@@ -47,4 +48,12 @@ final class ReviewerRequests {
         }
         return Optional.of(status.round);
     }
+
+/** The people who may approve the current round; none unless it waits for approval. */
+static List<Person> eligible(ChangeContext context) {
+ChangeStatus status = context.change().getStatus();
+if (status.phase != Phase.AwaitingApproval || status.plan.required == 0) { return List.of(); }
+Tier tier = Tier.valueOf(status.plan.tier.name().toUpperCase(Locale.ROOT));
+String stack = context.change().getSpec().stacks.getFirst();
+return context.settings().roster().content().people().stream().filter(person -> !status.plan.barred.contains(person.name())).filter(person -> person.mayVoteOn(stack) && tier.compareTo(person.maxTier()) <= 0).toList(); }
 }

@@ -66,7 +66,13 @@ public final class Roster {
                 .findFirst();
     }
 
-    /** A person and one key of theirs. */
+    /** The agent that opens pull requests with this account. */
+public Optional<Agent> agentOf(ForgeAccount account) { return content.agents().stream().filter(a -> a.forgeAccounts().contains(account)).findFirst(); }
+
+/** The person with this account, or the owners of the agent with it; empty if it is not on the roster. */
+public Set<String> behind(ForgeAccount account) { return holderOf(account).map(p -> Set.of(p.name())).or(() -> agentOf(account).map(Agent::owners)).orElse(Set.of()); }
+
+/** A person and one key of theirs. */
     record Holder(Person person, Person.Key key) {}
 
     /** How many distinct signers a document of this kind needs. */
@@ -92,7 +98,7 @@ public final class Roster {
         }
         Set<String> barred = new TreeSet<>(asked.get());
         for (String email : origin.emails()) {
-            barred.addAll(behindEmail(email.toLowerCase(Locale.ROOT)));
+            barred.addAll(behindEmail(email.toLowerCase(Locale.ROOT))); behindAccount(email).ifPresent(barred::addAll);
         }
         return new Parsed.Ok<>(barred);
     }

@@ -68,7 +68,7 @@ final class RosterRemoval {
         for (Agent agent : agents) {
             Set<String> owners = intersection(agent.owners(), stay);
             if (!owners.isEmpty()) {
-                left.add(new Agent(agent.account(), owners, agent.emails()));
+                left.add(new Agent(agent.account(), owners, agent.emails(), agent.forgeAccounts()));
             }
         }
         return left;

@@ -1,5 +1,6 @@
 package dev.holdpoint.reconcile.context;
 
+import dev.holdpoint.reconcile.commits.CommitText;
 import dev.holdpoint.api.InfrastructurePlan;
 import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.core.approval.SignedAutoApprovalRule;

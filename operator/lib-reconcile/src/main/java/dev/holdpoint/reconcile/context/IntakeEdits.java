@@ -1,5 +1,7 @@
 package dev.holdpoint.reconcile.context;
 
+import java.util.HashSet;
+import java.util.Set;
 import dev.holdpoint.core.change.EditScope;
 import dev.holdpoint.reconcile.commits.BaseBranch;
 import dev.holdpoint.reconcile.commits.BuildResult;
@@ -16,9 +18,14 @@ public final class IntakeEdits implements EditsOfChange {
                 .build(context.change(), target, context.refs());
         return switch (built) {
             case BuildResult.Refused refused -> new Building.Refused(refused.findings());
-            case BuildResult.Ready ready -> new Building.Ready(ready.draft(), ready.source(), ready.emails());
-        };
-    }
+            case BuildResult.Ready ready -> new Building.Ready(ready.draft(), ready.source(), authors(context, ready.emails())); }; }
+
+private static Set<String> authors(ChangeContext context, Set<String> emails) {
+if (context.change().getSpec().source.pullRequest == null) { return emails; }
+Set<String> authors = new HashSet<>(emails);
+authors.addAll(PullRequestAuthors.inherited(context));
+authors.addAll(PullRequestAuthors.requestersOf(context.settings().roster(), emails));
+return authors; }
 
     /** The folders that the scene's change may edit. */
     static EditScope scope(ChangeContext context) {

@@ -1,5 +1,6 @@
 package dev.holdpoint.reconcile.context;
 
+import dev.holdpoint.reconcile.commits.CommitText;
 import dev.holdpoint.core.ledger.ChangeEnded;
 import dev.holdpoint.core.ledger.PlanApproved;
 import dev.holdpoint.core.ledger.Proven;

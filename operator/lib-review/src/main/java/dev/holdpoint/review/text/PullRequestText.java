@@ -1,5 +1,6 @@
 package dev.holdpoint.review.text;
 
+import dev.holdpoint.api.PullRequestSource;
 import dev.holdpoint.api.ChangeStatus;
 import dev.holdpoint.api.FindingStatus;
 import dev.holdpoint.api.InfrastructureChange;
@@ -38,7 +39,7 @@ public final class PullRequestText {
     }
 
     /** The first line of the description and of the comment, by which Holdpoint finds them again. */
-    public String marker() {
+    public String marker() { PullRequestSource source = change.getSpec().source.pullRequest; if (source != null && status.pullRequest != null && source.number.equals(status.pullRequest.number)) { return PullRequestNotices.marker(change.getSpec().stacks.getFirst()); }
         return "<!-- holdpoint:change  " + change.getMetadata().getUid() + " -->\n";
     }
 
@@ -53,6 +54,8 @@ public final class PullRequestText {
     }
 
     public String description() {
+if (change.getSpec().source.pullRequest != null) {
+return marker() + "Holdpoint cannot push to the branch of #" + change.getSpec().source.pullRequest.number + ", so its plan is here. Review this pull request. Do not merge by hand: Holdpoint applies the approved plan, then merges both.\n"; }
         return marker() + MarkdownText.code(change.getSpec().requester) + " asks to change the stack "
                 + MarkdownText.code(change.getSpec().stacks.getFirst()) + ":\n\n" + block(change.getSpec().reasoning)
                 + "\nDo not merge by hand: Holdpoint applies the approved plan, then merges. Close this pull request to withdraw "
@@ -107,7 +110,15 @@ public final class PullRequestText {
                 + tail;
     }
 
-    /** The review in a comment that was written earlier. */
+    /** The reply to {@code why}. */
+public String why(List<String> eligible) {
+String people = eligible.isEmpty() ? "" : "\nMay approve: " + names(eligible) + ".\n";
+String barred = status.phase != Phase.AwaitingApproval || status.plan.barred.isEmpty() ? "" : "\nMay not approve, as requester, owner, author or pusher: " + names(status.plan.barred) + ".\n";
+return "**" + summary() + "** · change " + MarkdownText.code(change.getMetadata().getNamespace() + "/" + change.getMetadata().getName()) + (status.nextActor == null ? "" : " · next to act: " + status.nextActor) + "\n\n" + block(status.message) + people + barred + missingTags() + ignored() + findings(); }
+
+private static String names(List<String> people) { return people.stream().map(MarkdownText::code).collect(Collectors.joining(", ")); }
+
+/** The review in a comment that was written earlier. */
     public static Optional<String> reviewIn(String comment) {
         String start = "\n" + REVIEW_MARKER + "\n";
         int from = comment.indexOf(start);
@@ -119,7 +130,8 @@ public final class PullRequestText {
     }
 
     private String state() {
-        String line = "**" + summary() + "** · round " + status.round;
+        PullRequestSource source = change.getSpec().source.pullRequest;
+String line = "**" + summary() + "** · " + (source == null ? "" : "stack " + MarkdownText.code(change.getSpec().stacks.getFirst()) + " at " + source.commit + " · ") + "round " + status.round;
         return switch (status.phase) {
             case Pending, Open, Planning, Approved, Applying -> line + approvers() + "\n" + blocked();
             case AwaitingApproval -> line + approvers() + "\n" + blocked() + missingTags() + ignored();
@@ -140,7 +152,7 @@ public final class PullRequestText {
                         .toList();
         return names.isEmpty()
                 ? ""
-                : " · approved by " + names.stream().map(MarkdownText::code).collect(Collectors.joining(", "));
+                : " · approved by " + names(names);
     }
 
     /** The votes in the status are the previous round's until the attestor has counted this one. */

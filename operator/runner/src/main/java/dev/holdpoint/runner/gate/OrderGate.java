@@ -101,7 +101,7 @@ final class OrderGate implements ApplyGate {
             return before.problem();
         }
         ApplyOrder order =
-                waits.awaitIntent(before.approval(), before.context().settings().countsReviews());
+                waits.awaitIntent(before.approval(), before.context().dependsOnForge());
         if (order == null) {
             return Optional.of("the ledger names no order, or another pod for it");
         }

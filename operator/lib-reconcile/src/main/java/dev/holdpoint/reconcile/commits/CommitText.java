@@ -1,4 +1,4 @@
-package dev.holdpoint.reconcile.context;
+package dev.holdpoint.reconcile.commits;
 
 import dev.holdpoint.core.text.Excerpt;
 import java.nio.charset.StandardCharsets;
@@ -9,7 +9,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** The header of a raw commit object. */
-final class CommitText {
+public final class CommitText {
     private static final String PARENT = "parent ";
     private static final String SIGNATURE = "gpgsig ";
     private static final Pattern AUTHOR = Pattern.compile("\nauthor [^<\n]*+<([^<>\n]*+)>");
@@ -18,7 +18,7 @@ final class CommitText {
     private CommitText() {}
 
     /** The object without the header {@code gpgsig} and its continuation lines: what the signature is over. */
-    static byte[] withoutSignature(byte[] raw) {
+    public static byte[] withoutSignature(byte[] raw) {
         String text = new String(raw, StandardCharsets.ISO_8859_1);
         int start = text.indexOf("\n" + SIGNATURE);
         int end = text.indexOf("\n\n");
@@ -49,7 +49,7 @@ final class CommitText {
     }
 
     /** Ids of the parents, in order; the header ends at the first empty line. */
-    static List<String> parents(byte[] raw) {
+    public static List<String> parents(byte[] raw) {
         List<String> parents = new ArrayList<>();
         for (String line : new String(raw, StandardCharsets.UTF_8).split("\n", -1)) {
             if (line.isEmpty()) {

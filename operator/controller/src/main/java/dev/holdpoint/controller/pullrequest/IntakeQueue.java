@@ -1,0 +1,162 @@
+package dev.holdpoint.controller.pullrequest;
+
+import java.util.concurrent.atomic.AtomicBoolean;
+import dev.holdpoint.reconcile.context.ChangeContext;
+import dev.holdpoint.reconcile.context.ChangeContextLoader;
+import dev.holdpoint.api.ChangeSpec;
+import java.util.stream.Collectors;
+import java.util.concurrent.ConcurrentHashMap;
+import java.time.Duration;
+import java.util.concurrent.Executor;
+import dev.holdpoint.ports.Forge;
+import dev.holdpoint.api.InfrastructureChange;
+import dev.holdpoint.api.InfrastructureStack;
+import java.time.Instant;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import java.util.Map;
+import dev.holdpoint.reconcile.context.PullRequestAuthors;
+import java.util.Set;
+import dev.holdpoint.ports.Stalled;
+import dev.holdpoint.reconcile.housekeeping.Throttle;
+import java.util.TreeSet;
+import dev.holdpoint.ports.Unavailable;
+
+/** Follows the pull requests of each repository that has a stack with the trigger, and hands updated ones to the intake. */
+final class IntakeQueue {
+    private static final Logger LOG = LoggerFactory.getLogger(IntakeQueue.class);
+    private static final Duration LIST_STACKS = Duration.ofSeconds(10);
+    private static final Duration RENEW = Duration.ofMinutes(5);
+    private static final Duration LONGEST_BACKOFF = Duration.ofMinutes(10);
+
+    /** Stands for all open pull requests; real numbers start at 1. */
+    private static final long ALL = 0;
+
+    private final PullRequestDependencies parts;
+    private final PullRequestIntake intake;
+    private final Throttle listing;
+    private final Map<String, Followed> repositories = new ConcurrentHashMap<>();
+
+    /** One repository. Each has its own worker, so a slow forge delays no other. */
+    private static final class Followed {
+        final Map<Long, Attempt> pending = new ConcurrentHashMap<>();
+        final AtomicBoolean working = new AtomicBoolean();
+        volatile List<String> stacks = List.of();
+        volatile String versions = "";
+        volatile Instant renewal = Instant.MIN;
+    }
+
+    /** Compared by identity, so that an update which arrives during an attempt is not lost. */
+    private static final class Attempt {
+        int failures;
+        Instant due = Instant.MIN;
+    }
+
+    IntakeQueue(PullRequestDependencies parts) {
+        this.parts = parts;
+        this.intake = new PullRequestIntake(parts);
+        this.listing = new Throttle(parts.ports().steady(), LIST_STACKS);
+    }
+
+    /** Examines a pull request again, although the forge reported no update. */
+    void recheck(ChangeContext context, long number) {
+        Followed followed = repositories.get(context.settings().repository().getMetadata().getName());
+        if (followed != null) { followed.pending.put(number, new Attempt()); }
+    }
+
+    /** Starts the work that is due. For one thread. */
+    void run(Executor executor) {
+        if (listing.isDue()) { list(); }
+        repositories.forEach((name, followed) -> {
+            if (followed.working.compareAndSet(false, true)) {
+                executor.execute(() -> {
+                    try { work(name, followed); } finally { followed.working.set(false); }
+                });
+            }
+        });
+    }
+
+    private void list() {
+        Map<String, List<InfrastructureStack>> byRepository = parts.client().resources(InfrastructureStack.class).list().getItems().stream()
+                .filter(stack -> PullRequestAuthors.arePlanned(stack.getSpec()))
+                .collect(Collectors.groupingBy(stack -> stack.getSpec().repository));
+        repositories.keySet().retainAll(byRepository.keySet());
+        byRepository.forEach((name, stacks) -> {
+            Followed followed = repositories.computeIfAbsent(name, any -> new Followed());
+            followed.stacks = stacks.stream().map(stack -> stack.getMetadata().getName()).toList();
+            String versions = followed.stacks + " " + parts.ports().settings().repository(name).map(it -> it.getSpec().version);
+            if (!versions.equals(followed.versions)) {
+                followed.versions = versions;
+                followed.renewal = Instant.MIN;
+                followed.pending.put(ALL, new Attempt());
+            }
+        });
+    }
+
+    private void work(String name, Followed followed) {
+        Instant now = parts.ports().steady().instant();
+        if (!now.isBefore(followed.renewal)) {
+            followed.renewal = now.plus(LIST_STACKS);
+            attempt(name, ALL, () -> {
+                parts.poller().subscribe(name, forge(context(followed)), update -> {
+                    (update.all() ? Set.of(ALL) : update.changed()).forEach(number -> followed.pending.put(number, new Attempt()));
+                });
+                followed.renewal = now.plus(RENEW);
+            });
+        }
+        for (long number : new TreeSet<>(followed.pending.keySet()).reversed()) {
+            Attempt attempt = followed.pending.get(number);
+            if (now.isBefore(attempt.due)) { continue; }
+            if (attempt(name, number, () -> examine(followed, number))) {
+                followed.pending.remove(number, attempt);
+            } else {
+                Duration backoff = Duration.ofSeconds(1L << Math.min(attempt.failures++, 10));
+                attempt.due = now.plus(backoff.compareTo(LONGEST_BACKOFF) < 0 ? backoff : LONGEST_BACKOFF);
+            }
+        }
+    }
+
+    private void examine(Followed followed, long number) {
+        ChangeContext context = context(followed);
+        Forge forge = forge(context);
+        if (number == ALL) {
+            forge.listOpen().stream().filter(pull -> !pull.own() || intake.failedChange(pull).isPresent()).forEach(pull -> followed.pending.putIfAbsent(pull.number(), new Attempt()));
+        } else {
+            forge.get(number).ifPresent(pull -> intake.examine(context, forge, pull));
+        }
+    }
+
+    private static boolean attempt(String repository, long number, Runnable work) {
+        try {
+            work.run();
+            return true;
+        } catch (Unavailable | Stalled | KubernetesClientException e) {
+            LOG.warn("intake repository={} pull-request={} not done: {}", repository, number == ALL ? "all" : number, e.getMessage());
+        } catch (RuntimeException e) {
+            LOG.error("intake repository={} pull-request={} bug", repository, number, e);
+        }
+        return false;
+    }
+
+    /** The repository with the signed settings of one of its stacks, so that the token goes only to a signed address. */
+    private ChangeContext context(Followed followed) {
+        String problem = "";
+        for (String stack : followed.stacks) {
+            InfrastructureChange placeholder = new InfrastructureChange();
+            placeholder.setSpec(new ChangeSpec());
+            placeholder.getSpec().stacks = List.of(stack);
+            switch (new ChangeContextLoader(parts.ports()).of(placeholder)) {
+                case ChangeContextLoader.Found.Set(var context) -> { return context; }
+                case ChangeContextLoader.Found.Missing missing -> problem = missing.why();
+            }
+        }
+        throw new Stalled(problem);
+    }
+
+    private Forge forge(ChangeContext context) {
+        if (!context.settings().hasForge()) { throw new Stalled("the stack " + context.stack() + " has the trigger PullRequest, but its ChangeRepository has no spec.forge; add it"); }
+        return parts.forges().of(context.settings().repository());
+    }
+}
