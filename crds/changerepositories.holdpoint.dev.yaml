@@ -54,6 +54,8 @@ spec:
                     description: The forge's software.
                     enum:
                     - Forgejo
+                    - GitHub
+                    - GitLab
                     - Gitea
                     type: string
                   url:

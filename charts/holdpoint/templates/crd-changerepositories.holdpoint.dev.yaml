@@ -56,6 +56,8 @@ spec:
                     description: The forge's software.
                     enum:
                     - Forgejo
+                    - GitHub
+                    - GitLab
                     - Gitea
                     type: string
                   url:

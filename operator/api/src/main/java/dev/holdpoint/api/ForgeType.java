@@ -3,5 +3,7 @@ package dev.holdpoint.api;
 /** The software that hosts a repository. */
 public enum ForgeType {
     Gitea,
-    Forgejo
+    Forgejo,
+    GitHub,
+    GitLab
 }

@@ -3,11 +3,13 @@ package dev.holdpoint.controller;
 import dev.holdpoint.api.ChangeRef;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.Phase;
+import dev.holdpoint.controller.pullrequest.HeadWait;
 import dev.holdpoint.core.approval.SshSigner;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.flow.FlowPhase;
 import dev.holdpoint.core.flow.SourceStatus;
 import dev.holdpoint.core.flow.Step;
+import dev.holdpoint.ports.Forges;
 import dev.holdpoint.ports.PushResult;
 import dev.holdpoint.ports.RefMove;
 import dev.holdpoint.ports.RunKind;
@@ -47,14 +49,20 @@ final class ControllerPerformer {
     private final MergeOfChange merges;
     private final SshSigner operator;
     private final WarmPoolRefill next;
+    private final HeadWait heads;
 
     ControllerPerformer(Ports ports, ControllerDependencies parts, MergeOfChange merges, WarmPoolRefill next) {
+        this(ports, parts, merges, next, new HeadWait(Forges.NONE, ports.steady()));
+    }
+
+    ControllerPerformer(Ports ports, ControllerDependencies parts, MergeOfChange merges, WarmPoolRefill next, HeadWait heads) {
         this.ports = ports;
         this.branches = parts.branches();
         this.reports = parts.reports();
         this.merges = merges;
         this.operator = parts.operator();
         this.next = next;
+        this.heads = heads;
     }
 
     Outcome perform(Step step, ControllerObservation seen) {
@@ -230,15 +238,22 @@ final class ControllerPerformer {
 
     /**
      * A forge detects the merge only if the pull request's head is part of it, so the branch drops its preview in the same push.
-     * Done afterwards, Gitea would show the merged pull request without its edits.
+     * Done afterwards, Gitea would show the merged pull request without its edits. GitHub and GitLab need it in an earlier push, so there
+     * the merge is left to the next reconcile.
      */
-    private static List<RefMove> mergeMoves(ChangeContext context, String merge) {
+    private List<RefMove> mergeMoves(ChangeContext context, String merge) {
         List<RefMove> moves = new ArrayList<>();
         String edits = context.change().getStatus().branch.changeCommit;
         context.refs()
                 .at(context.branchRef())
                 .filter(head -> context.settings().hasForge() && !head.equals(edits))
                 .ifPresent(head -> moves.add(new RefMove(context.branchRef(), Optional.of(head), Optional.of(edits))));
+        if (HeadWait.isNeeded(context) && !moves.isEmpty()) {
+            return moves;
+        }
+        Optional.ofNullable(context.change().getStatus().pullRequest)
+                .filter(pull -> pull.number != null && context.change().getSpec().source.pullRequest == null)
+                .ifPresent(pull -> heads.await(context, pull.number, edits));
         moves.add(new RefMove(context.baseRef(), context.refs().at(context.baseRef()), Optional.of(merge)));
         return moves;
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.holdpoint.api.ChangeRepository;
 import dev.holdpoint.api.ForgeSpec;
+import dev.holdpoint.api.ForgeType;
 import dev.holdpoint.api.RepositorySpec;
 import dev.holdpoint.ports.Stalled;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -12,11 +13,16 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class ForgeAddressTest {
     private static ForgeAddress of(String url, String page) {
+        return of(ForgeType.Gitea, url, page);
+    }
+
+    private static ForgeAddress of(ForgeType type, String url, String page) {
         ChangeRepository repository = new ChangeRepository();
         repository.getMetadata().setName("infra");
         repository.setSpec(new RepositorySpec());
         repository.getSpec().url = url;
         repository.getSpec().forge = new ForgeSpec();
+        repository.getSpec().forge.type = type;
         repository.getSpec().forge.url = page;
         return ForgeAddress.of(repository);
     }
@@ -43,5 +49,24 @@ class ForgeAddressTest {
         assertThatThrownBy(() -> of(url, page))
                 .isInstanceOf(Stalled.class)
                 .hasMessageContainingAll("ChangeRepository infra: " + field + " is not", "set spec.forge.url");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "https://gitlab.com/shop/infra.git,gitlab.com,shop/infra",
+        "https://gitlab.com/shop/platform/eu/infra.v2/,gitlab.com,shop/platform/eu/infra.v2",
+        "https://example.com:8443/tools/gitlab//shop/platform/infra,example.com:8443/tools/gitlab,shop/platform/infra"
+    })
+    void gitlab_has_nested_groups_and_two_slashes_end_its_own_path(String url, String forge, String path) {
+        assertThat(of(ForgeType.GitLab, url, null).forge()).isEqualTo(forge);
+        assertThat(of(ForgeType.GitLab, url, null).path()).isEqualTo(path);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"https://gitlab.com/infra", "https://gitlab.com/shop/infra/-/tree/main", "https://example.com/gitlab//infra"})
+    void another_page_of_gitlab_is_no_project(String page) {
+        assertThatThrownBy(() -> of(ForgeType.GitLab, "ssh://gitlab.com/shop/infra.git", page))
+                .isInstanceOf(Stalled.class)
+                .hasMessageContaining("https://HOST/GROUP/NAME");
     }
 }
