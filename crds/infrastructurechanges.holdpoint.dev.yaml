@@ -188,9 +188,13 @@ spec:
                         minimum: 1.0
                         type: integer
                       branch:
-                        description: The pull request's branch. Absent for a fork.
+                        description: "The branch to which previews are pushed. Absent for a fork, which gets a linked pull request."
                         maxLength: 255
                         type: string
+                      command:
+                        description: Id of the last command comment that was known when this change was created.
+                        minimum: 1.0
+                        type: integer
                       commit:
                         description: The commit whose edits are planned.
                         maxLength: 40
@@ -200,6 +204,14 @@ spec:
                         description: The pull request's number on the forge.
                         minimum: 1.0
                         type: integer
+                      paths:
+                        description: The edited files that this change plans and merges. Other edits stay in the pull request.
+                        items:
+                          maxLength: 1024
+                          type: string
+                        maxItems: 1000
+                        type: array
+                        x-kubernetes-list-type: atomic
                       pushers:
                         description: Forge ids of the accounts that pushed to the pull request. They cannot approve.
                         items:
@@ -212,10 +224,15 @@ spec:
                         maxLength: 64
                         pattern: "^refs/(pull|merge-requests)/[0-9]+/head$"
                         type: string
+                      sequence:
+                        description: "Counts the changes of this pull request, from 1."
+                        minimum: 1.0
+                        type: integer
                     required:
                     - commit
                     - number
                     - ref
+                    - sequence
                     type: object
                   state:
                     description: An uploaded state to import into a stack that has none. Set by `holdpoint state import`.
@@ -666,6 +683,9 @@ spec:
                     description: The id of the comment that shows the plan.
                     minimum: 1.0
                     type: integer
+                  linked:
+                    description: "True if Holdpoint could not push to the source pull request, and opened its own instead."
+                    type: boolean
                   nextActor:
                     description: "Who must act on the problem: platform or, while retries go on, holdpoint."
                     maxLength: 64
@@ -686,6 +706,7 @@ spec:
                     description: Open until Holdpoint has made its last update to the pull request.
                     enum:
                     - Closed
+                    - Detached
                     - Merged
                     - Open
                     type: string
@@ -694,7 +715,7 @@ spec:
                     maxLength: 1024
                     type: string
                   withdrawal:
-                    description: "Set when the pull request was closed or merged by hand before the apply, which withdraws the change."
+                    description: "Why the change was withdrawn on the forge, for example because its pull request was closed."
                     maxLength: 1024
                     type: string
                 type: object

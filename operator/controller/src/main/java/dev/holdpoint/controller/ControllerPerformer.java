@@ -51,10 +51,6 @@ final class ControllerPerformer {
     private final WarmPoolRefill next;
     private final HeadWait heads;
 
-    ControllerPerformer(Ports ports, ControllerDependencies parts, MergeOfChange merges, WarmPoolRefill next) {
-        this(ports, parts, merges, next, new HeadWait(Forges.NONE, ports.steady()));
-    }
-
     ControllerPerformer(Ports ports, ControllerDependencies parts, MergeOfChange merges, WarmPoolRefill next, HeadWait heads) {
         this.ports = ports;
         this.branches = parts.branches();

@@ -1,5 +1,9 @@
 package dev.holdpoint.controller;
 
+import java.util.function.Consumer;
+import java.util.concurrent.Executor;
+import dev.holdpoint.controller.pullrequest.HeadWait;
+import dev.holdpoint.reconcile.watch.SkipUnchanged;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.controller.housekeeping.OutputPublisher;
 import dev.holdpoint.controller.housekeeping.StaleRefCollector;
@@ -34,6 +38,7 @@ import dev.holdpoint.reconcile.watch.PollSources;
 public final class ControllerWiring {
     private final ChangeReconciler reconciler;
     private final ChangeReconciler pullRequests;
+private final Consumer<Executor> intake;
     private final RunApi desk;
     private final BaseBranchWatcher baseBranches;
     private final Runnable watch;
@@ -52,7 +57,7 @@ public final class ControllerWiring {
         ControllerObserver observer = new ControllerObserver(ports, shared);
         WarmPoolRefill next = new WarmPoolRefill(ports.runs(), ports.steady());
         ControllerPerformer performer = new ControllerPerformer(
-                ports, shared, new IntakeMerges(new IntakeEdits(), operator, ports.clock()), next);
+                ports, shared, new IntakeMerges(new IntakeEdits(), operator, ports.clock()), next, new HeadWait(parts.forges(), ports.steady()));
         EventRecorder eventRecorder = new EventRecorder(parts.client(), ports.clock(), parts.beside());
         StatusWriter reporter = new StatusWriter(parts.client(), ports.clock(), eventRecorder::announce);
         Role role = new ControllerRole(observer, performer, reporter, successions, ports.clock());
@@ -62,7 +67,9 @@ public final class ControllerWiring {
         UnappliedChanges unapplied = new UnappliedChanges(parts.client(), parts.ports());
         this.baseBranches = new BaseBranchWatcher(parts.client(), parts.ports(), unapplied);
         ForgePoller poller = new ForgePoller(this::wakePullRequest, ports.steady());
-        this.pullRequests = new ChangeReconciler(new PullRequestRole(parts, ports, operator, poller), changes);
+        PullRequestRole pullRequestRole = new PullRequestRole(parts, ports, operator, poller);
+this.pullRequests = new ChangeReconciler(new SkipUnchanged(pullRequestRole, poller), changes);
+this.intake = executor -> { poller.run(); pullRequestRole.takeIn(executor); };
         SettingsReporter settings = new SettingsReporter(parts.client(), parts.ports());
         OrphanedRunCollector orphans = new OrphanedRunCollector(ports, changes, reports);
         StaleRefCollector left = new StaleRefCollector(parts.client(), parts.ports(), changes, parts.signatures());
@@ -72,7 +79,7 @@ public final class ControllerWiring {
                 new Housekeeping.Task("settings", settings::report),
                 new Housekeeping.Task("orphans", orphans::runs),
                 new Housekeeping.Task("next-runs", next::tend),
-                new Housekeeping.Task("pull-requests", poller),
+                new Housekeeping.Task("pull-requests", () -> takeInPullRequests(Thread::startVirtualThread)),
                 new Housekeeping.Task("outputs", new OutputPublisher(parts.client(), parts.ports())::publish),
                 // Last: nobody waits for it, and a Git server may be slow.
                 new Housekeeping.Task("left-refs", left::remove));
@@ -106,7 +113,10 @@ public final class ControllerWiring {
         return pullRequests;
     }
 
-    private void wakePullRequest(InfrastructureChange change) {
+    /** Polls the forges, and examines the updated pull requests on this executor. */
+public void takeInPullRequests(Executor executor) { intake.accept(executor); }
+
+private void wakePullRequest(InfrastructureChange change) {
         pullRequests.wake(
                 change.getMetadata().getNamespace(), change.getMetadata().getName());
     }

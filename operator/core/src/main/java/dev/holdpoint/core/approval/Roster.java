@@ -114,9 +114,9 @@ public Set<String> behind(ForgeAccount account) { return holderOf(account).map(p
         }
         return content.people().stream()
                 .filter(p -> p.accounts().contains(account))
-                .map(p -> Set.of(p.name()))
-                .findFirst();
-    }
+                .map(p -> Set.of(p.name())) .findFirst()
+// A forge account that is not on the roster bars nobody. Its pull request needs an approver's permission.
+.or(() -> ForgeAccount.ofUserName(account).map(this::behind)); }
 
     /** Whether anybody on the roster stands behind this address: a person, or the owners of an agent. */
     public boolean answersFor(String email) {
@@ -138,11 +138,11 @@ public Set<String> behind(ForgeAccount account) { return holderOf(account).map(p
     /** Every requester name that somebody answers for. */
     private Stream<String> accounts() {
         return Stream.concat(
-                content.agents().stream().map(Agent::account),
+                content.agents().stream().flatMap(agent -> Stream.concat(Stream.of(agent.account()), agent.forgeAccounts().stream().map(ForgeAccount::userName))),
                 content.people().stream()
                         .flatMap(person -> Stream.concat(
                                 person.accounts().stream(),
-                                person.forgeAccounts().stream().map(it -> "forge:" + it.forge() + ":" + it.id()))));
+                                person.forgeAccounts().stream().map(ForgeAccount::userName))));
     }
 
     /** No key here lives on a device, so no vote can show that a human was there ({@code HumansUnproven}). */

@@ -24,7 +24,7 @@ private static Set<String> authors(ChangeContext context, Set<String> emails) {
 if (context.change().getSpec().source.pullRequest == null) { return emails; }
 Set<String> authors = new HashSet<>(emails);
 authors.addAll(PullRequestAuthors.inherited(context));
-authors.addAll(PullRequestAuthors.requestersOf(context.settings().roster(), emails));
+
 return authors; }
 
     /** The folders that the scene's change may edit. */

@@ -98,7 +98,7 @@ final class OtherStacks {
         if (!foreign.isEmpty()) {
             return foreign;
         }
-        if (allows(other.spec(), requester)) {
+        if (RequesterChecks.mayEdit(context, other.name(), other.spec())) {
             return other.spec().secrets == null
                             || usedBy(context, other, diff.base(), diff.edited())
                                     .isEmpty()

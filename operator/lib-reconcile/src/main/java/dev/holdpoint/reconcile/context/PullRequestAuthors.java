@@ -56,10 +56,4 @@ public final class PullRequestAuthors {
         return authors;
     }
 
-    /** The roster's accounts whose changes have one of these commit addresses. An auto-approved change has no vote in the ledger. */
-    static Set<String> requestersOf(Roster roster, Set<String> emails) {
-        return Stream.concat(roster.content().agents().stream().map(Agent::account), roster.content().people().stream().flatMap(person -> person.accounts().stream()))
-                .filter(account -> !account.isBlank() && emails.contains(new Requester(account).authorEmail().toLowerCase(Locale.ROOT)))
-                .collect(Collectors.toSet());
-    }
 }

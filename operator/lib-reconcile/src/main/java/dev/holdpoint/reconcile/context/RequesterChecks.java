@@ -1,5 +1,6 @@
 package dev.holdpoint.reconcile.context;
 
+import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.api.ChangeSpec;
 import dev.holdpoint.core.approval.Origin;
 import dev.holdpoint.core.approval.Parsed;
@@ -25,7 +26,7 @@ final class RequesterChecks {
         List<Objection> findings = new ArrayList<>(StateImports.objections(context));
         if (spec.source.unapplied != null || spec.requester.equals(Requester.OPERATOR)) {
             findings.addAll(unapplied(context));
-        } else if (!OtherStacks.allows(context.settings().stack().getSpec(), spec.requester)) {
+        } else if (!mayEdit(context, context.stack(), context.settings().stack().getSpec())) {
             findings.add(new Objection(
                     "requester-not-allowed",
                     "",
@@ -66,14 +67,21 @@ final class RequesterChecks {
                                 "Withdraw this change, or ask the platform team to add the trigger to the InfrastructureStack."));
     }
 
-    /** Nobody could be barred from voting for what an unknown author wrote, so such commits are refused. */
+    /** Whether the change may edit the inputs of a stack: its own, or one that shares a file with it. */
+static boolean mayEdit(ChangeContext context, String name, StackSpec stack) {
+ChangeSpec spec = context.change().getSpec();
+return spec.source.pullRequest == null ? OtherStacks.allows(stack, spec.requester) : PullRequestAuthors.mayEdit(context, name, stack); }
+
+/** Nobody could be barred from voting for what an unknown author wrote, so such commits are refused. */
     static List<Objection> strangers(ChangeContext context, Set<String> emails) {
         if (emails.size() >= MAX_AUTHORS) {
             return List.of(new Objection(
                     AUTHOR_UNKNOWN, "", "the pushed commits have more authors than can be looked up.", "Squash them."));
         }
-        return emails.stream()
-                .filter(email -> !context.settings().roster().answersFor(email))
+        if (context.change().getSpec().source.pullRequest != null) {
+// Its pushers are known by forge id, whatever addresses their commits have.
+return List.of(); }
+return emails.stream() .filter(email -> !context.settings().roster().answersFor(email))
                 .sorted()
                 .map(email -> new Objection(
                         AUTHOR_UNKNOWN,
