@@ -298,6 +298,17 @@
         <version>${jetty.version}</version>
       </dependency>
       <dependency>
+        <groupId>com.github.ben-manes.caffeine</groupId>
+        <artifactId>caffeine</artifactId>
+        <version>3.2.3</version>
+        <exclusions>
+          <exclusion>
+            <groupId>org.jspecify</groupId>
+            <artifactId>jspecify</artifactId>
+          </exclusion>
+        </exclusions>
+      </dependency>
+      <dependency>
         <groupId>info.picocli</groupId>
         <artifactId>picocli</artifactId>
         <version>${picocli.version}</version>
@@ -337,7 +348,7 @@
         <artifactId>testcontainers-k3s</artifactId>
         <version>${testcontainers.version}</version>
       </dependency>
-      <!-- Certificates of the local cluster; no ASN.1 of our own. -->
+      <!-- Certificates of the run endpoint and the local cluster; no ASN.1 of our own. -->
       <dependency>
         <groupId>org.bouncycastle</groupId>
         <artifactId>bcpkix-jdk18on</artifactId>

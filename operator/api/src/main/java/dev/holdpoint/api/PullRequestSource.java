@@ -29,7 +29,8 @@ public final class PullRequestSource {
     public String commit;
 
     @Size(max = 255)
-    @JsonPropertyDescription("The branch to which previews are pushed. Absent for a fork, which gets a linked pull request.")
+    @JsonPropertyDescription(
+            "The branch to which previews are pushed. Absent for a fork, which gets a linked pull request.")
     public String branch;
 
     @Size(max = 100)
@@ -41,16 +42,17 @@ public final class PullRequestSource {
             "Forge id of the approver who allowed this commit to be planned. Needed for a fork, and for an author or pusher who is not on the roster.")
     public Long allowedBy;
 
-@Required
-@Min(1)
-@JsonPropertyDescription("Counts the changes of this pull request, from 1.")
-public Integer sequence;
+    @Required
+    @Min(1)
+    @JsonPropertyDescription("Counts the changes of this pull request, from 1.")
+    public Integer sequence;
 
-@Size(max = 1000)
-@JsonPropertyDescription("The edited files that this change plans and merges. Other edits stay in the pull request.")
-public List<@Size(max = 1024) String> paths;
+    @Size(max = 1000)
+    @JsonPropertyDescription(
+            "The edited files that this change plans and merges. Other edits stay in the pull request.")
+    public List<@Size(max = 1024) String> paths;
 
-@Min(1)
-@JsonPropertyDescription("Id of the last command comment that was known when this change was created.")
-public Long command;
+    @Min(1)
+    @JsonPropertyDescription("Id of the last command comment that was known when this change was created.")
+    public Long command;
 }

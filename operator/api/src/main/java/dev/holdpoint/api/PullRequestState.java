@@ -5,5 +5,6 @@ public enum PullRequestState {
     Open,
     Closed,
     Merged,
-/** Still open on the forge, but this change no longer updates it. */
-Detached }
+    /** Still open on the forge, but this change no longer updates it. */
+    Detached
+}

@@ -40,6 +40,6 @@ public final class PullRequestStatus {
     @JsonPropertyDescription("Who must act on the problem: platform or, while retries go on, holdpoint.")
     public String nextActor;
 
-@JsonPropertyDescription("True if Holdpoint could not push to the source pull request, and opened its own instead.")
-public Boolean linked;
+    @JsonPropertyDescription("True if Holdpoint could not push to the source pull request, and opened its own instead.")
+    public Boolean linked;
 }

@@ -1,7 +1,5 @@
 package dev.holdpoint.attestor;
 
-import java.util.function.Function;
-import java.time.Instant;
 import dev.holdpoint.api.ChangeStatus;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.InfrastructurePlan;
@@ -34,8 +32,10 @@ import dev.holdpoint.reconcile.runs.ApplyRuns;
 import dev.holdpoint.reconcile.runs.RunRoles;
 import dev.holdpoint.review.derive.Preview;
 import dev.holdpoint.review.derive.RoundSources;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.function.Function;
 
 /** Reads what the attestor decides on, from the sources themselves: Git, plan bytes, state, settings, ledger. */
 final class AttestObserver {
@@ -241,10 +241,13 @@ final class AttestObserver {
         if (preview.isPresent()) {
             facts.derived = parts.judge().compare(context, standing.get(), plan.get(), preview.get());
             Instant now = context.history().timeOfNext(ports.clock().instant());
-Function<ReviewReader.Reading, RoundJudge.Counted> counting = it -> parts.judge().count(context, standing.get(), sources.get(), preview.get(), it.reviews(), now);
-Optional<RoundJudge.Counted> idle = reviews.remembered(context, plan.get()).map(counting).filter(it -> decidesNothing(context, it));
-Optional<ReviewReader.Reading> reading = idle.isPresent() ? Optional.empty() : Optional.of(reviews.now(context, plan.get()));
-RoundJudge.Counted count = idle.or(() -> reading.map(counting)).orElseThrow();
+            Function<ReviewReader.Reading, RoundJudge.Counted> counting =
+                    it -> parts.judge().count(context, standing.get(), sources.get(), preview.get(), it.reviews(), now);
+            Optional<RoundJudge.Counted> idle =
+                    reviews.remembered(context, plan.get()).map(counting).filter(it -> decidesNothing(context, it));
+            Optional<ReviewReader.Reading> reading =
+                    idle.isPresent() ? Optional.empty() : Optional.of(reviews.now(context, plan.get()));
+            RoundJudge.Counted count = idle.or(() -> reading.map(counting)).orElseThrow();
             facts.unrecorded = count.unrecorded(context.history().recorded(context.uid(), facts.round))
                     .size();
             int required = preview.get().derived().quorum().required();
@@ -256,16 +259,23 @@ RoundJudge.Counted count = idle.or(() -> reading.map(counting)).orElseThrow();
             if (facts.unrecorded == 0
                     && facts.derived instanceof PreviewCheck.Same
                     && !(facts.ballot instanceof BallotView.Denied)) {
-                reading.ifPresent(ReviewReader.Reading::demandComplete); } votes = Optional.of(count);
+                reading.ifPresent(ReviewReader.Reading::demandComplete);
+            }
+            votes = Optional.of(count);
         }
         return new AttestorObservation(
                 facts.snapshot(), context.change(), Optional.of(context), standing, plan, preview, votes);
     }
 
     private static boolean decidesNothing(ChangeContext context, RoundJudge.Counted count) {
-return !(count.votes().ballot() instanceof Ballot.Granted) && count.votes().cover().isEmpty() && count.unrecorded(context.history().recorded(context.uid(), count.poll().template().round())).isEmpty(); }
+        return !(count.votes().ballot() instanceof Ballot.Granted)
+                && count.votes().cover().isEmpty()
+                && count.unrecorded(context.history()
+                                .recorded(context.uid(), count.poll().template().round()))
+                        .isEmpty();
+    }
 
-private static boolean isGiven(BallotView ballot) {
+    private static boolean isGiven(BallotView ballot) {
         return ballot instanceof BallotView.Granted || ballot instanceof BallotView.Covered;
     }
 

@@ -33,7 +33,7 @@ import java.util.function.Function;
 /** Constructs the attestor from its parts. */
 public final class AttestorWiring {
     private final ChangeReconciler reconciler;
-    private final RunApi desk;
+    private final ReviewReader reviews; private final RunApi desk;
     private final Runnable watch;
 
     /**
@@ -48,7 +48,7 @@ public final class AttestorWiring {
         RenderCache renders = new RenderCache();
         RunReports reports = new RunReports();
         RoundReader rounds = new RoundReader(ports, renders);
-        ReviewReader reviews = new ReviewReader(parts.forges(), this::wake, ports.steady());
+        this.reviews = new ReviewReader(parts.forges(), this::wake, ports.steady());
         AttestObserver observer = new AttestObserver(
                 ports,
                 new AttestorDependencies(branches, rounds, reports, new RoundJudge(parts.signatures())),
@@ -99,7 +99,10 @@ public final class AttestorWiring {
         return desk;
     }
 
-    /** To be run in a thread of its own, until interrupted. */
+    /** Polls the forges once, and wakes the changes whose pull requests were updated. */
+public void pollForges() { reviews.poll(); }
+
+/** To be run in a thread of its own, until interrupted. */
     public Runnable watch() {
         return watch;
     }

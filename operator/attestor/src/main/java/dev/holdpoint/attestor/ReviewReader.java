@@ -1,10 +1,10 @@
 package dev.holdpoint.attestor;
 
-import dev.holdpoint.api.PullRequestSource;
-import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.InfrastructurePlan;
+import dev.holdpoint.api.PullRequestSource;
 import dev.holdpoint.api.PullRequestState;
+import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.ports.Forge;
 import dev.holdpoint.ports.Forges;
 import dev.holdpoint.ports.Stalled;
@@ -28,11 +28,11 @@ final class ReviewReader {
     private final BoundedCache<Boolean> updated = new BoundedCache<>();
 
     /** By UID, the last complete reading of a round. */
-private final BoundedCache<Remembered> readings = new BoundedCache<>();
+    private final BoundedCache<Remembered> readings = new BoundedCache<>();
 
-private record Remembered(int round, Sha256 settings, Reading reading) {}
+    private record Remembered(int round, Sha256 settings, Reading reading) {}
 
-ReviewReader(Forges forges, Consumer<InfrastructureChange> wake, Clock clock) {
+    ReviewReader(Forges forges, Consumer<InfrastructureChange> wake, Clock clock) {
         this.forges = forges;
         this.poller = new ForgePoller(
                 change -> {
@@ -48,9 +48,11 @@ ReviewReader(Forges forges, Consumer<InfrastructureChange> wake, Clock clock) {
     }
 
     /** Polls in the background, after a webhook. */
-void pollSoon() { poller.pollSoon(); }
+    void pollSoon() {
+        poller.pollSoon();
+    }
 
-/** Stops polling for a change whose reviews no longer matter. */
+    /** Stops polling for a change whose reviews no longer matter. */
     void forget(InfrastructureChange change) {
         poller.forget(change);
     }
@@ -71,38 +73,58 @@ void pollSoon() { poller.pollSoon(); }
 
     /** The reviews as the forge has them now or, if it cannot tell, as the ledger has them. */
     Reading now(ChangeContext context, InfrastructurePlan plan) {
-        if (!context.dependsOnForge()) { return new Reading(RoundReviews.live(List.of(), plan), Optional.empty());
+        if (!context.dependsOnForge()) {
+            return new Reading(RoundReviews.live(List.of(), plan), Optional.empty());
         }
         updated.forget(context.uid());
         readings.forget(context.uid());
-try { Reading reading = read(context, plan);
-if (reading.obstacle().isEmpty()) { readings.put(context.uid(), new Remembered(plan.getSpec().round, context.settings().digest(), reading)); }
-return reading; } catch (Unavailable | Stalled e) {
+        try {
+            Reading reading = read(context, plan);
+            if (reading.obstacle().isEmpty()) {
+                readings.put(
+                        context.uid(),
+                        new Remembered(plan.getSpec().round, context.settings().digest(), reading));
+            }
+            return reading;
+        } catch (Unavailable | Stalled e) {
             updated.put(context.uid(), true);
             return new Reading(RoundReviews.recorded(context, plan), Optional.of(e));
         }
     }
 
     /** The last reading, if polling has shown no update since. It spares the rate limit, and nothing may be decided on it. */
-Optional<Reading> remembered(ChangeContext context, InfrastructurePlan plan) {
-return readings.get(context.uid()).filter(last -> last.round() == plan.getSpec().round && last.settings().equals(context.settings().digest())).filter(last -> poller.isQuiet(context.change())).map(Remembered::reading); }
+    Optional<Reading> remembered(ChangeContext context, InfrastructurePlan plan) {
+        return readings.get(context.uid())
+                .filter(last -> last.round() == plan.getSpec().round
+                        && last.settings().equals(context.settings().digest()))
+                .filter(last -> poller.isQuiet(context.change()))
+                .map(Remembered::reading);
+    }
 
-/** The number in the status is the controller's word, so the pull request must prove to be that of this change's branch. */
+    /** The number in the status is the controller's word, so the pull request must prove to be that of this change's branch. */
     private Reading read(ChangeContext context, InfrastructurePlan plan) {
         long number =
                 watch(context).orElseThrow(() -> new Unavailable("reviews are counted once the pull request is open"));
         Forge forge = forges.of(context.settings().repository());
         PullRequestSource source = context.change().getSpec().source.pullRequest;
-if (source != null) {
-    poller.watch(context.change(), forge, source.number);
-    SourcePullRequestCheck check = new SourcePullRequestCheck(context, forge);
-    Optional<RuntimeException> obstacle = check.obstacle(forge.get(source.number).orElseThrow(() -> ended(source.number)));
-    if (obstacle.isPresent() || !context.settings().countsReviews()) { return new Reading(RoundReviews.recorded(context, plan), obstacle); }
-    if (source.number == number) {
-        return new Reading(RoundReviews.live(check.ofPreview(forge.reviews(number), context.change().getStatus().plan.head), plan), Optional.empty());
-    }
-}
-String head = RoundDerivation.branch(context.change());
+        if (source != null) {
+            poller.watch(context.change(), forge, source.number);
+            SourcePullRequestCheck check = new SourcePullRequestCheck(context, forge);
+            Optional<RuntimeException> obstacle =
+                    check.obstacle(forge.get(source.number).orElseThrow(() -> ended(source.number)));
+            if (obstacle.isPresent() || !context.settings().countsReviews()) {
+                return new Reading(RoundReviews.recorded(context, plan), obstacle);
+            }
+            if (source.number == number) {
+                return new Reading(
+                        RoundReviews.live(
+                                check.ofPreview(
+                                        forge.reviews(number), context.change().getStatus().plan.head),
+                                plan),
+                        Optional.empty());
+            }
+        }
+        String head = RoundDerivation.branch(context.change());
         String base = context.settings().repository().getSpec().baseBranch;
         Forge.PullRequest pull = forge.get(number).orElseThrow(() -> ended(number));
         if (!pull.head().equals(head) || !pull.base().equals(base)) {
@@ -128,9 +150,8 @@ String head = RoundDerivation.branch(context.change());
 
     /** For an approved change that is reconciled twice a second: the forge is asked only after an update. */
     Reading ifUpdated(ChangeContext context, InfrastructurePlan plan) {
-        boolean unchanged = context.dependsOnForge()
-                && updated.get(context.uid()).isEmpty()
-                && poller.renew(context.change());
+        boolean unchanged =
+                context.dependsOnForge() && updated.get(context.uid()).isEmpty() && poller.renew(context.change());
         return unchanged ? new Reading(RoundReviews.recorded(context, plan), Optional.empty()) : now(context, plan);
     }
 }

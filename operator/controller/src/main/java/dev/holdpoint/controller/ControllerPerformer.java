@@ -9,7 +9,6 @@ import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.flow.FlowPhase;
 import dev.holdpoint.core.flow.SourceStatus;
 import dev.holdpoint.core.flow.Step;
-import dev.holdpoint.ports.Forges;
 import dev.holdpoint.ports.PushResult;
 import dev.holdpoint.ports.RefMove;
 import dev.holdpoint.ports.RunKind;
@@ -51,7 +50,8 @@ final class ControllerPerformer {
     private final WarmPoolRefill next;
     private final HeadWait heads;
 
-    ControllerPerformer(Ports ports, ControllerDependencies parts, MergeOfChange merges, WarmPoolRefill next, HeadWait heads) {
+    ControllerPerformer(
+            Ports ports, ControllerDependencies parts, MergeOfChange merges, WarmPoolRefill next, HeadWait heads) {
         this.ports = ports;
         this.branches = parts.branches();
         this.reports = parts.reports();

@@ -1,17 +1,16 @@
 package dev.holdpoint.controller;
 
-import dev.holdpoint.ports.CommitDraft;
-import dev.holdpoint.reconcile.commits.PullRequestCommits;
-import dev.holdpoint.api.PullRequestSource;
-import dev.holdpoint.ports.Repository;
-import java.util.Set;
-import dev.holdpoint.ports.UntrustedRef;
 import dev.holdpoint.api.ApprovalStatus;
 import dev.holdpoint.api.ChangeStatus;
+import dev.holdpoint.api.PullRequestSource;
 import dev.holdpoint.core.approval.SshSigner;
+import dev.holdpoint.ports.CommitDraft;
+import dev.holdpoint.ports.Repository;
 import dev.holdpoint.ports.Stalled;
+import dev.holdpoint.ports.UntrustedRef;
 import dev.holdpoint.reconcile.commits.MergeBuilder;
 import dev.holdpoint.reconcile.commits.OperatorIdentity;
+import dev.holdpoint.reconcile.commits.PullRequestCommits;
 import dev.holdpoint.reconcile.context.ChangeContext;
 import dev.holdpoint.reconcile.context.EditsOfChange;
 import dev.holdpoint.reconcile.context.PreviewCommit;
@@ -20,6 +19,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.SequencedMap;
+import java.util.Set;
 
 /** The merge as the intake builds it, with what was decided in its trailers. */
 final class IntakeMerges implements MergeOfChange {
@@ -63,21 +63,40 @@ final class IntakeMerges implements MergeOfChange {
     }
 
     /**
- * A forge shows a pull request as merged once the base branch contains its head, so the head becomes a further parent. The tree
- * stays as it is. A pull request with other edits is left open.
- */
-private static CommitDraft withPullRequest(ChangeContext context, CommitDraft merge, String changeCommit) {
-    PullRequestSource source = context.change().getSpec().source.pullRequest;
-    Repository repository = context.repository();
-    String base = merge.parents().getFirst();
-    if (source == null || !(repository.bring(context.refs(), source.ref) instanceof UntrustedRef.Here(var head)) || repository.contains(base, head)) { return merge; }
-    PullRequestCommits commits = new PullRequestCommits(repository);
-    Set<String> merged = repository.touched(context.change().getStatus().branch.base, changeCommit).keySet();
-    if (!commits.source(head).equals(source.commit) || commits.pending(source.commit, base).filter(merged::containsAll).isEmpty()) { return merge; }
-    return new CommitDraft(List.of(base, changeCommit, head), merge.tree(), merge.writes(), merge.author(), merge.committer(), merge.when(), merge.message(), merge.signer());
-}
+     * A forge shows a pull request as merged once the base branch contains its head, so the head becomes a further parent. The tree
+     * stays as it is. A pull request with other edits is left open.
+     */
+    private static CommitDraft withPullRequest(ChangeContext context, CommitDraft merge, String changeCommit) {
+        PullRequestSource source = context.change().getSpec().source.pullRequest;
+        Repository repository = context.repository();
+        String base = merge.parents().getFirst();
+        if (source == null
+                || !(repository.bring(context.refs(), source.ref) instanceof UntrustedRef.Here(var head))
+                || repository.contains(base, head)) {
+            return merge;
+        }
+        PullRequestCommits commits = new PullRequestCommits(repository);
+        Set<String> merged = repository
+                .touched(context.change().getStatus().branch.base, changeCommit)
+                .keySet();
+        if (!commits.source(head).equals(source.commit)
+                || commits.pending(source.commit, base)
+                        .filter(merged::containsAll)
+                        .isEmpty()) {
+            return merge;
+        }
+        return new CommitDraft(
+                List.of(base, changeCommit, head),
+                merge.tree(),
+                merge.writes(),
+                merge.author(),
+                merge.committer(),
+                merge.when(),
+                merge.message(),
+                merge.signer());
+    }
 
-/** Somebody deleted the branch while its plan was applied, and this role was started again: no branch has the edits. */
+    /** Somebody deleted the branch while its plan was applied, and this role was started again: no branch has the edits. */
     private void makeAgain(ChangeContext context, String commit) {
         String base = context.change().getStatus().branch.base;
         boolean same = edits.build(context, base) instanceof EditsOfChange.Building.Ready ready

@@ -63,7 +63,11 @@ class ForgeAddressTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"https://gitlab.com/infra", "https://gitlab.com/shop/infra/-/tree/main", "https://example.com/gitlab//infra"})
+    @CsvSource({
+        "https://gitlab.com/infra",
+        "https://gitlab.com/shop/infra/-/tree/main",
+        "https://example.com/gitlab//infra"
+    })
     void another_page_of_gitlab_is_no_project(String page) {
         assertThatThrownBy(() -> of(ForgeType.GitLab, "ssh://gitlab.com/shop/infra.git", page))
                 .isInstanceOf(Stalled.class)

@@ -110,7 +110,8 @@ final class RosterReader {
             agents.add(new Agent(
                     required(spec.account, at + ".account"),
                     set(required(spec.owners, at + ".owners"), at + ".owners"),
-                    set(orEmpty(spec.emails), at + ".emails"), forgeAccounts(orEmpty(spec.forgeAccounts), at + ".forgeAccounts")));
+                    set(orEmpty(spec.emails), at + ".emails"),
+                    forgeAccounts(orEmpty(spec.forgeAccounts), at + ".forgeAccounts")));
         }
         return agents;
     }

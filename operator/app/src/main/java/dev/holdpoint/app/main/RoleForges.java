@@ -4,7 +4,6 @@ import dev.holdpoint.api.ChangeRepository;
 import dev.holdpoint.api.ForgeType;
 import dev.holdpoint.api.RepositorySpec;
 import dev.holdpoint.forge.ForgeAddress;
-import dev.holdpoint.forge.GitHubCredential;
 import dev.holdpoint.forge.GitHubForge;
 import dev.holdpoint.forge.GitLabForge;
 import dev.holdpoint.forge.GiteaForge;
@@ -40,9 +39,8 @@ final class RoleForges implements Forges {
         Supplier<String> token = () -> credentials.forgeToken(repository);
         return forges.computeIfAbsent(key(repository), key -> switch (key.type()) {
             case Gitea, Forgejo -> new GiteaForge(key.address(), token, key.trust(), clock);
+            case GitHub -> new GitHubForge(key.address(), () -> credentials.gitHub(repository), key.trust(), clock);
             case GitLab -> new GitLabForge(key.address(), token, key.trust(), clock);
-            case GitHub ->
-                new GitHubForge(key.address(), () -> new GitHubCredential.Token(token.get()), key.trust(), clock);
         });
     }
 

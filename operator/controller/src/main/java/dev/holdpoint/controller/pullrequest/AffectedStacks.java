@@ -1,27 +1,29 @@
 package dev.holdpoint.controller.pullrequest;
 
-import dev.holdpoint.reconcile.BoundedCache;
-import dev.holdpoint.reconcile.context.ChangeContext;
-import java.util.Comparator;
 import dev.holdpoint.core.change.EditRules;
 import dev.holdpoint.core.change.EditScope;
+import dev.holdpoint.core.change.TreeEntry;
 import dev.holdpoint.core.scan.InputPaths;
+import dev.holdpoint.ports.SettingsSource;
+import dev.holdpoint.reconcile.BoundedCache;
+import dev.holdpoint.reconcile.context.ChangeContext;
+import dev.holdpoint.reconcile.context.PullRequestAuthors;
+import dev.holdpoint.review.scan.StaticScan;
+import dev.holdpoint.settings.RecordedStack;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import dev.holdpoint.reconcile.context.PullRequestAuthors;
-import dev.holdpoint.settings.RecordedStack;
-import dev.holdpoint.ports.SettingsSource;
 import java.util.SortedSet;
-import dev.holdpoint.review.scan.StaticScan;
-import dev.holdpoint.core.change.TreeEntry;
 
 /** Finds the stacks whose inputs a pull request edits. Stacks come from the ledger, so only signed versions count. */
 final class AffectedStacks {
     private final SettingsSource settings;
     private final BoundedCache<InputPaths> inputs = new BoundedCache<>();
 
-    AffectedStacks(SettingsSource settings) { this.settings = settings; }
+    AffectedStacks(SettingsSource settings) {
+        this.settings = settings;
+    }
 
     /** @param paths the edited files that a change to this stack takes */
     record Affected(RecordedStack stack, List<String> paths) {}
@@ -29,32 +31,48 @@ final class AffectedStacks {
     /** Stacks that plan pull requests come first, and among them those that may edit all the files that they take. */
     List<Affected> of(ChangeContext context, String baseHead, String source, SortedSet<String> edited) {
         String repository = context.settings().repository().getMetadata().getName();
-        List<RecordedStack> all = RecordedStack.besides("", context.history().proven()).stream().filter(stack -> stack.spec().repository.equals(repository)).toList();
+        List<RecordedStack> all = RecordedStack.besides("", context.history().proven()).stream()
+                .filter(stack -> stack.spec().repository.equals(repository))
+                .toList();
         return all.stream()
                 .filter(stack -> edited.stream().anyMatch(used(context, stack, baseHead)::contains))
                 .filter(stack -> settings.stack(stack.name()).isPresent())
                 .map(stack -> new Affected(stack, taken(context, stack, all, List.of(baseHead, source), edited)))
-                .sorted(Comparator.comparing((Affected it) -> !PullRequestAuthors.arePlanned(it.stack().spec()))
+                .sorted(Comparator.comparing((Affected it) ->
+                                !PullRequestAuthors.arePlanned(it.stack().spec()))
                         .thenComparing(it -> !it.paths().stream().allMatch(path -> isEditable(it.stack(), all, path))))
                 .toList();
     }
 
     /** An input is taken even if it may not be edited: the change is then refused, instead of planned without it. */
-    private List<String> taken(ChangeContext context, RecordedStack stack, List<RecordedStack> all, List<String> commits, SortedSet<String> edited) {
-        List<InputPaths> used = commits.stream().map(commit -> used(context, stack, commit)).toList();
-        return edited.stream().filter(path -> used.stream().anyMatch(it -> it.contains(path)) || isEditable(stack, all, path)).toList();
+    private List<String> taken(
+            ChangeContext context,
+            RecordedStack stack,
+            List<RecordedStack> all,
+            List<String> commits,
+            SortedSet<String> edited) {
+        List<InputPaths> used =
+                commits.stream().map(commit -> used(context, stack, commit)).toList();
+        return edited.stream()
+                .filter(path -> used.stream().anyMatch(it -> it.contains(path)) || isEditable(stack, all, path))
+                .toList();
     }
 
     private static boolean isEditable(RecordedStack stack, List<RecordedStack> all, String path) {
         EditScope scope = new EditScope(folder(stack), Objects.requireNonNullElse(stack.spec().sharedPaths, List.of()));
-        return EditRules.judge(Map.of(path, TreeEntry.REGULAR), scope).isEmpty() && all.stream().noneMatch(other -> scope.belongsTo(folder(other), path));
+        return EditRules.judge(Map.of(path, TreeEntry.REGULAR), scope).isEmpty()
+                && all.stream().noneMatch(other -> scope.belongsTo(folder(other), path));
     }
 
-    private static String folder(RecordedStack stack) { return Objects.requireNonNullElse(stack.spec().path, ""); }
+    private static String folder(RecordedStack stack) {
+        return Objects.requireNonNullElse(stack.spec().path, "");
+    }
 
     private InputPaths used(ChangeContext context, RecordedStack stack, String commit) {
         String key = stack.name() + " " + stack.version() + " " + commit;
-        InputPaths used = inputs.get(key).orElseGet(() -> StaticScan.inputs(path -> context.repository().tree(commit, path), stack.spec()).used());
+        InputPaths used = inputs.get(key)
+                .orElseGet(() -> StaticScan.inputs(path -> context.repository().tree(commit, path), stack.spec())
+                        .used());
         inputs.put(key, used);
         return used;
     }

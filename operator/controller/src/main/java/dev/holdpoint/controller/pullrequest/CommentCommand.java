@@ -1,19 +1,19 @@
 package dev.holdpoint.controller.pullrequest;
 
-import java.util.ArrayList;
 import dev.holdpoint.api.EffectName;
-import java.util.EnumMap;
 import dev.holdpoint.core.text.Excerpt;
 import dev.holdpoint.ports.Forge;
+import dev.holdpoint.review.text.PullRequestNotices.Problem;
+import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.regex.Matcher;
 import java.util.Optional;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import dev.holdpoint.review.text.PullRequestNotices.Problem;
-import java.util.regex.MatchResult;
 
 /** A command in a comment on a pull request. No command approves or applies. */
 record CommentCommand(long id, long author, Request request) {
@@ -34,7 +34,8 @@ record CommentCommand(long id, long author, Request request) {
      * @param commit the commit that the commenter allows to be planned
      * @param expected the most resources that may be destroyed, replaced or forgotten
      */
-    record Plan(Optional<String> commit, List<String> replace, Map<EffectName, Integer> expected, boolean decommission) implements Request {}
+    record Plan(Optional<String> commit, List<String> replace, Map<EffectName, Integer> expected, boolean decommission)
+            implements Request {}
 
     record Why() implements Request {}
 
@@ -45,10 +46,18 @@ record CommentCommand(long id, long author, Request request) {
 
     /** Only the first line counts, so a quoted or documented command does nothing. */
     static Optional<CommentCommand> of(Forge.UserComment comment) {
-        String line = comment.text().replace("\uFEFF", "").strip().lines().findFirst().orElse("");
-        if (!line.regionMatches(true, 0, WORD, 0, WORD.length())) { return Optional.empty(); }
-        List<String> words = ARGUMENT.matcher(Excerpt.marked(line, MAX_LINE)).results().map(MatchResult::group).toList();
-        if (!words.getFirst().equalsIgnoreCase(WORD)) { return Optional.empty(); }
+        String line =
+                comment.text().replace("\uFEFF", "").strip().lines().findFirst().orElse("");
+        if (!line.regionMatches(true, 0, WORD, 0, WORD.length())) {
+            return Optional.empty();
+        }
+        List<String> words = ARGUMENT.matcher(Excerpt.marked(line, MAX_LINE))
+                .results()
+                .map(MatchResult::group)
+                .toList();
+        if (!words.getFirst().equalsIgnoreCase(WORD)) {
+            return Optional.empty();
+        }
         // Anyone who can write to the repository can edit a comment, and it keeps its author.
         Request request = comment.edited() ? new Invalid(Problem.EDITED, "") : request(words.subList(1, words.size()));
         return Optional.of(new CommentCommand(comment.id(), comment.author(), request));
@@ -72,30 +81,33 @@ record CommentCommand(long id, long author, Request request) {
         boolean decommission = false;
         for (String typed : arguments) {
             String argument = typed.startsWith("--") ? typed.substring(1) : typed;
-            Matcher expect = EXPECT.matcher(argument);
-            if (argument.isEmpty() || argument.equals("-")) {
-                // Atlantis separates the engine's flags with two dashes.
-                continue;
-            } else if (argument.startsWith("-replace=")) {
+            Matcher expect = EXPECT.matcher(argument); if (argument.startsWith("-replace=")) {
                 replace.add(unquoted(argument.substring("-replace=".length())));
-                if (replace.size() > MAX_ADDRESSES || replace.getLast().length() > MAX_ADDRESS) { return new Invalid(Problem.TOO_MANY, ""); }
+                if (replace.size() > MAX_ADDRESSES || replace.getLast().length() > MAX_ADDRESS) {
+                    return new Invalid(Problem.TOO_MANY, "");
+                }
             } else if (expect.matches()) {
                 expected.put(effect(expect.group(1)), Integer.parseInt(expect.group(2)));
             } else if (argument.equals("-decommission")) {
                 decommission = true;
             } else if (COMMIT.matcher(argument).matches() && commit.isEmpty()) {
                 commit = Optional.of(argument);
-            } else {
-                return new Invalid(Problem.UNKNOWN, typed);
+            } else if (!argument.isEmpty()) { // A bare "--" is accepted: Atlantis puts it before the engine's flags.
+ return new Invalid(Problem.UNKNOWN, typed);
             }
         }
         return new Plan(commit, replace.stream().distinct().toList(), expected, decommission);
     }
 
     /** People copy addresses from a shell, with its quotes. */
-    private static String unquoted(String address) { return address.replaceFirst("^(['\"])(.*)\\1$", "$2"); }
+    private static String unquoted(String address) {
+        return address.replaceFirst("^(['\"])(.*)\\1$", "$2");
+    }
 
     private static EffectName effect(String word) {
-        return Stream.of(EffectName.values()).filter(name -> name.name().equalsIgnoreCase(word)).findFirst().orElseThrow();
+        return Stream.of(EffectName.values())
+                .filter(name -> name.name().equalsIgnoreCase(word))
+                .findFirst()
+                .orElseThrow();
     }
 }

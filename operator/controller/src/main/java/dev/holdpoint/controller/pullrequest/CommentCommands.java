@@ -1,18 +1,18 @@
 package dev.holdpoint.controller.pullrequest;
 
+import dev.holdpoint.api.InfrastructureChange;
+import dev.holdpoint.core.approval.ForgeAccount;
+import dev.holdpoint.core.approval.Person;
+import dev.holdpoint.ports.Forge;
+import dev.holdpoint.ports.Unavailable;
 import dev.holdpoint.reconcile.BoundedCache;
 import dev.holdpoint.reconcile.context.ChangeContext;
-import dev.holdpoint.ports.Forge;
-import dev.holdpoint.core.approval.ForgeAccount;
-import dev.holdpoint.api.InfrastructureChange;
+import dev.holdpoint.review.text.PullRequestNotices;
+import dev.holdpoint.review.text.PullRequestNotices.Problem;
+import dev.holdpoint.review.text.PullRequestText;
 import java.util.List;
 import java.util.Optional;
-import dev.holdpoint.core.approval.Person;
-import dev.holdpoint.review.text.PullRequestNotices;
-import dev.holdpoint.review.text.PullRequestText;
 import java.util.function.Supplier;
-import dev.holdpoint.ports.Unavailable;
-import dev.holdpoint.review.text.PullRequestNotices.Problem;
 
 /** Reads the commands on a pull request, and carries out those that concern an existing change. */
 final class CommentCommands {
@@ -24,22 +24,39 @@ final class CommentCommands {
     /** Saves the request that finds an earlier reply. */
     private final BoundedCache<Boolean> answered = new BoundedCache<>();
 
-    CommentCommands(PullRequestStatusWriter writer) { this.writer = writer; }
+    CommentCommands(PullRequestStatusWriter writer) {
+        this.writer = writer;
+    }
 
     /** One pull request, as the commands on it are judged. */
     record Discussion(ChangeContext context, Forge forge, Forge.PullRequest pull) {
-        ForgeAccount account(long id) { return new ForgeAccount(forge.address(), id); }
+        ForgeAccount account(long id) {
+            return new ForgeAccount(forge.address(), id);
+        }
 
         /** Whether the account is a person who may approve changes to the stack. */
-        boolean isApprover(long id, String stack) { return context.settings().roster().holderOf(account(id)).filter(person -> person.mayVoteOn(stack)).isPresent(); }
+        boolean isApprover(long id, String stack) {
+            return context.settings()
+                    .roster()
+                    .holderOf(account(id))
+                    .filter(person -> person.mayVoteOn(stack))
+                    .isPresent();
+        }
 
-        boolean mayCommand(long id, String stack) { return id == pull.author() || isApprover(id, stack); }
+        boolean mayCommand(long id, String stack) {
+            return id == pull.author() || isApprover(id, stack);
+        }
     }
 
     /** Oldest first. Accounts that are not on the roster get no reply, so that they cannot use up the forge's rate limit. */
     static List<CommentCommand> read(Discussion discussion) {
         return discussion.forge().comments(discussion.pull().number()).stream()
-                .filter(comment -> !discussion.context().settings().roster().behind(discussion.account(comment.author())).isEmpty())
+                .filter(comment -> !discussion
+                        .context()
+                        .settings()
+                        .roster()
+                        .behind(discussion.account(comment.author()))
+                        .isEmpty())
                 .flatMap(comment -> CommentCommand.of(comment).stream())
                 .toList();
     }
@@ -49,15 +66,26 @@ final class CommentCommands {
      *
      * @return the last {@code plan} command that no change has taken up, unless a withdrawal follows it
      */
-    Optional<CommentCommand> carryOut(Discussion discussion, List<CommentCommand> commands, Optional<InfrastructureChange> change, String stack) {
-        long known = change.map(it -> it.getSpec().source.pullRequest).map(source -> source.command).orElse(0L);
-        List<CommentCommand> fresh = commands.stream().filter(command -> command.id() > known).toList();
+    Optional<CommentCommand> carryOut(
+            Discussion discussion, List<CommentCommand> commands, Optional<InfrastructureChange> change, String stack) {
+        long known = change.map(it -> it.getSpec().source.pullRequest)
+                .map(source -> source.command)
+                .orElse(0L);
+        List<CommentCommand> fresh =
+                commands.stream().filter(command -> command.id() > known).toList();
         Optional<CommentCommand> plan = Optional.empty();
         for (CommentCommand command : fresh.subList(Math.max(0, fresh.size() - MAX_ANSWERED), fresh.size())) {
             switch (command.request()) {
-                case CommentCommand.Invalid(var problem, var word) -> reply(discussion, command, () -> PullRequestNotices.reply(problem, word));
-                case CommentCommand.Why why -> reply(discussion, command, () -> change.map(it -> why(discussion, it)).orElse(PullRequestNotices.reply(Problem.NO_CHANGE, "")));
-                case CommentCommand.Request other when !discussion.mayCommand(command.author(), stack) -> reject(discussion, command, Problem.NOT_YOURS);
+                case CommentCommand.Invalid(var problem, var word) ->
+                    reply(discussion, command, () -> PullRequestNotices.reply(problem, word));
+                case CommentCommand.Why why ->
+                    reply(
+                            discussion,
+                            command,
+                            () -> change.map(it -> why(discussion, it))
+                                    .orElse(PullRequestNotices.reply(Problem.NO_CHANGE, "")));
+                case CommentCommand.Request other
+                when !discussion.mayCommand(command.author(), stack) -> reject(discussion, command, Problem.NOT_YOURS);
                 case CommentCommand.Plan again -> plan = Optional.of(command);
                 case CommentCommand.Withdraw withdraw -> {
                     plan = Optional.empty();
@@ -69,24 +97,42 @@ final class CommentCommands {
     }
 
     private static String why(Discussion discussion, InfrastructureChange change) {
-        if (change.getStatus() == null || change.getStatus().phase == null) { throw new Unavailable("the change has no status yet"); }
-        return new PullRequestText(change).why(ReviewerRequests.eligible(discussion.context().with(change)).stream().map(Person::name).toList());
+        if (change.getStatus() == null || change.getStatus().phase == null) {
+            throw new Unavailable("the change has no status yet");
+        }
+        return new PullRequestText(change)
+                .why(ReviewerRequests.eligible(discussion.context().with(change)).stream()
+                        .map(Person::name)
+                        .toList());
     }
 
     private String withdraw(Discussion discussion, CommentCommand command, Optional<InfrastructureChange> change) {
-        if (change.isEmpty()) { return PullRequestNotices.reply(Problem.NO_CHANGE, ""); }
-        String who = discussion.context().settings().roster().holderOf(discussion.account(command.author())).map(Person::name).orElse("its author");
-        return writer.withdraw(change.get(), who + " asked for it in a comment") ? "The change is withdrawn, unless its apply has just started.\n" : PullRequestNotices.reply(Problem.TOO_LATE, "");
+        if (change.isEmpty()) {
+            return PullRequestNotices.reply(Problem.NO_CHANGE, "");
+        }
+        String who = discussion
+                .context()
+                .settings()
+                .roster()
+                .holderOf(discussion.account(command.author()))
+                .map(Person::name)
+                .orElse("its author");
+        return writer.withdraw(change.get(), who + " asked for it in a comment")
+                ? "The change is withdrawn, unless its apply has just started.\n"
+                : PullRequestNotices.reply(Problem.TOO_LATE, "");
     }
 
-    void reject(Discussion discussion, CommentCommand command, Problem problem) { reply(discussion, command, () -> PullRequestNotices.reply(problem, "")); }
+    void reject(Discussion discussion, CommentCommand command, Problem problem) {
+        reply(discussion, command, () -> PullRequestNotices.reply(problem, ""));
+    }
 
     /** The reply is the record that a command was carried out, so the text is computed only if there is none. */
     void reply(Discussion discussion, CommentCommand command, Supplier<String> text) {
         String key = discussion.pull().url() + " " + command.id();
         String marker = PullRequestNotices.replyMarker(command.id());
         long number = discussion.pull().number();
-        if (answered.get(key).isEmpty() && discussion.forge().comment(number, Optional.empty(), marker).isEmpty()) {
+        if (answered.get(key).isEmpty()
+                && discussion.forge().comment(number, Optional.empty(), marker).isEmpty()) {
             discussion.forge().writeComment(number, Optional.empty(), marker + text.get());
         }
         answered.put(key, true);

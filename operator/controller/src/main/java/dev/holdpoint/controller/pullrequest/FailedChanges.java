@@ -3,8 +3,8 @@ package dev.holdpoint.controller.pullrequest;
 import dev.holdpoint.api.ChangeSource;
 import dev.holdpoint.api.ChangeSpec;
 import dev.holdpoint.api.InfrastructureChange;
-import java.util.Optional;
 import dev.holdpoint.api.Phase;
+import java.util.Optional;
 
 /** After a failed apply, an agent's pull request stays open so that a comment can plan its edits again. */
 final class FailedChanges {
@@ -13,14 +13,21 @@ final class FailedChanges {
     /** Whether the change's own pull request can continue as an ordinary one, where the stack plans those. */
     static boolean canContinue(InfrastructureChange change) {
         ChangeSource source = change.getSpec().source;
-        return change.getStatus().phase == Phase.Failed && source.pullRequest == null && source.state == null && source.unapplied == null;
+        return change.getStatus().phase == Phase.Failed
+                && source.pullRequest == null
+                && source.state == null
+                && source.unapplied == null;
     }
 
     /** The retry keeps the failed change's words, and its declarations unless the command has its own. */
     static void carryOver(ChangeSpec failed, ChangeSpec retry, Optional<CommentCommand.Plan> command) {
         retry.title = failed.title;
         retry.reasoning = failed.reasoning;
-        if (command.filter(it -> it.decommission() || !it.expected().isEmpty()).isEmpty()) { retry.intent = failed.intent; }
-        if (retry.replace == null) { retry.replace = failed.replace; }
+        if (command.filter(it -> it.decommission() || !it.expected().isEmpty()).isEmpty()) {
+            retry.intent = failed.intent;
+        }
+        if (retry.replace == null) {
+            retry.replace = failed.replace;
+        }
     }
 }

@@ -1,16 +1,17 @@
 package dev.holdpoint.controller.pullrequest;
 
-import dev.holdpoint.reconcile.Alarms;
-import dev.holdpoint.reconcile.context.ChangeContext;
-import dev.holdpoint.ports.Forge;
-import java.util.Optional;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.PullRequestState;
+import dev.holdpoint.ports.Forge;
+import dev.holdpoint.reconcile.Alarms;
+import dev.holdpoint.reconcile.context.ChangeContext;
 import dev.holdpoint.review.derive.RoundDerivation;
+import java.util.Optional;
 
 /** Raises an alarm when a person merges a pull request whose plan has not been applied. */
 record HandMerges(Alarms alarms) {
-    private static final String REQUIRE_STATUS = ". To prevent this, require the status check " + Forge.STATUS_NAME + " on that branch.";
+    private static final String REQUIRE_STATUS =
+            ". To prevent this, require the status check " + Forge.STATUS_NAME + " on that branch.";
 
     /** Raises the alarm, and returns the reason to withdraw, if the pull request was merged while its plan was not applied. */
     Optional<String> check(ChangeContext context, Forge.PullRequest pull) {
@@ -39,12 +40,13 @@ record HandMerges(Alarms alarms) {
         return Optional.of(reason);
     }
 
-
     /** Why a change is withdrawn whose pull request is no longer open; empty if it goes on. */
     Optional<String> withdrawal(ChangeContext context, Optional<Forge.PullRequest> ended) {
         Optional<String> merged = ended.flatMap(pull -> check(context, pull));
-        // The apply pod checks for a withdrawal once more under the lock; a merge at that point is no reason to stop it.
-        boolean goesOn = context.change().getStatus().phase == Phase.Applying && ended.filter(pull -> pull.state() == PullRequestState.Merged).isPresent();
+        // The apply pod checks for a withdrawal once more under the lock; a merge at that point is no reason to stop
+        // it.
+        boolean goesOn = context.change().getStatus().phase == Phase.Applying
+                && ended.filter(pull -> pull.state() == PullRequestState.Merged).isPresent();
         return goesOn ? Optional.empty() : merged.or(() -> Optional.of(SourcePullRequests.CLOSED));
     }
 }

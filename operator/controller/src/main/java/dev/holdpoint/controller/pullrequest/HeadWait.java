@@ -35,7 +35,9 @@ public final class HeadWait {
 
     /** Whether the pull request's branch must be pushed before the base branch, and not together with it. */
     public static boolean isNeeded(ChangeContext context) {
-        return context.settings().hasForge() && Set.of(ForgeType.GitHub, ForgeType.GitLab).contains(context.settings().repository().getSpec().forge.type);
+        return context.settings().hasForge()
+                && Set.of(ForgeType.GitHub, ForgeType.GitLab)
+                        .contains(context.settings().repository().getSpec().forge.type);
     }
 
     /**
@@ -51,7 +53,8 @@ public final class HeadWait {
         Instant deadline = deadlines.get(key).orElseGet(() -> clock.instant().plus(LONGEST));
         deadlines.put(key, deadline);
         if (clock.instant().isBefore(deadline)) {
-            throw new Unavailable("applied; the merge waits until the forge has processed the push to the pull request's branch");
+            throw new Unavailable(
+                    "applied; the merge waits until the forge has processed the push to the pull request's branch");
         }
         LOG.warn("pull request {} may show as closed: the forge has not processed the push of {}", number, head);
     }

@@ -1,28 +1,28 @@
 package dev.holdpoint.controller.pullrequest;
 
-import java.util.concurrent.atomic.AtomicBoolean;
-import dev.holdpoint.reconcile.context.ChangeContext;
-import dev.holdpoint.reconcile.context.ChangeContextLoader;
 import dev.holdpoint.api.ChangeSpec;
-import java.util.stream.Collectors;
-import java.util.concurrent.ConcurrentHashMap;
-import java.time.Duration;
-import java.util.concurrent.Executor;
-import dev.holdpoint.ports.Forge;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.InfrastructureStack;
-import java.time.Instant;
+import dev.holdpoint.ports.Forge;
+import dev.holdpoint.ports.Stalled;
+import dev.holdpoint.ports.Unavailable;
+import dev.holdpoint.reconcile.context.ChangeContext;
+import dev.holdpoint.reconcile.context.ChangeContextLoader;
+import dev.holdpoint.reconcile.context.PullRequestAuthors;
+import dev.holdpoint.reconcile.housekeeping.Throttle;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import java.util.Map;
-import dev.holdpoint.reconcile.context.PullRequestAuthors;
-import java.util.Set;
-import dev.holdpoint.ports.Stalled;
-import dev.holdpoint.reconcile.housekeeping.Throttle;
-import java.util.TreeSet;
-import dev.holdpoint.ports.Unavailable;
 
 /** Follows the pull requests of each repository that has a stack with the trigger, and hands updated ones to the intake. */
 final class IntakeQueue {
@@ -62,31 +62,43 @@ final class IntakeQueue {
 
     /** Examines a pull request again, although the forge reported no update. */
     void recheck(ChangeContext context, long number) {
-        Followed followed = repositories.get(context.settings().repository().getMetadata().getName());
-        if (followed != null) { followed.pending.put(number, new Attempt()); }
+        Followed followed =
+                repositories.get(context.settings().repository().getMetadata().getName());
+        if (followed != null) {
+            followed.pending.put(number, new Attempt());
+        }
     }
 
     /** Starts the work that is due. For one thread. */
     void run(Executor executor) {
-        if (listing.isDue()) { list(); }
+        if (listing.isDue()) {
+            list();
+        }
         repositories.forEach((name, followed) -> {
             if (followed.working.compareAndSet(false, true)) {
                 executor.execute(() -> {
-                    try { work(name, followed); } finally { followed.working.set(false); }
+                    try {
+                        work(name, followed);
+                    } finally {
+                        followed.working.set(false);
+                    }
                 });
             }
         });
     }
 
     private void list() {
-        Map<String, List<InfrastructureStack>> byRepository = parts.client().resources(InfrastructureStack.class).list().getItems().stream()
-                .filter(stack -> PullRequestAuthors.arePlanned(stack.getSpec()))
-                .collect(Collectors.groupingBy(stack -> stack.getSpec().repository));
+        Map<String, List<InfrastructureStack>> byRepository =
+                parts.client().resources(InfrastructureStack.class).list().getItems().stream()
+                        .filter(stack -> PullRequestAuthors.arePlanned(stack.getSpec()))
+                        .collect(Collectors.groupingBy(stack -> stack.getSpec().repository));
         repositories.keySet().retainAll(byRepository.keySet());
         byRepository.forEach((name, stacks) -> {
             Followed followed = repositories.computeIfAbsent(name, any -> new Followed());
-            followed.stacks = stacks.stream().map(stack -> stack.getMetadata().getName()).toList();
-            String versions = followed.stacks + " " + parts.ports().settings().repository(name).map(it -> it.getSpec().version);
+            followed.stacks =
+                    stacks.stream().map(stack -> stack.getMetadata().getName()).toList();
+            String versions = followed.stacks + " "
+                    + parts.ports().settings().repository(name).map(it -> it.getSpec().version);
             if (!versions.equals(followed.versions)) {
                 followed.versions = versions;
                 followed.renewal = Instant.MIN;
@@ -101,14 +113,17 @@ final class IntakeQueue {
             followed.renewal = now.plus(LIST_STACKS);
             attempt(name, ALL, () -> {
                 parts.poller().subscribe(name, forge(context(followed)), update -> {
-                    (update.all() ? Set.of(ALL) : update.changed()).forEach(number -> followed.pending.put(number, new Attempt()));
+                    (update.all() ? Set.of(ALL) : update.changed())
+                            .forEach(number -> followed.pending.put(number, new Attempt()));
                 });
                 followed.renewal = now.plus(RENEW);
             });
         }
         for (long number : new TreeSet<>(followed.pending.keySet()).reversed()) {
             Attempt attempt = followed.pending.get(number);
-            if (now.isBefore(attempt.due)) { continue; }
+            if (now.isBefore(attempt.due)) {
+                continue;
+            }
             if (attempt(name, number, () -> examine(followed, number))) {
                 followed.pending.remove(number, attempt);
             } else {
@@ -122,7 +137,9 @@ final class IntakeQueue {
         ChangeContext context = context(followed);
         Forge forge = forge(context);
         if (number == ALL) {
-            forge.listOpen().stream().filter(pull -> !pull.own() || intake.failedChange(pull).isPresent()).forEach(pull -> followed.pending.putIfAbsent(pull.number(), new Attempt()));
+            forge.listOpen().stream()
+                    .filter(pull -> !pull.own() || intake.failedChange(pull).isPresent())
+                    .forEach(pull -> followed.pending.putIfAbsent(pull.number(), new Attempt()));
         } else {
             forge.get(number).ifPresent(pull -> intake.examine(context, forge, pull));
         }
@@ -133,7 +150,11 @@ final class IntakeQueue {
             work.run();
             return true;
         } catch (Unavailable | Stalled | KubernetesClientException e) {
-            LOG.warn("intake repository={} pull-request={} not done: {}", repository, number == ALL ? "all" : number, e.getMessage());
+            LOG.warn(
+                    "intake repository={} pull-request={} not done: {}",
+                    repository,
+                    number == ALL ? "all" : number,
+                    e.getMessage());
         } catch (RuntimeException e) {
             LOG.error("intake repository={} pull-request={} bug", repository, number, e);
         }
@@ -148,7 +169,9 @@ final class IntakeQueue {
             placeholder.setSpec(new ChangeSpec());
             placeholder.getSpec().stacks = List.of(stack);
             switch (new ChangeContextLoader(parts.ports()).of(placeholder)) {
-                case ChangeContextLoader.Found.Set(var context) -> { return context; }
+                case ChangeContextLoader.Found.Set(var context) -> {
+                    return context;
+                }
                 case ChangeContextLoader.Found.Missing missing -> problem = missing.why();
             }
         }
@@ -156,7 +179,10 @@ final class IntakeQueue {
     }
 
     private Forge forge(ChangeContext context) {
-        if (!context.settings().hasForge()) { throw new Stalled("the stack " + context.stack() + " has the trigger PullRequest, but its ChangeRepository has no spec.forge; add it"); }
+        if (!context.settings().hasForge()) {
+            throw new Stalled("the stack " + context.stack()
+                    + " has the trigger PullRequest, but its ChangeRepository has no spec.forge; add it");
+        }
         return parts.forges().of(context.settings().repository());
     }
 }

@@ -1,19 +1,41 @@
 package dev.holdpoint.controller.pullrequest;
 
+import dev.holdpoint.core.approval.SshSigner;
+import dev.holdpoint.ports.Forges;
 import dev.holdpoint.reconcile.Alarms;
 import dev.holdpoint.reconcile.Changes;
-import dev.holdpoint.reconcile.watch.ForgePoller;
-import dev.holdpoint.ports.Forges;
-import io.fabric8.kubernetes.client.KubernetesClient;
 import dev.holdpoint.reconcile.Ports;
 import dev.holdpoint.reconcile.RoleDependencies;
-import dev.holdpoint.core.approval.SshSigner;
+import dev.holdpoint.reconcile.watch.ForgePoller;
+import io.fabric8.kubernetes.client.KubernetesClient;
 
 /** The collaborators that the classes of this package share. */
-record PullRequestDependencies(KubernetesClient client, Ports ports, Forges forges, SshSigner operator, ForgePoller poller, Changes changes, SourceChanges sources, PullRequestStatusWriter writer, PullRequestDisplay display, CommentCommands commands, HandMerges handMerges) {
+record PullRequestDependencies(
+        KubernetesClient client,
+        Ports ports,
+        Forges forges,
+        SshSigner operator,
+        ForgePoller poller,
+        Changes changes,
+        SourceChanges sources,
+        PullRequestStatusWriter writer,
+        PullRequestDisplay display,
+        CommentCommands commands,
+        HandMerges handMerges) {
     static PullRequestDependencies of(RoleDependencies role, Ports ports, SshSigner operator, ForgePoller poller) {
         KubernetesClient client = role.client();
         PullRequestStatusWriter writer = new PullRequestStatusWriter(client);
-        return new PullRequestDependencies(client, ports, role.forges(), operator, poller, new Changes(client), new SourceChanges(client), writer, new PullRequestDisplay(), new CommentCommands(writer), new HandMerges(new Alarms(client, ports.clock())));
+        return new PullRequestDependencies(
+                client,
+                ports,
+                role.forges(),
+                operator,
+                poller,
+                new Changes(client),
+                new SourceChanges(client),
+                writer,
+                new PullRequestDisplay(),
+                new CommentCommands(writer),
+                new HandMerges(new Alarms(client, ports.clock())));
     }
 }

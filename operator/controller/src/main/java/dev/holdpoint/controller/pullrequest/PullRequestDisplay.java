@@ -1,23 +1,23 @@
 package dev.holdpoint.controller.pullrequest;
 
+import dev.holdpoint.api.ChangeStatus;
 import dev.holdpoint.api.FindingStatus;
 import dev.holdpoint.api.InfrastructureChange;
-import java.util.Objects;
-import java.util.regex.Pattern;
-import dev.holdpoint.reconcile.context.PullRequestAuthors;
-import dev.holdpoint.api.ChangeStatus;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.PlanStatus;
 import dev.holdpoint.ports.Forge;
 import dev.holdpoint.reconcile.BoundedCache;
 import dev.holdpoint.reconcile.Phases;
 import dev.holdpoint.reconcile.context.ChangeContext;
+import dev.holdpoint.reconcile.context.PullRequestAuthors;
 import dev.holdpoint.review.derive.RoundDerivation;
 import dev.holdpoint.review.text.PullRequestText;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /** Shows a change's status on its pull request: the comment, the label and the commit status. Writes only what differs. */
 final class PullRequestDisplay {
@@ -41,7 +41,11 @@ final class PullRequestDisplay {
         PullRequestText text = new PullRequestText(context.change());
         long comment = comment(context, forge, pull.number(), text, note.isEmpty() ? advice(context) : note);
         forge.setLabel(pull, label(status));
-        head.ifPresent(commit -> status(forge, pull, commit, new Forge.CommitStatus(state(status, commit), text.summary(), pull.url(), annotations(status))));
+        head.ifPresent(commit -> status(
+                forge,
+                pull,
+                commit,
+                new Forge.CommitStatus(state(status, commit), text.summary(), pull.url(), annotations(status))));
         return comment;
     }
 
@@ -54,8 +58,12 @@ final class PullRequestDisplay {
 
     /** Writes or replaces the comment that has the same first line. */
     void notice(Forge forge, long number, String text) {
-        Optional<Forge.Comment> existing = forge.comment(number, Optional.empty(), text.substring(0, text.indexOf('\n') + 1));
-        if (existing.filter(comment -> comment.text().strip().equals(text.strip())).isEmpty()) { forge.writeComment(number, existing.map(Forge.Comment::id), text); }
+        Optional<Forge.Comment> existing =
+                forge.comment(number, Optional.empty(), text.substring(0, text.indexOf('\n') + 1));
+        if (existing.filter(comment -> comment.text().strip().equals(text.strip()))
+                .isEmpty()) {
+            forge.writeComment(number, existing.map(Forge.Comment::id), text);
+        }
     }
 
     /** The command that helps now, if there is one. */
@@ -63,17 +71,36 @@ final class PullRequestDisplay {
         InfrastructureChange change = context.change();
         ChangeStatus status = change.getStatus();
         boolean ordinary = change.getSpec().source.pullRequest != null;
-        if (status.phase == Phase.Failed && (ordinary || (FailedChanges.canContinue(change) && PullRequestAuthors.arePlanned(context.settings().stack().getSpec())))) {
-            return "To plan again from the state as it is now, comment `/holdpoint plan`" + (SourcePullRequests.showsPlan(change) || !ordinary ? "." : " on the original pull request.");
+        if (status.phase == Phase.Failed
+                && (ordinary
+                        || (FailedChanges.canContinue(change)
+                                && PullRequestAuthors.arePlanned(
+                                        context.settings().stack().getSpec())))) {
+            return "To plan again from the state as it is now, comment `/holdpoint plan`"
+                    + (SourcePullRequests.showsPlan(change) || !ordinary ? "." : " on the original pull request.");
         }
-        boolean undeclared = status.phase == Phase.Refused && status.findings != null && status.findings.stream().anyMatch(finding -> "undeclared-effect".equals(finding.rule));
-        return ordinary && undeclared ? "To declare an effect on a pull request, comment for example `/holdpoint plan -expect=delete:1`." : "";
+        boolean undeclared = status.phase == Phase.Refused
+                && status.findings != null
+                && status.findings.stream().anyMatch(finding -> "undeclared-effect".equals(finding.rule));
+        return ordinary && undeclared
+                ? "To declare an effect on a pull request, comment for example `/holdpoint plan -expect=delete:1`."
+                : "";
     }
 
     /** The findings that name a line of a file. */
     private static List<Forge.Annotation> annotations(ChangeStatus status) {
         return Objects.requireNonNullElse(status.findings, List.<FindingStatus>of()).stream()
-                .flatMap(finding -> FILE_AND_LINE.matcher(Objects.requireNonNullElse(finding.address, "")).results().map(place -> new Forge.Annotation(place.group(1), Integer.parseInt(place.group(2)), "refuse".equals(finding.severity), finding.rule, finding.saw + " " + String.join(" ", Objects.requireNonNullElse(finding.remedy, List.<String>of())))))
+                .flatMap(finding -> FILE_AND_LINE
+                        .matcher(Objects.requireNonNullElse(finding.address, ""))
+                        .results()
+                        .map(place -> new Forge.Annotation(
+                                place.group(1),
+                                Integer.parseInt(place.group(2)),
+                                "refuse".equals(finding.severity),
+                                finding.rule,
+                                finding.saw + " "
+                                        + String.join(
+                                                " ", Objects.requireNonNullElse(finding.remedy, List.<String>of())))))
                 .toList();
     }
 

@@ -1,24 +1,18 @@
 package dev.holdpoint.controller.pullrequest;
 
-import dev.holdpoint.controller.pullrequest.CommentCommands.Discussion;
-import dev.holdpoint.review.text.PullRequestNotices.Problem;
-
-import java.util.concurrent.Executor;
-import dev.holdpoint.reconcile.context.PullRequestAuthors;
 import dev.holdpoint.api.ChangeStatus;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.PullRequestState;
 import dev.holdpoint.api.PullRequestStatus;
+import dev.holdpoint.controller.pullrequest.CommentCommands.Discussion;
 import dev.holdpoint.core.approval.SshSigner;
 import dev.holdpoint.core.flow.Actor;
 import dev.holdpoint.core.text.Excerpt;
 import dev.holdpoint.ports.Forge;
-import dev.holdpoint.ports.Forges;
 import dev.holdpoint.ports.PushResult;
 import dev.holdpoint.ports.RefMove;
 import dev.holdpoint.ports.Stalled;
-import dev.holdpoint.reconcile.Alarms;
 import dev.holdpoint.reconcile.Phases;
 import dev.holdpoint.reconcile.Ports;
 import dev.holdpoint.reconcile.RequeueIntervals;
@@ -28,13 +22,16 @@ import dev.holdpoint.reconcile.context.ChangeContext;
 import dev.holdpoint.reconcile.context.ChangeContextLoader;
 import dev.holdpoint.reconcile.context.OnBase;
 import dev.holdpoint.reconcile.context.PlaceholderCommit;
+import dev.holdpoint.reconcile.context.PullRequestAuthors;
 import dev.holdpoint.reconcile.watch.ForgePoller;
 import dev.holdpoint.review.derive.RoundDerivation;
+import dev.holdpoint.review.text.PullRequestNotices.Problem;
 import dev.holdpoint.review.text.PullRequestText;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.Executor;
 
 /** Opens a change's pull request, shows the change's status on it, and reports when a person closes or merges it. */
 public final class PullRequestRole implements Role {
@@ -63,7 +60,9 @@ public final class PullRequestRole implements Role {
     }
 
     /** Turns updated pull requests into changes. To be called after each poll, by one thread. */
-    public void takeIn(Executor executor) { intake.run(executor); }
+    public void takeIn(Executor executor) {
+        intake.run(executor);
+    }
 
     @Override
     public String name() {
@@ -93,12 +92,18 @@ public final class PullRequestRole implements Role {
             return RequeueIntervals.IDLE;
         }
         Forge forge = parts.forges().of(context.settings().repository());
-        if (SourcePullRequests.showsPlan(change)) { return sources.reconcile(context, forge); }
-if (known.isEmpty()) { return open(context, forge); }
+        if (SourcePullRequests.showsPlan(change)) {
+            return sources.reconcile(context, forge);
+        }
+        if (known.isEmpty()) {
+            return open(context, forge);
+        }
         poller.watch(change, forge, known.get().number);
         Optional<Forge.PullRequest> pull = forge.get(known.get().number);
-        if (change.getSpec().source.pullRequest != null) { sources.link(context, forge); }
-return ended ? finish(context, forge, pull) : update(context, forge, pull);
+        if (change.getSpec().source.pullRequest != null) {
+            sources.link(context, forge);
+        }
+        return ended ? finish(context, forge, pull) : update(context, forge, pull);
     }
 
     /** Spares installations without a forge the fetch of a full reconcile. */
@@ -147,12 +152,17 @@ return ended ? finish(context, forge, pull) : update(context, forge, pull);
         Optional<Forge.PullRequest> open = found.filter(pull -> pull.state() == PullRequestState.Open);
         if (open.isEmpty()) {
             Optional<String> reason = parts.handMerges().withdrawal(context, found);
-            writer.resolved(context.change(), it -> it.withdrawal = it.withdrawal != null ? it.withdrawal : reason.orElse(null));
+            writer.resolved(
+                    context.change(),
+                    it -> it.withdrawal = it.withdrawal != null ? it.withdrawal : reason.orElse(null));
             return RequeueIntervals.IDLE;
         }
         long comment = display.show(context, forge, open.get(), "");
         Optional<Integer> requested =
-                ReviewerRequests.request(context, forge, open.get().number(), Optional.empty()); answer(new Discussion(context, forge, open.get())).ifPresent(plan -> parts.commands().reject(new Discussion(context, forge, open.get()), plan, Problem.AUTOMATIC));
+                ReviewerRequests.request(context, forge, open.get().number(), Optional.empty());
+        answer(new Discussion(context, forge, open.get()))
+                .ifPresent(plan ->
+                        parts.commands().reject(new Discussion(context, forge, open.get()), plan, Problem.AUTOMATIC));
         writer.resolved(context.change(), it -> {
             it.comment = comment;
             requested.ifPresent(round -> it.reviewersRound = round);
@@ -161,32 +171,40 @@ return ended ? finish(context, forge, pull) : update(context, forge, pull);
     }
 
     /** Returns a command to plan again, which the caller must answer. */
-private Optional<CommentCommand> answer(Discussion discussion) {
-    ChangeContext context = discussion.context();
-    return parts.commands().carryOut(discussion, CommentCommands.read(discussion), Optional.of(context.change()), context.stack());
-}
-
-/** The pull request of a failed change stays open. Once a comment has planned it again, the new change updates it. */
-private Duration awaitRetry(ChangeContext context, Forge forge, Forge.PullRequest pull, boolean retried) {
-    if (pull.state() != PullRequestState.Open) { return finished(context, pull.state(), Optional.empty()); }
-    if (!retried) {
-        long comment = display.show(context, forge, pull, "");
-        writer.resolved(context.change(), it -> it.comment = comment);
+    private Optional<CommentCommand> answer(Discussion discussion) {
+        ChangeContext context = discussion.context();
+        return parts.commands()
+                .carryOut(discussion, CommentCommands.read(discussion), Optional.of(context.change()), context.stack());
     }
-    return RequeueIntervals.IDLE;
-}
 
-private Duration finish(ChangeContext context, Forge forge, Optional<Forge.PullRequest> found) {
+    /** The pull request of a failed change stays open. Once a comment has planned it again, the new change updates it. */
+    private Duration awaitRetry(ChangeContext context, Forge forge, Forge.PullRequest pull, boolean retried) {
+        if (pull.state() != PullRequestState.Open) {
+            return finished(context, pull.state(), Optional.empty());
+        }
+        if (!retried) {
+            long comment = display.show(context, forge, pull, "");
+            writer.resolved(context.change(), it -> it.comment = comment);
+        }
+        return RequeueIntervals.IDLE;
+    }
+
+    private Duration finish(ChangeContext context, Forge forge, Optional<Forge.PullRequest> found) {
         if (found.isEmpty()) {
             return finished(context, PullRequestState.Closed, Optional.empty());
         }
         Forge.PullRequest pull = found.get();
         ChangeStatus status = context.change().getStatus();
         if (FailedChanges.canContinue(context.change())) {
-    boolean retried = parts.sources().last(context, pull.number()).isPresent();
-    if (retried || (pull.state() == PullRequestState.Open && PullRequestAuthors.arePlanned(context.settings().stack().getSpec()))) { return awaitRetry(context, forge, pull, retried); }
-}
-parts.handMerges().check(context, pull);
+            boolean retried = parts.sources().last(context, pull.number()).isPresent();
+            if (retried
+                    || (pull.state() == PullRequestState.Open
+                            && PullRequestAuthors.arePlanned(
+                                    context.settings().stack().getSpec()))) {
+                return awaitRetry(context, forge, pull, retried);
+            }
+        }
+        parts.handMerges().check(context, pull);
         if (pull.state() != PullRequestState.Open) {
             return finished(context, pull.state(), Optional.of(display.show(context, forge, pull, "")));
         }
@@ -221,7 +239,9 @@ parts.handMerges().check(context, pull);
         poller.forget(context.change());
         writer.resolved(context.change(), it -> {
             it.state = state;
-            comment.ifPresent(id -> it.comment = id); }); sources.recheck(context);
+            comment.ifPresent(id -> it.comment = id);
+        });
+        sources.recheck(context);
         return RequeueIntervals.OVER;
     }
 

@@ -1,11 +1,11 @@
 package dev.holdpoint.controller.pullrequest;
 
-import dev.holdpoint.api.Phase;
-import dev.holdpoint.reconcile.Phases;
-import dev.holdpoint.ports.Unavailable;
 import dev.holdpoint.api.InfrastructureChange;
+import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.PullRequestStatus;
+import dev.holdpoint.ports.Unavailable;
 import dev.holdpoint.reconcile.Changes;
+import dev.holdpoint.reconcile.Phases;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
@@ -30,20 +30,28 @@ final class PullRequestStatusWriter {
     }
 
     /** Returns false if it is too late. An earlier reason is kept. */
-boolean withdraw(InfrastructureChange change, String reason) {
-    if (change.getStatus() == null || change.getStatus().phase == null) { throw new Unavailable("the change has no status yet"); }
-    Phase phase = change.getStatus().phase;
-    if (phase == Phase.Applying || Phases.stage(phase).isEnd()) { return false; }
-    write(change, it -> it.withdrawal = Objects.requireNonNullElse(it.withdrawal, reason));
-    return true;
-}
+    boolean withdraw(InfrastructureChange change, String reason) {
+        if (change.getStatus() == null || change.getStatus().phase == null) {
+            throw new Unavailable("the change has no status yet");
+        }
+        Phase phase = change.getStatus().phase;
+        if (phase == Phase.Applying || Phases.stage(phase).isEnd()) {
+            return false;
+        }
+        write(change, it -> it.withdrawal = Objects.requireNonNullElse(it.withdrawal, reason));
+        return true;
+    }
 
-/** Like {@link #write}, and clears the problem of an earlier attempt. */
-void resolved(InfrastructureChange seen, Consumer<PullRequestStatus> edit) {
-    write(seen, it -> { it.problem = null; it.nextActor = null; edit.accept(it); });
-}
+    /** Like {@link #write}, and clears the problem of an earlier attempt. */
+    void resolved(InfrastructureChange seen, Consumer<PullRequestStatus> edit) {
+        write(seen, it -> {
+            it.problem = null;
+            it.nextActor = null;
+            edit.accept(it);
+        });
+    }
 
-/** Writes nothing if the edit changes nothing, or if the change is gone. */
+    /** Writes nothing if the edit changes nothing, or if the change is gone. */
     void write(InfrastructureChange seen, Consumer<PullRequestStatus> edit) {
         Optional<InfrastructureChange> current = Optional.of(seen);
         for (int attempt = 1; current.isPresent(); attempt++) {

@@ -22,10 +22,10 @@ final class ReviewerRequests {
     private ReviewerRequests() {}
 
     /**
- * Returns the round if reviews were requested for it now.
- *
- * @param shown the commit that people review, if it is not the preview commit itself
- */
+     * Returns the round if reviews were requested for it now.
+     *
+     * @param shown the commit that people review, if it is not the preview commit itself
+     */
     static Optional<Integer> request(ChangeContext context, Forge forge, long number, Optional<String> shown) {
         ChangeStatus status = context.change().getStatus();
         if (status.phase != Phase.AwaitingApproval || status.round.equals(status.pullRequest.reviewersRound)) {
@@ -49,11 +49,17 @@ final class ReviewerRequests {
         return Optional.of(status.round);
     }
 
-/** The people who may approve the current round; none unless it waits for approval. */
-static List<Person> eligible(ChangeContext context) {
-ChangeStatus status = context.change().getStatus();
-if (status.phase != Phase.AwaitingApproval || status.plan.required == 0) { return List.of(); }
-Tier tier = Tier.valueOf(status.plan.tier.name().toUpperCase(Locale.ROOT));
-String stack = context.change().getSpec().stacks.getFirst();
-return context.settings().roster().content().people().stream().filter(person -> !status.plan.barred.contains(person.name())).filter(person -> person.mayVoteOn(stack) && tier.compareTo(person.maxTier()) <= 0).toList(); }
+    /** The people who may approve the current round; none unless it waits for approval. */
+    static List<Person> eligible(ChangeContext context) {
+        ChangeStatus status = context.change().getStatus();
+        if (status.phase != Phase.AwaitingApproval || status.plan.required == 0) {
+            return List.of();
+        }
+        Tier tier = Tier.valueOf(status.plan.tier.name().toUpperCase(Locale.ROOT));
+        String stack = context.change().getSpec().stacks.getFirst();
+        return context.settings().roster().content().people().stream()
+                .filter(person -> !status.plan.barred.contains(person.name()))
+                .filter(person -> person.mayVoteOn(stack) && tier.compareTo(person.maxTier()) <= 0)
+                .toList();
+    }
 }

@@ -1,18 +1,18 @@
 package dev.holdpoint.controller.pullrequest;
 
-import dev.holdpoint.reconcile.context.ChangeContext;
-import java.time.Clock;
+import dev.holdpoint.core.approval.SshSigner;
 import dev.holdpoint.ports.CommitDraft;
-import java.util.List;
-import dev.holdpoint.reconcile.commits.OperatorIdentity;
-import java.util.Optional;
-import dev.holdpoint.reconcile.context.PreviewCommit;
-import dev.holdpoint.reconcile.commits.PullRequestCommits;
 import dev.holdpoint.ports.PushResult;
 import dev.holdpoint.ports.RefMove;
 import dev.holdpoint.ports.Repository;
-import dev.holdpoint.core.approval.SshSigner;
 import dev.holdpoint.ports.UntrustedRef;
+import dev.holdpoint.reconcile.commits.OperatorIdentity;
+import dev.holdpoint.reconcile.commits.PullRequestCommits;
+import dev.holdpoint.reconcile.context.ChangeContext;
+import dev.holdpoint.reconcile.context.PreviewCommit;
+import java.time.Clock;
+import java.util.List;
+import java.util.Optional;
 
 /** Pushes preview files to the branch of an ordinary pull request. It only adds commits, so nobody's work is lost. */
 record SourceBranch(ChangeContext context, String name, SshSigner operator, Clock clock) {
@@ -33,10 +33,18 @@ record SourceBranch(ChangeContext context, String name, SshSigner operator, Cloc
         Repository repository = context.repository();
         PullRequestCommits commits = new PullRequestCommits(repository);
         String ref = "refs/heads/" + name;
-        if (!(repository.bring(context.refs(), ref) instanceof UntrustedRef.Here(var head)) || !commits.source(head).equals(source)) { return new Result.Moved(); }
-        Optional<CommitDraft> draft = commits.withPreviewOf(head, commit, message, new OperatorIdentity(PreviewCommit.OPERATOR, operator), clock.instant());
-        if (draft.isEmpty()) { return new Result.At(head); }
-        if (commits.previews(head) >= PullRequestCommits.MAX_PREVIEWS) { return new Result.Denied(); }
+        if (!(repository.bring(context.refs(), ref) instanceof UntrustedRef.Here(var head))
+                || !commits.source(head).equals(source)) {
+            return new Result.Moved();
+        }
+        Optional<CommitDraft> draft = commits.withPreviewOf(
+                head, commit, message, new OperatorIdentity(PreviewCommit.OPERATOR, operator), clock.instant());
+        if (draft.isEmpty()) {
+            return new Result.At(head);
+        }
+        if (commits.previews(head) >= PullRequestCommits.MAX_PREVIEWS) {
+            return new Result.Denied();
+        }
         String written = repository.write(draft.get());
         return switch (repository.push(List.of(new RefMove(ref, Optional.of(head), Optional.of(written))))) {
             case PushResult.Done done -> new Result.At(written);

@@ -1,27 +1,27 @@
 package dev.holdpoint.controller.pullrequest;
 
-import dev.holdpoint.reconcile.context.ChangeContext;
 import dev.holdpoint.api.ChangeSource;
 import dev.holdpoint.api.ChangeSpec;
-import java.util.Comparator;
 import dev.holdpoint.api.DeclaredEffect;
 import dev.holdpoint.api.DeclaredIntent;
 import dev.holdpoint.api.EffectName;
-import java.util.EnumSet;
-import dev.holdpoint.core.text.Excerpt;
-import dev.holdpoint.ports.Forge;
-import java.util.HexFormat;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.IntentKind;
+import dev.holdpoint.api.PullRequestSource;
+import dev.holdpoint.core.digest.Sha256;
+import dev.holdpoint.core.text.Excerpt;
+import dev.holdpoint.ports.Forge;
+import dev.holdpoint.reconcile.context.ChangeContext;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import java.nio.charset.StandardCharsets;
+import java.security.SecureRandom;
+import java.util.Comparator;
+import java.util.EnumSet;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import dev.holdpoint.api.PullRequestSource;
-import java.security.SecureRandom;
 import java.util.Set;
-import dev.holdpoint.core.digest.Sha256;
-import java.nio.charset.StandardCharsets;
 import java.util.stream.Stream;
 
 /** Creates and finds the changes of ordinary pull requests. */
@@ -34,16 +34,25 @@ final class SourceChanges {
     private static final int MAX_TITLE = 200;
     private static final int MAX_REASONING = 8192;
     private static final int ANY_NUMBER = 100_000;
-    private static final Set<EffectName> DESTRUCTIVE = EnumSet.of(EffectName.Delete, EffectName.Replace, EffectName.Forget);
+    private static final Set<EffectName> DESTRUCTIVE =
+            EnumSet.of(EffectName.Delete, EffectName.Replace, EffectName.Forget);
 
     private final KubernetesClient client;
     private final SecureRandom random = new SecureRandom();
 
-    SourceChanges(KubernetesClient client) { this.client = client; }
+    SourceChanges(KubernetesClient client) {
+        this.client = client;
+    }
 
     /** The newest change of a pull request. */
     Optional<InfrastructureChange> last(ChangeContext context, long number) {
-        return client.resources(InfrastructureChange.class).inNamespace(NAMESPACE).withLabel(LABEL, label(context, number)).list().getItems().stream()
+        return client
+                .resources(InfrastructureChange.class)
+                .inNamespace(NAMESPACE)
+                .withLabel(LABEL, label(context, number))
+                .list()
+                .getItems()
+                .stream()
                 .filter(change -> change.getSpec().source.pullRequest != null)
                 .max(Comparator.comparing(change -> change.getSpec().source.pullRequest.sequence));
     }
@@ -70,16 +79,22 @@ final class SourceChanges {
      * of its own.
      */
     static DeclaredIntent intent(boolean byPerson, Optional<CommentCommand.Plan> command) {
-        Map<EffectName, Integer> expected = command.map(CommentCommand.Plan::expected).orElse(Map.of());
+        Map<EffectName, Integer> expected =
+                command.map(CommentCommand.Plan::expected).orElse(Map.of());
         DeclaredIntent intent = new DeclaredIntent();
-        intent.kind = command.filter(CommentCommand.Plan::decommission).isPresent() ? IntentKind.Decommission : IntentKind.Change;
+        intent.kind = command.filter(CommentCommand.Plan::decommission).isPresent()
+                ? IntentKind.Decommission
+                : IntentKind.Change;
         if (byPerson || !expected.isEmpty()) {
-            intent.effects = Stream.of(EffectName.values()).map(name -> {
-                DeclaredEffect effect = new DeclaredEffect();
-                effect.effect = name;
-                effect.atMost = expected.getOrDefault(name, byPerson || !DESTRUCTIVE.contains(name) ? ANY_NUMBER : 0);
-                return effect;
-            }).toList();
+            intent.effects = Stream.of(EffectName.values())
+                    .map(name -> {
+                        DeclaredEffect effect = new DeclaredEffect();
+                        effect.effect = name;
+                        effect.atMost =
+                                expected.getOrDefault(name, byPerson || !DESTRUCTIVE.contains(name) ? ANY_NUMBER : 0);
+                        return effect;
+                    })
+                    .toList();
         }
         return intent;
     }
@@ -89,7 +104,9 @@ final class SourceChanges {
         PullRequestSource source = spec.source.pullRequest;
         InfrastructureChange change = new InfrastructureChange();
         change.getMetadata().setNamespace(NAMESPACE);
-        change.getMetadata().setName("pr-" + source.number + "-" + source.sequence + "-" + HexFormat.of().toHexDigits(random.nextInt()));
+        change.getMetadata()
+                .setName("pr-" + source.number + "-" + source.sequence + "-"
+                        + HexFormat.of().toHexDigits(random.nextInt()));
         change.getMetadata().setLabels(Map.of(LABEL, label(context, source.number)));
         change.setSpec(spec);
         client.resource(change).create();

@@ -1,25 +1,25 @@
 package dev.holdpoint.controller.pullrequest;
 
-import dev.holdpoint.reconcile.context.ChangeContext;
 import dev.holdpoint.api.ChangeStatus;
-import java.time.Duration;
-import dev.holdpoint.ports.Forge;
 import dev.holdpoint.api.InfrastructureChange;
-import java.util.Objects;
-import dev.holdpoint.reconcile.context.OnBase;
-import java.util.Optional;
 import dev.holdpoint.api.Phase;
-import dev.holdpoint.reconcile.Phases;
-import dev.holdpoint.reconcile.commits.PullRequestCommits;
-import dev.holdpoint.review.text.PullRequestNotices;
 import dev.holdpoint.api.PullRequestSource;
 import dev.holdpoint.api.PullRequestState;
 import dev.holdpoint.api.PullRequestStatus;
-import dev.holdpoint.review.text.PullRequestText;
-import dev.holdpoint.reconcile.RequeueIntervals;
-import java.util.Set;
+import dev.holdpoint.ports.Forge;
 import dev.holdpoint.ports.UntrustedRef;
+import dev.holdpoint.reconcile.Phases;
+import dev.holdpoint.reconcile.RequeueIntervals;
 import dev.holdpoint.reconcile.Withdrawals;
+import dev.holdpoint.reconcile.commits.PullRequestCommits;
+import dev.holdpoint.reconcile.context.ChangeContext;
+import dev.holdpoint.reconcile.context.OnBase;
+import dev.holdpoint.review.text.PullRequestNotices;
+import dev.holdpoint.review.text.PullRequestText;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
 
 /** Shows a change on the ordinary pull request that it came from. Holdpoint never closes that pull request or rewrites its branch. */
 final class SourcePullRequests {
@@ -46,7 +46,9 @@ final class SourcePullRequests {
         return source != null && source.branch != null && (status == null || !Objects.equals(status.linked, true));
     }
 
-    private static PullRequestSource source(ChangeContext context) { return context.change().getSpec().source.pullRequest; }
+    private static PullRequestSource source(ChangeContext context) {
+        return context.change().getSpec().source.pullRequest;
+    }
 
     Duration reconcile(ChangeContext context, Forge forge) {
         InfrastructureChange change = context.change();
@@ -61,36 +63,61 @@ final class SourcePullRequests {
             });
             return RequeueIntervals.AT_ONCE;
         }
-        if (Phases.stage(change.getStatus().phase).isEnd()) { return finish(context, forge, pull); }
-        if (isWithdrawn(context, pull) || !isLast(context)) { return RequeueIntervals.IDLE; }
+        if (Phases.stage(change.getStatus().phase).isEnd()) {
+            return finish(context, forge, pull);
+        }
+        if (isWithdrawn(context, pull) || !isLast(context)) {
+            return RequeueIntervals.IDLE;
+        }
         return update(context, forge, pull.orElseThrow());
     }
 
     /** Withdraws the change if its pull request is no longer open against the base branch. */
     private boolean isWithdrawn(ChangeContext context, Optional<Forge.PullRequest> pull) {
         Optional<Forge.PullRequest> open = pull.filter(it -> it.state() == PullRequestState.Open);
-        if (open.filter(it -> context.baseRef().equals("refs/heads/" + it.base())).isPresent()) { return false; }
-        Optional<String> reason = open.isPresent() ? Optional.of(RETARGETED) : parts.handMerges().withdrawal(context, pull);
-        parts.writer().resolved(context.change(), it -> it.withdrawal = it.withdrawal != null ? it.withdrawal : reason.orElse(null));
+        if (open.filter(it -> context.baseRef().equals("refs/heads/" + it.base()))
+                .isPresent()) {
+            return false;
+        }
+        Optional<String> reason =
+                open.isPresent() ? Optional.of(RETARGETED) : parts.handMerges().withdrawal(context, pull);
+        parts.writer()
+                .resolved(
+                        context.change(),
+                        it -> it.withdrawal = it.withdrawal != null ? it.withdrawal : reason.orElse(null));
         return true;
     }
 
     private boolean isLast(ChangeContext context) {
-        return parts.sources().last(context, source(context).number).map(last -> last.getMetadata().getUid().equals(context.uid())).orElse(true);
+        return parts.sources()
+                .last(context, source(context).number)
+                .map(last -> last.getMetadata().getUid().equals(context.uid()))
+                .orElse(true);
     }
 
     /** Whether the intake has put a notice in the place of this change's comment, and has set the status. */
-    private static boolean isOutdated(ChangeContext context) { return Withdrawals.reason(context.change()).filter(NEW_COMMIT::equals).isPresent(); }
+    private static boolean isOutdated(ChangeContext context) {
+        return Withdrawals.reason(context.change()).filter(NEW_COMMIT::equals).isPresent();
+    }
 
     private Duration update(ChangeContext context, Forge forge, Forge.PullRequest pull) {
         ChangeStatus status = context.change().getStatus();
         PullRequestSource source = source(context);
         Optional<String> shown = Optional.empty();
-        if (isOutdated(context)) { return RequeueIntervals.IDLE; }
+        if (isOutdated(context)) {
+            return RequeueIntervals.IDLE;
+        }
         // The preview comes first: a review counts only for the commit that has it.
-        if (status.phase == Phase.AwaitingApproval && context.repository().contains(status.plan.head, status.plan.head)) {
-            String message = "Add the review of " + context.stack() + ", round " + status.round + "\n\nHoldpoint-Change-UID: " + context.uid();
-            switch (new SourceBranch(context, source.branch, parts.operator(), parts.ports().clock()).showPreviewOf(status.plan.head, source.commit, message)) {
+        if (status.phase == Phase.AwaitingApproval
+                && context.repository().contains(status.plan.head, status.plan.head)) {
+            String message = "Add the review of " + context.stack() + ", round " + status.round
+                    + "\n\nHoldpoint-Change-UID: " + context.uid();
+            switch (new SourceBranch(
+                            context,
+                            source.branch,
+                            parts.operator(),
+                            parts.ports().clock())
+                    .showPreviewOf(status.plan.head, source.commit, message)) {
                 case SourceBranch.Result.At(var head) -> shown = Optional.of(head);
                 case SourceBranch.Result.Moved moved -> {
                     recheck(context);
@@ -103,7 +130,8 @@ final class SourcePullRequests {
             }
         }
         long comment = parts.display().show(context, forge, pull, "", shown.or(() -> ownHead(context, pull)));
-        Optional<Integer> requested = shown.isEmpty() ? Optional.empty() : ReviewerRequests.request(context, forge, pull.number(), shown);
+        Optional<Integer> requested =
+                shown.isEmpty() ? Optional.empty() : ReviewerRequests.request(context, forge, pull.number(), shown);
         parts.writer().resolved(context.change(), it -> {
             it.comment = comment;
             requested.ifPresent(round -> it.reviewersRound = round);
@@ -114,9 +142,12 @@ final class SourcePullRequests {
     /** The pull request's head, if it still has this change's edits. The status of a later commit is not this change's to set. */
     private static Optional<String> ownHead(ChangeContext context, Forge.PullRequest pull) {
         PullRequestSource source = source(context);
-        return Optional.of(pull.headCommit()).filter(head -> head.equals(source.commit)
-                || (context.repository().holding(context.refs(), source.ref, head) instanceof UntrustedRef.Here
-                        && new PullRequestCommits(context.repository()).source(head).equals(source.commit)));
+        return Optional.of(pull.headCommit())
+                .filter(head -> head.equals(source.commit)
+                        || (context.repository().holding(context.refs(), source.ref, head) instanceof UntrustedRef.Here
+                                && new PullRequestCommits(context.repository())
+                                        .source(head)
+                                        .equals(source.commit)));
     }
 
     private static void toLinked(PullRequestStatus status) {
@@ -130,7 +161,8 @@ final class SourcePullRequests {
 
     private Duration finish(ChangeContext context, Forge forge, Optional<Forge.PullRequest> found) {
         if (found.isEmpty() || !isLast(context) || isOutdated(context)) {
-            return finished(context, found.isEmpty() ? PullRequestState.Closed : PullRequestState.Detached, Optional.empty());
+            return finished(
+                    context, found.isEmpty() ? PullRequestState.Closed : PullRequestState.Detached, Optional.empty());
         }
         Forge.PullRequest pull = found.get();
         ChangeStatus status = context.change().getStatus();
@@ -143,17 +175,28 @@ final class SourcePullRequests {
                 parts.display().show(context, forge, pull, "", Optional.empty());
                 return RequeueIntervals.IDLE;
             }
-            note = "This stack's edits are merged as " + merge.get() + ". The pull request stays open for its other edits.";
+            note = "This stack's edits are merged as " + merge.get()
+                    + ". The pull request stays open for its other edits.";
             if (context.repository().contains(merge.get(), pull.headCommit())) {
                 Optional<String> refusal = forge.markMerged(pull.number(), merge.get());
-                note = refusal.map(why -> "The edits are merged as " + merge.get() + ". " + why).orElse("");
+                note = refusal.map(why -> "The edits are merged as " + merge.get() + ". " + why)
+                        .orElse("");
                 state = refusal.isEmpty() ? PullRequestState.Merged : state;
             }
         }
         boolean merged = status.phase == Phase.Applied && state == PullRequestState.Merged;
-        boolean intakeSetsStatus = status.phase == Phase.Applied || Withdrawals.reason(context.change()).filter(NO_EDITS::equals).isPresent();
-        long comment = parts.display().show(context, forge, pull, note, intakeSetsStatus ? Optional.empty() : ownHead(context, pull));
-        if (merged) { parts.display().status(forge, pull, pull.headCommit(), new Forge.CommitStatus(Forge.CommitStatus.State.SUCCESS, "Applied", pull.url())); }
+        boolean intakeSetsStatus = status.phase == Phase.Applied
+                || Withdrawals.reason(context.change()).filter(NO_EDITS::equals).isPresent();
+        long comment = parts.display()
+                .show(context, forge, pull, note, intakeSetsStatus ? Optional.empty() : ownHead(context, pull));
+        if (merged) {
+            parts.display()
+                    .status(
+                            forge,
+                            pull,
+                            pull.headCommit(),
+                            new Forge.CommitStatus(Forge.CommitStatus.State.SUCCESS, "Applied", pull.url()));
+        }
         return finished(context, state, Optional.of(comment));
     }
 
@@ -168,7 +211,11 @@ final class SourcePullRequests {
     }
 
     /** The pull request may have further stacks to plan, or a commit that was pushed during the apply. */
-    void recheck(ChangeContext context) { if (source(context) != null) { intake.recheck(context, source(context).number); } }
+    void recheck(ChangeContext context) {
+        if (source(context) != null) {
+            intake.recheck(context, source(context).number);
+        }
+    }
 
     /** Keeps the source pull request pointing to the one of Holdpoint's own that has the plan. */
     void link(ChangeContext context, Forge forge) {
@@ -176,14 +223,32 @@ final class SourcePullRequests {
         ChangeStatus status = context.change().getStatus();
         parts.poller().watch(context.change(), forge, source.number);
         Optional<Forge.PullRequest> pull = forge.get(source.number);
-        if (!Phases.stage(status.phase).isEnd()) { isWithdrawn(context, pull); }
-        if (pull.isEmpty() || !isLast(context) || isOutdated(context)) { return; }
+        if (!Phases.stage(status.phase).isEnd()) {
+            isWithdrawn(context, pull);
+        }
+        if (pull.isEmpty() || !isLast(context) || isOutdated(context)) {
+            return;
+        }
         String summary = new PullRequestText(context.change()).summary();
-        parts.display().notice(forge, source.number, PullRequestNotices.linked(context.stack(), summary, status.pullRequest.number, status.pullRequest.url));
+        parts.display()
+                .notice(
+                        forge,
+                        source.number,
+                        PullRequestNotices.linked(
+                                context.stack(), summary, status.pullRequest.number, status.pullRequest.url));
         if (status.phase != Phase.Applied) {
-            parts.display().status(forge, pull.get(), source.commit, new Forge.CommitStatus(PullRequestDisplay.state(status, source.commit), summary, status.pullRequest.url));
+            parts.display()
+                    .status(
+                            forge,
+                            pull.get(),
+                            source.commit,
+                            new Forge.CommitStatus(
+                                    PullRequestDisplay.state(status, source.commit), summary, status.pullRequest.url));
         } else if (pull.get().state() == PullRequestState.Open) {
-            OnBase.since(context, status.branch.changeCommit).filter(merge -> context.repository().contains(merge, pull.get().headCommit())).ifPresent(merge -> forge.markMerged(source.number, merge));
+            OnBase.since(context, status.branch.changeCommit)
+                    .filter(merge ->
+                            context.repository().contains(merge, pull.get().headCommit()))
+                    .ifPresent(merge -> forge.markMerged(source.number, merge));
         }
     }
 }

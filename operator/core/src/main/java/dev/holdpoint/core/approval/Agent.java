@@ -15,10 +15,13 @@ import java.util.stream.Collectors;
 public record Agent(String account, Set<String> owners, Set<String> emails, Set<ForgeAccount> forgeAccounts) {
     /** Copies its collections; addresses become lower case, so that one spelling is one address. */
     public Agent {
-        owners = Set.copyOf(owners); forgeAccounts = Set.copyOf(forgeAccounts);
+        owners = Set.copyOf(owners);
+        forgeAccounts = Set.copyOf(forgeAccounts);
         emails = emails.stream().map(e -> e.toLowerCase(Locale.ROOT)).collect(Collectors.toUnmodifiableSet());
     }
 
-/** An agent without a forge account. */
-public Agent(String account, Set<String> owners, Set<String> emails) { this(account, owners, emails, Set.of()); }
+    /** An agent without a forge account. */
+    public Agent(String account, Set<String> owners, Set<String> emails) {
+        this(account, owners, emails, Set.of());
+    }
 }

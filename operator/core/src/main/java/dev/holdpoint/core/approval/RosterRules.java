@@ -85,12 +85,20 @@ final class RosterRules {
                 String other = holders.put(account, person.name());
                 demand(
                         other == null,
-                        "one forge account under two people, " + other + " and " + person.name() + ": " + account); } }
-for (Agent agent : content.agents()) { for (ForgeAccount account : agent.forgeAccounts()) {
-String other = holders.put(account, "another agent");
-demand(other == null, "the agent " + agent.account() + " shares a forge account with " + other + ": " + account); } } }
+                        "one forge account under two people, " + other + " and " + person.name() + ": " + account);
+            }
+        }
+        for (Agent agent : content.agents()) {
+            for (ForgeAccount account : agent.forgeAccounts()) {
+                String other = holders.put(account, "another agent");
+                demand(
+                        other == null,
+                        "the agent " + agent.account() + " shares a forge account with " + other + ": " + account);
+            }
+        }
+    }
 
-private void emails(RosterContent content) {
+    private void emails(RosterContent content) {
         Map<String, String> holders = new HashMap<>();
         for (Person person : content.people()) {
             for (String email : person.emails()) {

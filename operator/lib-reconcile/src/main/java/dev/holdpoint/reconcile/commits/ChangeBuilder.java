@@ -67,7 +67,8 @@ public final class ChangeBuilder {
                     "the base branch was rewritten and no longer holds the commit that this change stands on.",
                     "Create the change again."));
         }
-        Edits edits = spec.source.pullRequest == null ? edits(spec.source, target, refs) : ofPullRequest(spec, target, refs);
+        Edits edits =
+                spec.source.pullRequest == null ? edits(spec.source, target, refs) : ofPullRequest(spec, target, refs);
         findings.addAll(edits.findings());
         if (!findings.isEmpty()) {
             return new BuildResult.Refused(findings.stream().distinct().toList());
@@ -97,11 +98,15 @@ public final class ChangeBuilder {
     }
 
     /** The retry of a change that only replaces resources edits no file. */
-private Edits ofPullRequest(ChangeSpec spec, BaseBranch target, Refs refs) {
-PushedEdits.Reading reading = new PushedEdits(repository, refs, target).read(spec.source.pullRequest, spec.requester);
-return reading.source().isPresent() && reading.touched().isEmpty() && spec.replace != null ? new Edits(new TreeMap<>(), reading.source(), reading.emails(), reading.findings()) : pushed(reading, target); }
+    private Edits ofPullRequest(ChangeSpec spec, BaseBranch target, Refs refs) {
+        PushedEdits.Reading reading =
+                new PushedEdits(repository, refs, target).read(spec.source.pullRequest, spec.requester);
+        return reading.source().isPresent() && reading.touched().isEmpty() && spec.replace != null
+                ? new Edits(new TreeMap<>(), reading.source(), reading.emails(), reading.findings())
+                : pushed(reading, target);
+    }
 
-private Edits inline(List<FileEditSpec> files, BaseBranch target) {
+    private Edits inline(List<FileEditSpec> files, BaseBranch target) {
         Map<String, Integer> before =
                 before(target, files.stream().map(file -> file.path).toList());
         return switch (InlineEdits.read(files.stream().map(ChangeBuilder::asked).toList(), before.keySet())) {

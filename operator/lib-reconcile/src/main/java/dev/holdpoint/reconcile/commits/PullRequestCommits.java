@@ -1,13 +1,13 @@
 package dev.holdpoint.reconcile.commits;
 
-import java.util.ArrayList;
-import java.time.temporal.ChronoUnit;
+import dev.holdpoint.core.change.RepoPath;
 import dev.holdpoint.ports.CommitDraft;
+import dev.holdpoint.ports.Repository;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import dev.holdpoint.core.change.RepoPath;
-import dev.holdpoint.ports.Repository;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -24,19 +24,27 @@ public record PullRequestCommits(Repository repository) {
 
     private static final String FOLDER = ".holdpoint";
 
-    public static boolean isPreviewFile(String path) { return RepoPath.isWithin(path, FOLDER); }
+    public static boolean isPreviewFile(String path) {
+        return RepoPath.isWithin(path, FOLDER);
+    }
 
     /** The newest commit at or below the head that is not only an update of preview files. */
-    public String source(String head) { return downToSource(head).getLast(); }
+    public String source(String head) {
+        return downToSource(head).getLast();
+    }
 
     /** The number of preview commits on top of the {@link #source}. */
-    public int previews(String head) { return downToSource(head).size() - 1; }
+    public int previews(String head) {
+        return downToSource(head).size() - 1;
+    }
 
     private List<String> downToSource(String head) {
         List<String> commits = new ArrayList<>(List.of(head));
         while (commits.size() <= 2 * MAX_PREVIEWS) {
             List<String> parents = CommitText.parents(repository.commit(commits.getLast()));
-            if (parents.size() != 1 || !differsOnlyInPreview(parents.getFirst(), commits.getLast())) { break; }
+            if (parents.size() != 1 || !differsOnlyInPreview(parents.getFirst(), commits.getLast())) {
+                break;
+            }
             commits.add(parents.getFirst());
         }
         return commits;
@@ -44,17 +52,22 @@ public record PullRequestCommits(Repository repository) {
 
     private boolean differsOnlyInPreview(String from, String to) {
         Set<String> touched = repository.touched(from, to).keySet();
-        return !touched.isEmpty() && touched.size() <= Repository.MAX_TOUCHED && touched.stream().allMatch(PullRequestCommits::isPreviewFile);
+        return !touched.isEmpty()
+                && touched.size() <= Repository.MAX_TOUCHED
+                && touched.stream().allMatch(PullRequestCommits::isPreviewFile);
     }
 
     /** The edited files that the base branch lacks. Empty if the histories are unrelated or the edits too many to list. */
     public Optional<SortedSet<String>> pending(String source, String baseHead) {
         return repository.mergeBase(source, baseHead).flatMap(fork -> {
             SortedMap<String, Integer> touched = repository.touched(fork, source);
-            if (touched.size() > Repository.MAX_TOUCHED) { return Optional.empty(); }
+            if (touched.size() > Repository.MAX_TOUCHED) {
+                return Optional.empty();
+            }
             SortedSet<String> pending = new TreeSet<>(touched.keySet());
             pending.removeIf(PullRequestCommits::isPreviewFile);
-            pending.removeAll(Divergence.of(repository, fork, baseHead, source, touched).alreadyThere());
+            pending.removeAll(
+                    Divergence.of(repository, fork, baseHead, source, touched).alreadyThere());
             return Optional.of(pending);
         });
     }
@@ -64,15 +77,32 @@ public record PullRequestCommits(Repository repository) {
         Set<String> apart = repository.touched(commit, preview).keySet();
         return apart.size() <= Repository.MAX_TOUCHED
                 && apart.stream().noneMatch(PullRequestCommits::isPreviewFile)
-                && (commit.equals(source) || repository.touched(source, commit).isEmpty() || differsOnlyInPreview(source, commit));
+                && (commit.equals(source)
+                        || repository.touched(source, commit).isEmpty()
+                        || differsOnlyInPreview(source, commit));
     }
 
     /** A commit on top of the head that has the preview files of another commit; empty if the head has them already. */
-    public Optional<CommitDraft> withPreviewOf(String head, String other, String message, OperatorIdentity operator, Instant when) {
+    public Optional<CommitDraft> withPreviewOf(
+            String head, String other, String message, OperatorIdentity operator, Instant when) {
         SortedMap<String, CommitDraft.FileWrite> writes = new TreeMap<>();
         repository.touched(head, other).forEach((path, mode) -> {
-            if (isPreviewFile(path)) { writes.put(path, mode == 0 ? new CommitDraft.FileWrite.Remove() : new CommitDraft.FileWrite.CopyFrom(other)); }
+            if (isPreviewFile(path)) {
+                writes.put(
+                        path,
+                        mode == 0 ? new CommitDraft.FileWrite.Remove() : new CommitDraft.FileWrite.CopyFrom(other));
+            }
         });
-        return writes.isEmpty() ? Optional.empty() : Optional.of(new CommitDraft(List.of(head), Optional.of(head), writes, operator.ident(), operator.ident(), when.truncatedTo(ChronoUnit.SECONDS), message + "\n", Optional.of(operator.signer())));
+        return writes.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new CommitDraft(
+                        List.of(head),
+                        Optional.of(head),
+                        writes,
+                        operator.ident(),
+                        operator.ident(),
+                        when.truncatedTo(ChronoUnit.SECONDS),
+                        message + "\n",
+                        Optional.of(operator.signer())));
     }
 }

@@ -1,21 +1,21 @@
 package dev.holdpoint.reconcile.commits;
 
-import dev.holdpoint.core.approval.ForgeAccount;
-import java.util.HashSet;
-import java.util.Objects;
-import java.util.function.Predicate;
-import dev.holdpoint.api.PullRequestSource;
 import dev.holdpoint.api.GitSource;
+import dev.holdpoint.api.PullRequestSource;
+import dev.holdpoint.core.approval.ForgeAccount;
 import dev.holdpoint.core.change.EditFinding;
 import dev.holdpoint.ports.Refs;
 import dev.holdpoint.ports.Repository;
 import dev.holdpoint.ports.UntrustedRef;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /** Edits that an agent pushed, found out by comparing with where its branch left the base branch. */
 final class PushedEdits {
@@ -82,21 +82,33 @@ final class PushedEdits {
     }
 
     /** The edits of a pull request's commit in the listed files. Its pushers are returned among the authors. */
-Reading read(PullRequestSource pull, String requester) {
-    return switch (repository.holding(refs, pull.ref, pull.commit)) {
-        case UntrustedRef.Here(var commit) -> withPushers(read(commit, Set.copyOf(Objects.requireNonNullElse(pull.paths, List.of()))::contains), pull, requester);
-        case UntrustedRef.Missing(var why) -> Reading.refused("source-missing", "source.pullRequest", why + ".", "Push to the pull request again.");
-        case UntrustedRef.TooMuch(var why) -> Reading.refused("source-too-large", "source.pullRequest", why + ".", "Remove the large file from the branch's whole history, and push the branch again.");
-    };
-}
+    Reading read(PullRequestSource pull, String requester) {
+        return switch (repository.holding(refs, pull.ref, pull.commit)) {
+            case UntrustedRef.Here(var commit) ->
+                withPushers(
+                        read(commit, Set.copyOf(Objects.requireNonNullElse(pull.paths, List.of()))::contains),
+                        pull,
+                        requester);
+            case UntrustedRef.Missing(var why) ->
+                Reading.refused("source-missing", "source.pullRequest", why + ".", "Push to the pull request again.");
+            case UntrustedRef.TooMuch(var why) ->
+                Reading.refused(
+                        "source-too-large",
+                        "source.pullRequest",
+                        why + ".",
+                        "Remove the large file from the branch's whole history, and push the branch again.");
+        };
+    }
 
-private static Reading withPushers(Reading reading, PullRequestSource pull, String requester) {
-    Set<String> authors = new HashSet<>(reading.emails());
-    ForgeAccount.ofUserName(requester).ifPresent(author -> Objects.requireNonNullElse(pull.pushers, List.<Long>of()).forEach(id -> authors.add(new ForgeAccount(author.forge(), id).userName())));
-    return new Reading(reading.source(), reading.touched(), authors, reading.findings());
-}
+    private static Reading withPushers(Reading reading, PullRequestSource pull, String requester) {
+        Set<String> authors = new HashSet<>(reading.emails());
+        ForgeAccount.ofUserName(requester)
+                .ifPresent(author -> Objects.requireNonNullElse(pull.pushers, List.<Long>of())
+                        .forEach(id -> authors.add(new ForgeAccount(author.forge(), id).userName())));
+        return new Reading(reading.source(), reading.touched(), authors, reading.findings());
+    }
 
-private Reading read(String source, Predicate<String> included) {
+    private Reading read(String source, Predicate<String> included) {
         Optional<String> fork = repository.mergeBase(source, target.base());
         if (fork.isEmpty()) {
             return Reading.refused(
@@ -108,8 +120,11 @@ private Reading read(String source, Predicate<String> included) {
         return compare(source, fork.get(), included);
     }
 
-    private Reading compare(String source, String fork, Predicate<String> included) { SortedMap<String, Integer> touched = new TreeMap<>(repository.touched(fork, source));
-if (touched.size() <= Repository.MAX_TOUCHED) { touched.keySet().removeIf(included.negate()); }
+    private Reading compare(String source, String fork, Predicate<String> included) {
+        SortedMap<String, Integer> touched = new TreeMap<>(repository.touched(fork, source));
+        if (touched.size() <= Repository.MAX_TOUCHED) {
+            touched.keySet().removeIf(included.negate());
+        }
         if (touched.size() > MAX_EDITS) {
             return Reading.refused(
                     "edit-too-large",

@@ -98,9 +98,10 @@ public record ChangeContext(
     }
 
     private List<SignedAutoApprovalRule> standing(List<Proven> entries) {
-if (change.getSpec().source.pullRequest != null) {
-// Holdpoint merges past branch protection, so a person approves every ordinary pull request.
-return List.of(); }
+        if (change.getSpec().source.pullRequest != null) {
+            // Holdpoint merges past branch protection, so a person approves every ordinary pull request.
+            return List.of();
+        }
         return settings.policies().stream()
                 .filter(policy -> policy.getSpec().standing != null)
                 .flatMap(policy ->
@@ -117,9 +118,11 @@ return List.of(); }
     }
 
     /** Whether the attestor must read the forge before it approves or releases this change. */
-public boolean dependsOnForge() { return settings.countsReviews() || change.getSpec().source.pullRequest != null; }
+    public boolean dependsOnForge() {
+        return settings.countsReviews() || change.getSpec().source.pullRequest != null;
+    }
 
-/** The branch into which changes are merged. */
+    /** The branch into which changes are merged. */
     public String baseRef() {
         return "refs/heads/" + settings.repository().getSpec().baseBranch;
     }

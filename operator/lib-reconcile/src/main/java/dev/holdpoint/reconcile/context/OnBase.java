@@ -1,10 +1,10 @@
 package dev.holdpoint.reconcile.context;
 
-import dev.holdpoint.reconcile.commits.CommitText;
 import dev.holdpoint.core.ledger.ChangeEnded;
 import dev.holdpoint.core.ledger.PlanApproved;
 import dev.holdpoint.core.ledger.Proven;
 import dev.holdpoint.ports.Repository;
+import dev.holdpoint.reconcile.commits.CommitText;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;

@@ -1,7 +1,7 @@
 package dev.holdpoint.reconcile.context;
 
-import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.api.ChangeSpec;
+import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.core.approval.Origin;
 import dev.holdpoint.core.approval.Parsed;
 import dev.holdpoint.core.change.EditRules;
@@ -68,20 +68,25 @@ final class RequesterChecks {
     }
 
     /** Whether the change may edit the inputs of a stack: its own, or one that shares a file with it. */
-static boolean mayEdit(ChangeContext context, String name, StackSpec stack) {
-ChangeSpec spec = context.change().getSpec();
-return spec.source.pullRequest == null ? OtherStacks.allows(stack, spec.requester) : PullRequestAuthors.mayEdit(context, name, stack); }
+    static boolean mayEdit(ChangeContext context, String name, StackSpec stack) {
+        ChangeSpec spec = context.change().getSpec();
+        return spec.source.pullRequest == null
+                ? OtherStacks.allows(stack, spec.requester)
+                : PullRequestAuthors.mayEdit(context, name, stack);
+    }
 
-/** Nobody could be barred from voting for what an unknown author wrote, so such commits are refused. */
+    /** Nobody could be barred from voting for what an unknown author wrote, so such commits are refused. */
     static List<Objection> strangers(ChangeContext context, Set<String> emails) {
         if (emails.size() >= MAX_AUTHORS) {
             return List.of(new Objection(
                     AUTHOR_UNKNOWN, "", "the pushed commits have more authors than can be looked up.", "Squash them."));
         }
         if (context.change().getSpec().source.pullRequest != null) {
-// Its pushers are known by forge id, whatever addresses their commits have.
-return List.of(); }
-return emails.stream() .filter(email -> !context.settings().roster().answersFor(email))
+            // Its pushers are known by forge id, whatever addresses their commits have.
+            return List.of();
+        }
+        return emails.stream()
+                .filter(email -> !context.settings().roster().answersFor(email))
                 .sorted()
                 .map(email -> new Objection(
                         AUTHOR_UNKNOWN,

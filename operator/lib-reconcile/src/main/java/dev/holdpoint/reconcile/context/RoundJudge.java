@@ -1,6 +1,5 @@
 package dev.holdpoint.reconcile.context;
 
-import dev.holdpoint.reconcile.commits.CommitText;
 import dev.holdpoint.api.InfrastructurePlan;
 import dev.holdpoint.core.approval.ApprovalStatement;
 import dev.holdpoint.core.approval.AutoApproval;
@@ -20,6 +19,7 @@ import dev.holdpoint.core.verdict.Verdict;
 import dev.holdpoint.ports.Refs;
 import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.reconcile.CommitSignatures;
+import dev.holdpoint.reconcile.commits.CommitText;
 import dev.holdpoint.review.derive.Preview;
 import dev.holdpoint.review.derive.RoundSources;
 import dev.holdpoint.review.derive.StackLock;

@@ -17,48 +17,66 @@ public final class PullRequestNotices {
 
     /** Why a command was not carried out. */
     public enum Problem {
-        UNKNOWN("Holdpoint does not understand this command." ),
+        UNKNOWN("Holdpoint does not understand this command."),
         EDITED("Holdpoint ignores edited comments, because others can edit them. Post the command as a new comment."),
-        NO_APPROVAL("No comment approves or applies. Approve as the plan's comment describes; Holdpoint then applies and merges."),
+        NO_APPROVAL(
+                "No comment approves or applies. Approve as the plan's comment describes; Holdpoint then applies and merges."),
         TOO_MANY("A change can replace at most 64 resources, with addresses of at most 512 characters."),
         NOT_YOURS("Only the pull request's author and the stack's approvers can do this."),
-        OTHER_COMMIT("This is not the pull request's current commit in full. Copy all 40 digits from Holdpoint's comment."),
+        OTHER_COMMIT(
+                "This is not the pull request's current commit in full. Copy all 40 digits from Holdpoint's comment."),
         NO_CHANGE("This pull request has no change: Holdpoint has not planned any of its commits."),
         NO_STACK("This pull request edits no stack that plans pull requests, so there is nothing to plan."),
         TOO_LATE("The change cannot be withdrawn: its apply has started, or it has ended."),
-        AUTOMATIC("Holdpoint plans this change again by itself when its inputs change. For other edits or options, create a new change."),
-        NOT_ALLOWED("This commit is planned only after an approver who neither wrote nor pushed it allows it. See Holdpoint's comment.");
+        AUTOMATIC(
+                "Holdpoint plans this change again by itself when its inputs change. For other edits or options, create a new change."),
+        NOT_ALLOWED(
+                "This commit is planned only after an approver who neither wrote nor pushed it allows it. See Holdpoint's comment.");
 
         private final String text;
 
-        Problem(String text) { this.text = text; }
+        Problem(String text) {
+            this.text = text;
+        }
     }
 
     private PullRequestNotices() {}
 
     /** The first line of the one comment that a stack has on an ordinary pull request. */
-    public static String marker(String stack) { return "<!-- holdpoint:stack " + Sha256.of(stack.getBytes(StandardCharsets.UTF_8)).shortName(16) + " -->\n"; }
+    public static String marker(String stack) {
+        return "<!-- holdpoint:stack "
+                + Sha256.of(stack.getBytes(StandardCharsets.UTF_8)).shortName(16) + " -->\n";
+    }
 
     /** The first line of the reply to a comment. */
-    public static String replyMarker(long comment) { return "<!-- holdpoint:reply " + comment + " -->\n"; }
+    public static String replyMarker(long comment) {
+        return "<!-- holdpoint:reply " + comment + " -->\n";
+    }
 
     /** @param word the commenter's text that caused it; may be empty */
     public static String reply(Problem problem, String word) {
-        return problem.text + (word.isEmpty() ? "" : " It stopped at " + MarkdownText.code(word) + ".") + "\n" + (problem == Problem.UNKNOWN ? USAGE : "");
+        return problem.text + (word.isEmpty() ? "" : " It stopped at " + MarkdownText.code(word) + ".") + "\n"
+                + (problem == Problem.UNKNOWN ? USAGE : "");
     }
 
     public static String needsPermission(String stack, String commit, boolean fork) {
         return marker(stack) + "**Not planned yet** · stack " + MarkdownText.code(stack) + "\n\n"
-                + (fork ? "This pull request comes from a fork." : "The author or a pusher of this pull request is not on the roster for this stack.")
+                + (fork
+                        ? "This pull request comes from a fork."
+                        : "The author or a pusher of this pull request is not on the roster for this stack.")
                 + " A plan runs its code with the stack's read-only cloud role. After reading the diff, an approver can allow this commit with the comment:\n\n"
                 + "`/holdpoint plan " + commit + "`\n\nThis allows one plan. It is not an approval.\n";
     }
 
     /** @param problem may quote names from the repository */
-    public static String notPlanned(String problem) { return marker("") + "**Not planned**\n\n" + MarkdownText.fenced(problem); }
+    public static String notPlanned(String problem) {
+        return marker("") + "**Not planned**\n\n" + MarkdownText.fenced(problem);
+    }
 
     /** For a source pull request whose plan is on a pull request of Holdpoint's own. */
     public static String linked(String stack, String summary, long number, String url) {
-        return marker(stack) + "**" + summary + "** · stack " + MarkdownText.code(stack) + "\n\nHoldpoint cannot push to this branch, so the plan is in [pull request " + number + "](" + url + "). Review it there: approvals here do not count.\n";
+        return marker(stack) + "**" + summary + "** · stack " + MarkdownText.code(stack)
+                + "\n\nHoldpoint cannot push to this branch, so the plan is in [pull request " + number + "](" + url
+                + "). Review it there: approvals here do not count.\n";
     }
 }

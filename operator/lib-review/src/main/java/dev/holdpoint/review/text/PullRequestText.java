@@ -1,11 +1,11 @@
 package dev.holdpoint.review.text;
 
-import dev.holdpoint.api.PullRequestSource;
 import dev.holdpoint.api.ChangeStatus;
 import dev.holdpoint.api.FindingStatus;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.OutcomeStatus;
 import dev.holdpoint.api.Phase;
+import dev.holdpoint.api.PullRequestSource;
 import dev.holdpoint.api.VoteStatus;
 import dev.holdpoint.core.text.Excerpt;
 import dev.holdpoint.core.text.ForgeReferences;
@@ -39,7 +39,11 @@ public final class PullRequestText {
     }
 
     /** The first line of the description and of the comment, by which Holdpoint finds them again. */
-    public String marker() { PullRequestSource source = change.getSpec().source.pullRequest; if (source != null && status.pullRequest != null && source.number.equals(status.pullRequest.number)) { return PullRequestNotices.marker(change.getSpec().stacks.getFirst()); }
+    public String marker() {
+        PullRequestSource source = change.getSpec().source.pullRequest;
+        if (source != null && status.pullRequest != null && source.number.equals(status.pullRequest.number)) {
+            return PullRequestNotices.marker(change.getSpec().stacks.getFirst());
+        }
         return "<!-- holdpoint:change  " + change.getMetadata().getUid() + " -->\n";
     }
 
@@ -54,8 +58,10 @@ public final class PullRequestText {
     }
 
     public String description() {
-if (change.getSpec().source.pullRequest != null) {
-return marker() + "Holdpoint cannot push to the branch of #" + change.getSpec().source.pullRequest.number + ", so its plan is here. Review this pull request. Do not merge by hand: Holdpoint applies the approved plan, then merges both.\n"; }
+        if (change.getSpec().source.pullRequest != null) {
+            return marker() + "Holdpoint cannot push to the branch of #" + change.getSpec().source.pullRequest.number
+                    + ", so its plan is here. Review this pull request. Do not merge by hand: Holdpoint applies the approved plan, then merges both.\n";
+        }
         return marker() + MarkdownText.code(change.getSpec().requester) + " asks to change the stack "
                 + MarkdownText.code(change.getSpec().stacks.getFirst()) + ":\n\n" + block(change.getSpec().reasoning)
                 + "\nDo not merge by hand: Holdpoint applies the approved plan, then merges. Close this pull request to withdraw "
@@ -111,14 +117,23 @@ return marker() + "Holdpoint cannot push to the branch of #" + change.getSpec().
     }
 
     /** The reply to {@code why}. */
-public String why(List<String> eligible) {
-String people = eligible.isEmpty() ? "" : "\nMay approve: " + names(eligible) + ".\n";
-String barred = status.phase != Phase.AwaitingApproval || status.plan.barred.isEmpty() ? "" : "\nMay not approve, as requester, owner, author or pusher: " + names(status.plan.barred) + ".\n";
-return "**" + summary() + "** · change " + MarkdownText.code(change.getMetadata().getNamespace() + "/" + change.getMetadata().getName()) + (status.nextActor == null ? "" : " · next to act: " + status.nextActor) + "\n\n" + block(status.message) + people + barred + missingTags() + ignored() + findings(); }
+    public String why(List<String> eligible) {
+        String people = eligible.isEmpty() ? "" : "\nMay approve: " + names(eligible) + ".\n";
+        String barred = status.phase != Phase.AwaitingApproval || status.plan.barred.isEmpty()
+                ? ""
+                : "\nMay not approve, as requester, owner, author or pusher: " + names(status.plan.barred) + ".\n";
+        return "**" + summary() + "** · change "
+                + MarkdownText.code(change.getMetadata().getNamespace() + "/"
+                        + change.getMetadata().getName())
+                + (status.nextActor == null ? "" : " · next to act: " + status.nextActor) + "\n\n"
+                + block(status.message) + people + barred + missingTags() + ignored() + findings();
+    }
 
-private static String names(List<String> people) { return people.stream().map(MarkdownText::code).collect(Collectors.joining(", ")); }
+    private static String names(List<String> people) {
+        return people.stream().map(MarkdownText::code).collect(Collectors.joining(", "));
+    }
 
-/** The review in a comment that was written earlier. */
+    /** The review in a comment that was written earlier. */
     public static Optional<String> reviewIn(String comment) {
         String start = "\n" + REVIEW_MARKER + "\n";
         int from = comment.indexOf(start);
@@ -131,7 +146,12 @@ private static String names(List<String> people) { return people.stream().map(Ma
 
     private String state() {
         PullRequestSource source = change.getSpec().source.pullRequest;
-String line = "**" + summary() + "** · " + (source == null ? "" : "stack " + MarkdownText.code(change.getSpec().stacks.getFirst()) + " at " + source.commit + " · ") + "round " + status.round;
+        String line = "**" + summary() + "** · "
+                + (source == null
+                        ? ""
+                        : "stack " + MarkdownText.code(change.getSpec().stacks.getFirst()) + " at " + source.commit
+                                + " · ")
+                + "round " + status.round;
         return switch (status.phase) {
             case Pending, Open, Planning, Approved, Applying -> line + approvers() + "\n" + blocked();
             case AwaitingApproval -> line + approvers() + "\n" + blocked() + missingTags() + ignored();
@@ -150,9 +170,7 @@ String line = "**" + summary() + "** · " + (source == null ? "" : "stack " + Ma
                         .map(vote -> vote.person)
                         .distinct()
                         .toList();
-        return names.isEmpty()
-                ? ""
-                : " · approved by " + names(names);
+        return names.isEmpty() ? "" : " · approved by " + names(names);
     }
 
     /** The votes in the status are the previous round's until the attestor has counted this one. */
