@@ -33,7 +33,8 @@ import java.util.function.Function;
 /** Constructs the attestor from its parts. */
 public final class AttestorWiring {
     private final ChangeReconciler reconciler;
-    private final ReviewReader reviews; private final RunApi desk;
+    private final ReviewReader reviews;
+    private final RunApi desk;
     private final Runnable watch;
 
     /**
@@ -100,9 +101,11 @@ public final class AttestorWiring {
     }
 
     /** Polls the forges once, and wakes the changes whose pull requests were updated. */
-public void pollForges() { reviews.poll(); }
+    public void pollForges() {
+        reviews.poll();
+    }
 
-/** To be run in a thread of its own, until interrupted. */
+    /** To be run in a thread of its own, until interrupted. */
     public Runnable watch() {
         return watch;
     }

@@ -1,12 +1,9 @@
 package dev.holdpoint.controller;
 
-import java.util.function.Consumer;
-import java.util.concurrent.Executor;
-import dev.holdpoint.controller.pullrequest.HeadWait;
-import dev.holdpoint.reconcile.watch.SkipUnchanged;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.controller.housekeeping.OutputPublisher;
 import dev.holdpoint.controller.housekeeping.StaleRefCollector;
+import dev.holdpoint.controller.pullrequest.HeadWait;
 import dev.holdpoint.controller.pullrequest.PullRequestRole;
 import dev.holdpoint.controller.settings.RecentSettings;
 import dev.holdpoint.controller.settings.SettingsReporter;
@@ -33,12 +30,15 @@ import dev.holdpoint.reconcile.runs.RunReports;
 import dev.holdpoint.reconcile.watch.ChangePoller;
 import dev.holdpoint.reconcile.watch.ForgePoller;
 import dev.holdpoint.reconcile.watch.PollSources;
+import dev.holdpoint.reconcile.watch.SkipUnchanged;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 
 /** Constructs the controller from its parts. */
 public final class ControllerWiring {
     private final ChangeReconciler reconciler;
     private final ChangeReconciler pullRequests;
-private final Consumer<Executor> intake;
+    private final Consumer<Executor> intake;
     private final RunApi desk;
     private final BaseBranchWatcher baseBranches;
     private final Runnable watch;
@@ -57,7 +57,11 @@ private final Consumer<Executor> intake;
         ControllerObserver observer = new ControllerObserver(ports, shared);
         WarmPoolRefill next = new WarmPoolRefill(ports.runs(), ports.steady());
         ControllerPerformer performer = new ControllerPerformer(
-                ports, shared, new IntakeMerges(new IntakeEdits(), operator, ports.clock()), next, new HeadWait(parts.forges(), ports.steady()));
+                ports,
+                shared,
+                new IntakeMerges(new IntakeEdits(), operator, ports.clock()),
+                next,
+                new HeadWait(parts.forges(), ports.steady()));
         EventRecorder eventRecorder = new EventRecorder(parts.client(), ports.clock(), parts.beside());
         StatusWriter reporter = new StatusWriter(parts.client(), ports.clock(), eventRecorder::announce);
         Role role = new ControllerRole(observer, performer, reporter, successions, ports.clock());
@@ -68,8 +72,11 @@ private final Consumer<Executor> intake;
         this.baseBranches = new BaseBranchWatcher(parts.client(), parts.ports(), unapplied);
         ForgePoller poller = new ForgePoller(this::wakePullRequest, ports.steady());
         PullRequestRole pullRequestRole = new PullRequestRole(parts, ports, operator, poller);
-this.pullRequests = new ChangeReconciler(new SkipUnchanged(pullRequestRole, poller), changes);
-this.intake = executor -> { poller.run(); pullRequestRole.takeIn(executor); };
+        this.pullRequests = new ChangeReconciler(new SkipUnchanged(pullRequestRole, poller), changes);
+        this.intake = executor -> {
+            poller.run();
+            pullRequestRole.takeIn(executor);
+        };
         SettingsReporter settings = new SettingsReporter(parts.client(), parts.ports());
         OrphanedRunCollector orphans = new OrphanedRunCollector(ports, changes, reports);
         StaleRefCollector left = new StaleRefCollector(parts.client(), parts.ports(), changes, parts.signatures());
@@ -114,9 +121,11 @@ this.intake = executor -> { poller.run(); pullRequestRole.takeIn(executor); };
     }
 
     /** Polls the forges, and examines the updated pull requests on this executor. */
-public void takeInPullRequests(Executor executor) { intake.accept(executor); }
+    public void takeInPullRequests(Executor executor) {
+        intake.accept(executor);
+    }
 
-private void wakePullRequest(InfrastructureChange change) {
+    private void wakePullRequest(InfrastructureChange change) {
         pullRequests.wake(
                 change.getMetadata().getNamespace(), change.getMetadata().getName());
     }

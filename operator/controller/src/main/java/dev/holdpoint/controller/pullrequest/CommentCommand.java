@@ -81,7 +81,8 @@ record CommentCommand(long id, long author, Request request) {
         boolean decommission = false;
         for (String typed : arguments) {
             String argument = typed.startsWith("--") ? typed.substring(1) : typed;
-            Matcher expect = EXPECT.matcher(argument); if (argument.startsWith("-replace=")) {
+            Matcher expect = EXPECT.matcher(argument);
+            if (argument.startsWith("-replace=")) {
                 replace.add(unquoted(argument.substring("-replace=".length())));
                 if (replace.size() > MAX_ADDRESSES || replace.getLast().length() > MAX_ADDRESS) {
                     return new Invalid(Problem.TOO_MANY, "");
@@ -93,7 +94,7 @@ record CommentCommand(long id, long author, Request request) {
             } else if (COMMIT.matcher(argument).matches() && commit.isEmpty()) {
                 commit = Optional.of(argument);
             } else if (!argument.isEmpty()) { // A bare "--" is accepted: Atlantis puts it before the engine's flags.
- return new Invalid(Problem.UNKNOWN, typed);
+                return new Invalid(Problem.UNKNOWN, typed);
             }
         }
         return new Plan(commit, replace.stream().distinct().toList(), expected, decommission);

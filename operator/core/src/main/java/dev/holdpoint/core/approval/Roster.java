@@ -67,12 +67,21 @@ public final class Roster {
     }
 
     /** The agent that opens pull requests with this account. */
-public Optional<Agent> agentOf(ForgeAccount account) { return content.agents().stream().filter(a -> a.forgeAccounts().contains(account)).findFirst(); }
+    public Optional<Agent> agentOf(ForgeAccount account) {
+        return content.agents().stream()
+                .filter(a -> a.forgeAccounts().contains(account))
+                .findFirst();
+    }
 
-/** The person with this account, or the owners of the agent with it; empty if it is not on the roster. */
-public Set<String> behind(ForgeAccount account) { return holderOf(account).map(p -> Set.of(p.name())).or(() -> agentOf(account).map(Agent::owners)).orElse(Set.of()); }
+    /** The person with this account, or the owners of the agent with it; empty if it is not on the roster. */
+    public Set<String> behind(ForgeAccount account) {
+        return holderOf(account)
+                .map(p -> Set.of(p.name()))
+                .or(() -> agentOf(account).map(Agent::owners))
+                .orElse(Set.of());
+    }
 
-/** A person and one key of theirs. */
+    /** A person and one key of theirs. */
     record Holder(Person person, Person.Key key) {}
 
     /** How many distinct signers a document of this kind needs. */
@@ -98,7 +107,8 @@ public Set<String> behind(ForgeAccount account) { return holderOf(account).map(p
         }
         Set<String> barred = new TreeSet<>(asked.get());
         for (String email : origin.emails()) {
-            barred.addAll(behindEmail(email.toLowerCase(Locale.ROOT))); behindAccount(email).ifPresent(barred::addAll);
+            barred.addAll(behindEmail(email.toLowerCase(Locale.ROOT)));
+            behindAccount(email).ifPresent(barred::addAll);
         }
         return new Parsed.Ok<>(barred);
     }
@@ -114,9 +124,12 @@ public Set<String> behind(ForgeAccount account) { return holderOf(account).map(p
         }
         return content.people().stream()
                 .filter(p -> p.accounts().contains(account))
-                .map(p -> Set.of(p.name())) .findFirst()
-// A forge account that is not on the roster bars nobody. Its pull request needs an approver's permission.
-.or(() -> ForgeAccount.ofUserName(account).map(this::behind)); }
+                .map(p -> Set.of(p.name()))
+                .findFirst()
+                // A forge account that is not on the roster bars nobody. Its pull request needs an approver's
+                // permission.
+                .or(() -> ForgeAccount.ofUserName(account).map(this::behind));
+    }
 
     /** Whether anybody on the roster stands behind this address: a person, or the owners of an agent. */
     public boolean answersFor(String email) {
@@ -138,7 +151,10 @@ public Set<String> behind(ForgeAccount account) { return holderOf(account).map(p
     /** Every requester name that somebody answers for. */
     private Stream<String> accounts() {
         return Stream.concat(
-                content.agents().stream().flatMap(agent -> Stream.concat(Stream.of(agent.account()), agent.forgeAccounts().stream().map(ForgeAccount::userName))),
+                content.agents().stream()
+                        .flatMap(agent -> Stream.concat(
+                                Stream.of(agent.account()),
+                                agent.forgeAccounts().stream().map(ForgeAccount::userName))),
                 content.people().stream()
                         .flatMap(person -> Stream.concat(
                                 person.accounts().stream(),

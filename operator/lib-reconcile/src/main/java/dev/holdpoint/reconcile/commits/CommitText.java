@@ -33,13 +33,13 @@ public final class CommitText {
     }
 
     /** In lower case; empty if the header has none. */
-    static String authorEmail(byte[] raw) {
+    public static String authorEmail(byte[] raw) {
         Matcher author = AUTHOR.matcher(new String(raw, StandardCharsets.UTF_8).split("\n\n", 2)[0]);
         return author.find() ? cut(author.group(1).strip()).toLowerCase(Locale.ROOT) : "";
     }
 
     /** The start of the message's first line. */
-    static String subject(byte[] raw) {
+    public static String subject(byte[] raw) {
         String[] parts = new String(raw, StandardCharsets.UTF_8).split("\n\n", 2);
         return parts.length < 2 ? "" : cut(parts[1].strip().lines().findFirst().orElse(""));
     }

@@ -1,6 +1,5 @@
 package dev.holdpoint.reconcile.context;
 
-import dev.holdpoint.reconcile.commits.CommitText;
 import dev.holdpoint.api.InfrastructurePlan;
 import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.core.approval.SignedAutoApprovalRule;
@@ -14,6 +13,7 @@ import dev.holdpoint.ports.Repository;
 import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.reconcile.CommitSignatures;
 import dev.holdpoint.reconcile.Ports;
+import dev.holdpoint.reconcile.commits.CommitText;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;

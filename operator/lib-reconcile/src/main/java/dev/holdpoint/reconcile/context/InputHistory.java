@@ -8,6 +8,7 @@ import dev.holdpoint.core.ledger.ReviewWitnessed;
 import dev.holdpoint.core.ledger.VoteRecorded;
 import dev.holdpoint.core.scan.InputPaths;
 import dev.holdpoint.ports.Repository;
+import dev.holdpoint.reconcile.commits.CommitText;
 import dev.holdpoint.review.scan.StaticScan;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

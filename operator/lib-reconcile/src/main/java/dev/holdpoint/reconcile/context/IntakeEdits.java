@@ -1,13 +1,13 @@
 package dev.holdpoint.reconcile.context;
 
-import java.util.HashSet;
-import java.util.Set;
 import dev.holdpoint.core.change.EditScope;
 import dev.holdpoint.reconcile.commits.BaseBranch;
 import dev.holdpoint.reconcile.commits.BuildResult;
 import dev.holdpoint.reconcile.commits.ChangeBuilder;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 
 /** The change commit as the intake builds it, without a signature: every role can build it again and compare. */
 public final class IntakeEdits implements EditsOfChange {
@@ -18,14 +18,20 @@ public final class IntakeEdits implements EditsOfChange {
                 .build(context.change(), target, context.refs());
         return switch (built) {
             case BuildResult.Refused refused -> new Building.Refused(refused.findings());
-            case BuildResult.Ready ready -> new Building.Ready(ready.draft(), ready.source(), authors(context, ready.emails())); }; }
+            case BuildResult.Ready ready ->
+                new Building.Ready(ready.draft(), ready.source(), authors(context, ready.emails()));
+        };
+    }
 
-private static Set<String> authors(ChangeContext context, Set<String> emails) {
-if (context.change().getSpec().source.pullRequest == null) { return emails; }
-Set<String> authors = new HashSet<>(emails);
-authors.addAll(PullRequestAuthors.inherited(context));
+    private static Set<String> authors(ChangeContext context, Set<String> emails) {
+        if (context.change().getSpec().source.pullRequest == null) {
+            return emails;
+        }
+        Set<String> authors = new HashSet<>(emails);
+        authors.addAll(PullRequestAuthors.inherited(context));
 
-return authors; }
+        return authors;
+    }
 
     /** The folders that the scene's change may edit. */
     static EditScope scope(ChangeContext context) {

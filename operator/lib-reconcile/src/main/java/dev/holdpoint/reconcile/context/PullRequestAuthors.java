@@ -1,59 +1,69 @@
 package dev.holdpoint.reconcile.context;
 
-import dev.holdpoint.core.approval.Agent;
 import dev.holdpoint.api.ChangeSpec;
-import java.util.stream.Collectors;
-import dev.holdpoint.core.approval.ForgeAccount;
-import java.util.HashSet;
-import java.util.Locale;
-import java.util.Optional;
-import dev.holdpoint.core.ledger.Proven;
 import dev.holdpoint.api.PullRequestSource;
-import dev.holdpoint.core.intake.Requester;
-import dev.holdpoint.core.ledger.ReviewWitnessed;
-import dev.holdpoint.core.approval.Roster;
-import java.util.Set;
 import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.api.StackTrigger;
-import java.util.stream.Stream;
+import dev.holdpoint.core.approval.ForgeAccount;
+import dev.holdpoint.core.approval.Roster;
 import dev.holdpoint.core.approval.VoteContext;
+import dev.holdpoint.core.ledger.Proven;
+import dev.holdpoint.core.ledger.ReviewWitnessed;
 import dev.holdpoint.core.ledger.VoteRecorded;
+import java.util.HashSet;
+import java.util.Optional;
+import java.util.Set;
 
 /** Decides whose pull requests are planned, and who counts as an author of one. */
 public final class PullRequestAuthors {
     private PullRequestAuthors() {}
 
-    public static boolean arePlanned(StackSpec stack) { return stack.triggers != null && stack.triggers.contains(StackTrigger.PullRequest); }
+    public static boolean arePlanned(StackSpec stack) {
+        return stack.triggers != null && stack.triggers.contains(StackTrigger.PullRequest);
+    }
 
     /** Whether an account's commits are planned without permission: a person on the roster, or an agent that the stack lists. */
     public static boolean isTrusted(Roster roster, StackSpec stack, ForgeAccount account) {
-        return roster.holderOf(account).isPresent() || roster.agentOf(account).filter(agent -> OtherStacks.allows(stack, agent.account())).isPresent();
+        return roster.holderOf(account).isPresent()
+                || roster.agentOf(account)
+                        .filter(agent -> OtherStacks.allows(stack, agent.account()))
+                        .isPresent();
     }
 
     /** Whether the change's pull request may edit the inputs of a stack: its own, or one that shares a file with it. */
     static boolean mayEdit(ChangeContext context, String name, StackSpec stack) {
         ChangeSpec spec = context.change().getSpec();
         Roster roster = context.settings().roster();
-        return arePlanned(stack) && ForgeAccount.ofUserName(spec.requester)
-                .filter(author -> isTrusted(roster, stack, author)
-                        || Optional.ofNullable(spec.source.pullRequest.allowedBy)
-                                .flatMap(id -> roster.holderOf(new ForgeAccount(author.forge(), id)))
-                                .filter(person -> person.mayVoteOn(name)).isPresent())
-                .isPresent();
+        return arePlanned(stack)
+                && ForgeAccount.ofUserName(spec.requester)
+                        .filter(author -> isTrusted(roster, stack, author)
+                                || Optional.ofNullable(spec.source.pullRequest.allowedBy)
+                                        .flatMap(id -> roster.holderOf(new ForgeAccount(author.forge(), id)))
+                                        .filter(person -> person.mayVoteOn(name))
+                                        .isPresent())
+                        .isPresent();
     }
 
     /** When a pull request continues the branch of a failed change: that change's requester and authors, from the ledger. */
     static Set<String> inherited(ChangeContext context) {
         PullRequestSource pull = context.change().getSpec().source.pullRequest;
         Set<String> authors = new HashSet<>();
-        if (pull == null || pull.branch == null || !pull.branch.startsWith("holdpoint/")) { return authors; }
+        if (pull == null || pull.branch == null || !pull.branch.startsWith("holdpoint/")) {
+            return authors;
+        }
         for (Proven entry : context.history().proven()) {
-            Optional<VoteContext> round = entry.fact() instanceof VoteRecorded vote ? Optional.of(vote.poll()) : entry.fact() instanceof ReviewWitnessed review ? Optional.of(review.poll()) : Optional.empty();
-            round.filter(it -> pull.branch.equals("holdpoint/" + it.template().subject().namespace() + "/" + it.template().subject().name()))
+            Optional<VoteContext> round = entry.fact() instanceof VoteRecorded vote
+                    ? Optional.of(vote.poll())
+                    : entry.fact() instanceof ReviewWitnessed review ? Optional.of(review.poll()) : Optional.empty();
+            round.filter(it -> pull.branch.equals(
+                            "holdpoint/" + it.template().subject().namespace() + "/"
+                                    + it.template().subject().name()))
                     .map(VoteContext::origin)
-                    .ifPresent(origin -> { authors.add(origin.requester()); authors.addAll(origin.emails()); });
+                    .ifPresent(origin -> {
+                        authors.add(origin.requester());
+                        authors.addAll(origin.emails());
+                    });
         }
         return authors;
     }
-
 }
