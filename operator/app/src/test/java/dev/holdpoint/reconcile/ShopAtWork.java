@@ -48,11 +48,11 @@ public final class ShopAtWork {
     /** What the engine makes of its plan: the rendering of {@link ShopPlanFile}. */
     public static final byte[] RENDERED = rendered("opentofu-1.11.14");
 
-    private static final String BRANCH = "holdpoint/agents/more-memory";
-
     private final ShopWorld world;
     private final ControllerWiring controller;
     private final AttestorWiring attestor;
+    private String namespace = "agents";
+    private String name = "more-memory";
     private String template = "";
     private String plan = "opentofu-1.11.14";
 
@@ -103,7 +103,21 @@ public final class ShopAtWork {
     }
 
     public InfrastructureChange change() {
-        return world.changes().find("agents", "more-memory").orElseThrow();
+        return world.changes().find(namespace, name).orElseThrow();
+    }
+
+    /** From now on the roles work on this change instead of the agent's. */
+    public void follow(InfrastructureChange change) {
+        namespace = change.getMetadata().getNamespace();
+        name = change.getMetadata().getName();
+    }
+
+    public ControllerWiring controller() {
+        return controller;
+    }
+
+    private String branch() {
+        return "holdpoint/" + namespace + "/" + name;
     }
 
     /** Plans the change; the controller publishes what follows from this rendering. */
@@ -121,7 +135,7 @@ public final class ShopAtWork {
 
     private void planRound(byte[] rendered) {
         control();
-        hand(controller.desk(), RunKind.PLAN, new RunApi.Delivery.Plan(ShopPlanFile.of(world.git, BRANCH, plan), ""));
+        hand(controller.desk(), RunKind.PLAN, new RunApi.Delivery.Plan(ShopPlanFile.of(world.git, branch(), plan), ""));
         hand(controller.desk(), RunKind.RENDER, new RunApi.Delivery.Rendered(rendered));
         control();
     }
@@ -137,7 +151,7 @@ public final class ShopAtWork {
     RunApi.Receipt endPlan() {
         return controller
                 .desk()
-                .deliver(pod(RunKind.PLAN), new RunApi.Delivery.Plan(ShopPlanFile.of(world.git, BRANCH, plan), ""));
+                .deliver(pod(RunKind.PLAN), new RunApi.Delivery.Plan(ShopPlanFile.of(world.git, branch(), plan), ""));
     }
 
     /** Plans the change and puts it before the reviewers. */
@@ -167,7 +181,9 @@ public final class ShopAtWork {
     }
 
     private void readTemplate() {
-        template = world.git.atServer("show", BRANCH + ":.holdpoint/changes/agents/more-memory/APPROVE.txt") + "\n";
+        template =
+                world.git.atServer("show", branch() + ":.holdpoint/changes/" + namespace + "/" + name + "/APPROVE.txt")
+                        + "\n";
     }
 
     /** The attestor's own render run is done. */
@@ -177,7 +193,7 @@ public final class ShopAtWork {
 
     /** A person's own git signs what was published, on what the branch points at now, and pushes it. */
     public void vote(String person, int number, String decision) {
-        String tag = BRANCH + "/r" + change().getStatus().round + "/" + person + "/" + number;
+        String tag = branch() + "/r" + change().getStatus().round + "/" + person + "/" + number;
         Processes.must(world.clone, "git", "fetch", "-q", "origin");
         Processes.must(
                 world.clone,
@@ -197,7 +213,7 @@ public final class ShopAtWork {
                 "-F",
                 "-",
                 tag,
-                "origin/" + BRANCH);
+                "origin/" + branch());
         Processes.must(world.clone, "git", "push", "-q", "origin", "refs/tags/" + tag);
     }
 
@@ -225,7 +241,7 @@ public final class ShopAtWork {
 
     /** Somebody who may push deletes one of ada's votes. */
     public void deleteTheVote(int number) {
-        world.git.atServer("tag", "-d", BRANCH + "/r1/ada/" + number);
+        world.git.atServer("tag", "-d", branch() + "/r1/ada/" + number);
     }
 
     /** The agent takes its change back. */
@@ -353,7 +369,7 @@ public final class ShopAtWork {
                 "a-pod",
                 "a-pod-uid",
                 kind.word() + (round == 1 ? "" : "-r" + round) + "-1",
-                ShopWorld.UID,
+                change().getMetadata().getUid(),
                 round);
     }
 
