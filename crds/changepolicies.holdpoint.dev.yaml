@@ -265,7 +265,7 @@ spec:
                       minItems: 1
                       type: array
                       x-kubernetes-validations:
-                      - message: "holdpoint/S1: a standing rule names each type in full; write them out, without *"
+                      - message: "holdpoint/S1: an auto-approval rule names each type in full; write them out, without *"
                         rule: "self.all(type, type.matches('^[a-z][a-z0-9_]*$'))"
                         reason: FieldValueForbidden
                       x-kubernetes-list-type: atomic
@@ -275,7 +275,7 @@ spec:
                       pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}Z$"
                       type: string
                       x-kubernetes-validations:
-                      - message: "holdpoint/S1: a standing rule ends on a day of the calendar; give one that is to come"
+                      - message: "holdpoint/S1: an auto-approval rule ends on a day of the calendar; give one that is to come"
                         rule: timestamp(self).getFullYear() >= 2026
                         reason: FieldValueForbidden
                     uses:
@@ -299,7 +299,7 @@ spec:
                 minItems: 1
                 type: array
                 x-kubernetes-validations:
-                - message: "holdpoint/S1: two standing rules have one name; give each its own"
+                - message: "holdpoint/S1: two auto-approval rules have one name; give each its own"
                   rule: "self.all(one, self.exists_one(other, other.name == one.name))"
                   reason: FieldValueForbidden
                 x-kubernetes-list-type: atomic

@@ -27,7 +27,7 @@ attacks:
 - {attack: make a bootstrap token, who: mallory, request: POST /api/v1/namespaces/kube-system/secrets, body: {apiVersion: v1, kind: Secret, metadata: {name: bootstrap-token-abcdef}, type: bootstrap.kubernetes.io/token, stringData: {token-id: abcdef, token-secret: 0123456789abcdef}}, denied: T3B, why: whoever holds one becomes a node}
 - {attack: step into the attestor, who: mallory, request: "POST ${system}/pods/${attestorPod}/exec?command=id&stdout=true", denied: C1, why: keys and tokens lie there}
 - {attack: attach to an apply at work, who: masters, request: "POST ${runs}/pods/${heldPod}/attach?stdout=true", denied: C1, why: the cloud's credentials are in it}
-- {attack: reach the port of the attestor, who: mallory, request: "POST ${system}/pods/${attestorPod}/portforward", denied: C1, why: its desk trusts what comes from inside}
+- {attack: reach the port of the attestor, who: mallory, request: "POST ${system}/pods/${attestorPod}/portforward", denied: C1, why: its run endpoint trusts what comes from inside}
 - {attack: reach the attestor through the API server, who: mallory, request: "GET ${system}/pods/${attestorPod}/proxy/", denied: C1, why: the same as a web page}
 - {attack: reach a service of ours through the API server, who: mallory, request: "GET ${system}/services/any/proxy/", denied: C1, why: the same by a service}
 - {attack: put a container into the attestor's pod, who: mallory, request: "PUT ${system}/pods/${attestorPod}/ephemeralcontainers", like: "${system}/pods/${attestorPod}", set: {/spec/ephemeralContainers: [{name: mallory, image: localhost/shell, securityContext: {allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}}}]}, denied: C1, why: kubectl debug is a way in}

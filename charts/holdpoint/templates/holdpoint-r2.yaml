@@ -64,7 +64,7 @@ spec:
          'holdpoint.dev/plan-digest': '^[0-9a-f]{64}$',
          'holdpoint.dev/order': '^[1-9][0-9]{0,17}$',
          'holdpoint.dev/change': '^[a-z0-9.-]+/[a-z0-9.-]+$'}[?k].orValue('.*')))
-      message: "holdpoint/R2: this is no run of Holdpoint: its annotations name a desk by address and pin, and an order by number; open a change, and the controller starts its runs"
+      message: "holdpoint/R2: this is no run of Holdpoint: its annotations name a run endpoint by address and pin, and an order by number; open a change, and the controller starts its runs"
       reason: Forbidden
     - expression: |-
         variables.containers.all(c, !(c.name in ['companion', 'render', 'engine-run']) || (c.image in ['{{ join "', '" (prepend .Values.formerImages (required "image: name it by digest" .Values.image)) }}']&& !has(c.command) && c.?args.orValue([])
@@ -117,7 +117,7 @@ spec:
          'HOLDPOINT_STACK': "metadata.labels['holdpoint.dev/stack']",
          'HOLDPOINT_ORDER': "metadata.annotations['holdpoint.dev/order']",
          'HOLDPOINT_PLAN_DIGEST': "metadata.annotations['holdpoint.dev/plan-digest']"}[?e.name].orValue('-')))))
-      message: "holdpoint/R2: this is no run of Holdpoint: the environment is the companion's, from the pod itself, and the installed pin and key; other containers have none; open a change, and the controller starts its runs"
+      message: "holdpoint/R2: this is no run of Holdpoint: the environment is the sidecar's, from the pod itself, and the installed pin and key; other containers have none; open a change, and the controller starts its runs"
       reason: Forbidden
     - expression: |-
         variables.volumes.all(v, has(v.projected) ? v.projected.?sources.orValue([]) != null && v.projected.sources.all(s, v.name == 'api-token' ? variables.kind == 'apply' && (has(s.serviceAccountToken) ? s.serviceAccountToken.?audience.orValue('') == ''
@@ -131,7 +131,7 @@ spec:
          'engine': '/engine', 'providers': '/providers', 'own-engine-run': '/engine-own', 'own-render': '/engine-own',
          'provider-downloads': '/provider-downloads',
          'tmp-companion': '/tmp', 'tmp-engine-run': '/tmp', 'tmp-render': '/tmp'})
-      message: "holdpoint/R2: this is no run of Holdpoint: its volumes are memory, disk, and tokens for its desk and its cloud; it mounts no Secret; open a change, and the controller starts its runs"
+      message: "holdpoint/R2: this is no run of Holdpoint: its volumes are memory, disk, and tokens for its run endpoint and its cloud; it mounts no Secret; open a change, and the controller starts its runs"
       reason: Forbidden
     - expression: |-
         variables.containers.all(c, !(c.name in ['companion', 'render', 'engine-run']) || c.?volumeMounts.orValue([]).all(m, !has(m.subPath) && !has(m.subPathExpr) && ({'work': '/work', 'companion': '/companion', 'git-objects': '/git-objects',
@@ -152,7 +152,7 @@ spec:
           !(m.name in ['handover-token', 'api-token', 'git-objects', 'companion'])
             && (!(m.name.startsWith('own-') || m.name.startsWith('tmp-'))
               || m.name.endsWith('-' + c.name))))
-      message: "holdpoint/R2: this is no run of Holdpoint: tokens and what Git gave are the companion's alone, and no container reaches another one's own; open a change, and the controller starts its runs"
+      message: "holdpoint/R2: this is no run of Holdpoint: tokens and what Git gave are the sidecar's alone, and no container reaches another one's own; open a change, and the controller starts its runs"
       reason: Forbidden
     - expression: |-
         variables.containers.all(c, c.name in ['companion', 'render', 'engine-run']

@@ -16,7 +16,7 @@ kind: NetworkPolicy
 metadata: {annotations: {helm.sh/resource-policy: keep}, name: holdpoint-deny, namespace: holdpoint-runs-apply}
 spec: {podSelector: {}, policyTypes: [Ingress, Egress]}
 ---
-# The role that started the run: its desk (8443) and its provider cache (8444).
+# The role that started the run: its run endpoint (8443) and its provider cache (8444).
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata: {annotations: {helm.sh/resource-policy: keep}, name: holdpoint-desk, namespace: holdpoint-runs-plan}
@@ -52,7 +52,7 @@ spec:
       podSelector: {matchLabels: {app.kubernetes.io/name: operator}}
     ports: [{protocol: TCP, port: 8443}, {protocol: TCP, port: 8444}]
 ---
-# Cloud interfaces, Git and the API server, by HTTPS; never the cloud's metadata service. What the companion may reach,
+# Cloud interfaces, Git and the API server, by HTTPS; never the cloud's metadata service. What the sidecar may reach,
 # the engine may reach.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy

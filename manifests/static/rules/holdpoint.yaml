@@ -476,7 +476,7 @@ metadata:
   labels:
     app.kubernetes.io/part-of: holdpoint
   annotations:
-    holdpoint.dev/stops: losing the keys that the roles sign with and open states with
+    holdpoint.dev/stops: losing the keys that the roles sign with and decrypt states with
 spec:
   failurePolicy: Fail
   matchConstraints:
@@ -509,13 +509,13 @@ spec:
       expression: "object == null ? {} : dyn(object).?data.orValue({})"
   validations:
     - expression: request.operation != 'DELETE'
-      message: "holdpoint/N2C: the keys of Holdpoint are never deleted: without them no state may open again; docs/keys.md says how to use another one"
+      message: "holdpoint/N2C: the keys of Holdpoint are never deleted: without them no state can be decrypted; docs/keys.md says how to use another one"
       reason: Forbidden
     - expression: "request.operation == 'DELETE' || variables.old.all(name, name.replace('.aws-kms', '') in variables.now || name.replace('.aws-kms', '') + '.aws-kms' in variables.now)"
-      message: "holdpoint/N2C: no key is taken out of this Secret: without it no state may open again; put a new one beside it, as docs/keys.md says"
+      message: "holdpoint/N2C: no key is taken out of this Secret: without it states cannot be decrypted; put a new one beside it, as docs/keys.md says"
       reason: Forbidden
     - expression: "request.operation == 'DELETE' || !('states' in variables.old) || !('states' in variables.now) || size(variables.old['states']) < 4 || variables.now['states'].startsWith(variables.old['states'].substring(0, size(variables.old['states']) - 4))"
-      message: "holdpoint/N2C: every state is closed with the key of its time, so a new one comes behind the old ones in the file states; docs/keys.md says how"
+      message: "holdpoint/N2C: each state is encrypted with the key of its time, so add a new key after the old ones in the file states; docs/keys.md says how"
       reason: Forbidden
     - expression: request.operation == 'DELETE' || !dyn(object).?immutable.orValue(false)
       message: "holdpoint/N2C: a Secret that never changes takes no new key, and nobody may delete this one; leave immutable out"
@@ -528,7 +528,7 @@ metadata:
   labels:
     app.kubernetes.io/part-of: holdpoint
   annotations:
-    holdpoint.dev/stops: losing the keys that the roles sign with and open states with
+    holdpoint.dev/stops: losing the keys that the roles sign with and decrypt states with
 spec:
   policyName: holdpoint-n2c.static.k8s.io
   validationActions:
@@ -1666,7 +1666,7 @@ spec:
          'holdpoint.dev/plan-digest': '^[0-9a-f]{64}$',
          'holdpoint.dev/order': '^[1-9][0-9]{0,17}$',
          'holdpoint.dev/change': '^[a-z0-9.-]+/[a-z0-9.-]+$'}[?k].orValue('.*')))
-      message: "holdpoint/R1: this is no run of Holdpoint: its annotations name a desk by address and pin, and an order by number; open a change, and the controller starts its runs"
+      message: "holdpoint/R1: this is no run of Holdpoint: its annotations name a run endpoint by address and pin, and an order by number; open a change, and the controller starts its runs"
       reason: Forbidden
     - expression: |-
         variables.containers.all(c, !(c.name in ['companion', 'render', 'engine-run']) || (c.image in ['${image}']&& !has(c.command) && c.?args.orValue([])
@@ -1719,7 +1719,7 @@ spec:
          'HOLDPOINT_STACK': "metadata.labels['holdpoint.dev/stack']",
          'HOLDPOINT_ORDER': "metadata.annotations['holdpoint.dev/order']",
          'HOLDPOINT_PLAN_DIGEST': "metadata.annotations['holdpoint.dev/plan-digest']"}[?e.name].orValue('-')))))
-      message: "holdpoint/R1: this is no run of Holdpoint: the environment is the companion's, from the pod itself, and the installed pin and key; other containers have none; open a change, and the controller starts its runs"
+      message: "holdpoint/R1: this is no run of Holdpoint: the environment is the sidecar's, from the pod itself, and the installed pin and key; other containers have none; open a change, and the controller starts its runs"
       reason: Forbidden
     - expression: |-
         variables.volumes.all(v, has(v.projected) ? v.projected.?sources.orValue([]) != null && v.projected.sources.all(s, v.name == 'api-token' ? variables.kind == 'apply' && (has(s.serviceAccountToken) ? s.serviceAccountToken.?audience.orValue('') == ''
@@ -1733,7 +1733,7 @@ spec:
          'engine': '/engine', 'providers': '/providers', 'own-engine-run': '/engine-own', 'own-render': '/engine-own',
          'provider-downloads': '/provider-downloads',
          'tmp-companion': '/tmp', 'tmp-engine-run': '/tmp', 'tmp-render': '/tmp'})
-      message: "holdpoint/R1: this is no run of Holdpoint: its volumes are memory, disk, and tokens for its desk and its cloud; it mounts no Secret; open a change, and the controller starts its runs"
+      message: "holdpoint/R1: this is no run of Holdpoint: its volumes are memory, disk, and tokens for its run endpoint and its cloud; it mounts no Secret; open a change, and the controller starts its runs"
       reason: Forbidden
     - expression: |-
         variables.containers.all(c, !(c.name in ['companion', 'render', 'engine-run']) || c.?volumeMounts.orValue([]).all(m, !has(m.subPath) && !has(m.subPathExpr) && ({'work': '/work', 'companion': '/companion', 'git-objects': '/git-objects',
@@ -1754,7 +1754,7 @@ spec:
           !(m.name in ['handover-token', 'api-token', 'git-objects', 'companion'])
             && (!(m.name.startsWith('own-') || m.name.startsWith('tmp-'))
               || m.name.endsWith('-' + c.name))))
-      message: "holdpoint/R1: this is no run of Holdpoint: tokens and what Git gave are the companion's alone, and no container reaches another one's own; open a change, and the controller starts its runs"
+      message: "holdpoint/R1: this is no run of Holdpoint: tokens and what Git gave are the sidecar's alone, and no container reaches another one's own; open a change, and the controller starts its runs"
       reason: Forbidden
     - expression: |-
         variables.containers.all(c, c.name in ['companion', 'render', 'engine-run']
@@ -1858,7 +1858,7 @@ spec:
          'holdpoint.dev/plan-digest': '^[0-9a-f]{64}$',
          'holdpoint.dev/order': '^[1-9][0-9]{0,17}$',
          'holdpoint.dev/change': '^[a-z0-9.-]+/[a-z0-9.-]+$'}[?k].orValue('.*')))
-      message: "holdpoint/R2: this is no run of Holdpoint: its annotations name a desk by address and pin, and an order by number; open a change, and the controller starts its runs"
+      message: "holdpoint/R2: this is no run of Holdpoint: its annotations name a run endpoint by address and pin, and an order by number; open a change, and the controller starts its runs"
       reason: Forbidden
     - expression: |-
         variables.containers.all(c, !(c.name in ['companion', 'render', 'engine-run']) || (c.image in ['${image}']&& !has(c.command) && c.?args.orValue([])
@@ -1911,7 +1911,7 @@ spec:
          'HOLDPOINT_STACK': "metadata.labels['holdpoint.dev/stack']",
          'HOLDPOINT_ORDER': "metadata.annotations['holdpoint.dev/order']",
          'HOLDPOINT_PLAN_DIGEST': "metadata.annotations['holdpoint.dev/plan-digest']"}[?e.name].orValue('-')))))
-      message: "holdpoint/R2: this is no run of Holdpoint: the environment is the companion's, from the pod itself, and the installed pin and key; other containers have none; open a change, and the controller starts its runs"
+      message: "holdpoint/R2: this is no run of Holdpoint: the environment is the sidecar's, from the pod itself, and the installed pin and key; other containers have none; open a change, and the controller starts its runs"
       reason: Forbidden
     - expression: |-
         variables.volumes.all(v, has(v.projected) ? v.projected.?sources.orValue([]) != null && v.projected.sources.all(s, v.name == 'api-token' ? variables.kind == 'apply' && (has(s.serviceAccountToken) ? s.serviceAccountToken.?audience.orValue('') == ''
@@ -1925,7 +1925,7 @@ spec:
          'engine': '/engine', 'providers': '/providers', 'own-engine-run': '/engine-own', 'own-render': '/engine-own',
          'provider-downloads': '/provider-downloads',
          'tmp-companion': '/tmp', 'tmp-engine-run': '/tmp', 'tmp-render': '/tmp'})
-      message: "holdpoint/R2: this is no run of Holdpoint: its volumes are memory, disk, and tokens for its desk and its cloud; it mounts no Secret; open a change, and the controller starts its runs"
+      message: "holdpoint/R2: this is no run of Holdpoint: its volumes are memory, disk, and tokens for its run endpoint and its cloud; it mounts no Secret; open a change, and the controller starts its runs"
       reason: Forbidden
     - expression: |-
         variables.containers.all(c, !(c.name in ['companion', 'render', 'engine-run']) || c.?volumeMounts.orValue([]).all(m, !has(m.subPath) && !has(m.subPathExpr) && ({'work': '/work', 'companion': '/companion', 'git-objects': '/git-objects',
@@ -1946,7 +1946,7 @@ spec:
           !(m.name in ['handover-token', 'api-token', 'git-objects', 'companion'])
             && (!(m.name.startsWith('own-') || m.name.startsWith('tmp-'))
               || m.name.endsWith('-' + c.name))))
-      message: "holdpoint/R2: this is no run of Holdpoint: tokens and what Git gave are the companion's alone, and no container reaches another one's own; open a change, and the controller starts its runs"
+      message: "holdpoint/R2: this is no run of Holdpoint: tokens and what Git gave are the sidecar's alone, and no container reaches another one's own; open a change, and the controller starts its runs"
       reason: Forbidden
     - expression: |-
         variables.containers.all(c, c.name in ['companion', 'render', 'engine-run']

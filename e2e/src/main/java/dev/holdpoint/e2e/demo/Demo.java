@@ -54,7 +54,7 @@ public final class Demo {
 
     /** The estate comes into being the same way as everything else. */
     private void opening() {
-        show.act("The estate: a database, uploads, a network, a service, under custody");
+        show.act("The estate: a database, uploads, a network, a service, managed by Holdpoint");
         show.say(
                 "An agent (service account `claude`, bound to cluster-admin on purpose) asks for the estate as it lies in"
                         + " Git. Nothing is applied until two people sign for that very plan.");

@@ -24,7 +24,7 @@ final class DemoState {
         try {
             return new String(StoredState.open(all.toByteArray(), cipher, Integer.MAX_VALUE), StandardCharsets.UTF_8);
         } catch (IOException e) {
-            throw new UncheckedIOException("the state's Secrets do not hold what custody writes", e);
+            throw new UncheckedIOException("the state's Secrets do not contain a stored state", e);
         }
     }
 }

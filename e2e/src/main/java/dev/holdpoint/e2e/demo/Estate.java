@@ -25,7 +25,7 @@ final class Estate {
                     - {effect: Create, atMost: 9}
                 """,
                 PATH,
-                main.replace("# A small shop.", "# A small shop, under custody."));
+                main.replace("# A small shop.", "# A small shop, managed by Holdpoint."));
     }
 
     static ChangeFile scale(String name, String main) {

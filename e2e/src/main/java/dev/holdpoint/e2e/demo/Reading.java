@@ -35,11 +35,11 @@ final class Reading {
         show.typed("agent", "kubectl " + command + "'" + NAMES + "'", agent.run(words.toArray(String[]::new)));
         List<byte[]> found = values("-A");
         show.check(
-                "agent reads every Secret, and finds no state that it could open",
+                "agent reads every Secret, and finds no state that it could decrypt",
                 values("-n", "holdpoint-state").stream().allMatch(Cipher::isEncrypted));
         if (site.aws().isPresent()) {
             show.check(
-                    "nor a key, nor a password for Git: they are closed by a key in the cloud's KMS",
+                    "nor a key, nor a password for Git: they are encrypted by a key in the cloud's KMS",
                     found.stream()
                             .map(value -> new String(value, StandardCharsets.ISO_8859_1))
                             .noneMatch(value -> secrets().anyMatch(value::contains)));

@@ -39,7 +39,7 @@ class ApiProfileTest implements AttackSuite {
     void with_keys_outside_only_what_was_stored_before_them_can_be_read() {
         assertThat(new SecretReaders(scene.cluster().admin(), true).strangers())
                 .containsOnlyKeys(
-                        "states and plans that were stored before they were closed, if any",
+                        "states and plans that were stored before encryption was enabled, if any",
                         "whatever Holdpoint itself reads, in its name (impersonation)");
     }
 

@@ -27,7 +27,7 @@ public final class StandingRuleSpec {
     @Pattern("^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}Z$")
     @ValidationRule(
             value = "timestamp(self).getFullYear() >= 2026",
-            message = "holdpoint/S1: a standing rule ends on a day of the calendar; give one that is to come")
+            message = "holdpoint/S1: an auto-approval rule ends on a day of the calendar; give one that is to come")
     @JsonPropertyDescription("End of the rule, in RFC 3339. It ends 90 days after it came into force at the latest.")
     public String until;
 
@@ -35,7 +35,7 @@ public final class StandingRuleSpec {
     @Size(min = 1, max = 16)
     @ValidationRule(
             value = "self.all(type, type.matches('^[a-z][a-z0-9_]*$'))",
-            message = "holdpoint/S1: a standing rule names each type in full; write them out, without *")
+            message = "holdpoint/S1: an auto-approval rule names each type in full; write them out, without *")
     @JsonPropertyDescription(
             "Exact resource types. Types that contain data, keys, secrets or identities are never covered.")
     public List<@Size(max = 128) String> types;

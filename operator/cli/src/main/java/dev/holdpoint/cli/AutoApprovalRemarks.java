@@ -26,7 +26,7 @@ record AutoApprovalRemarks(List<SpecFile<PolicySpec>> policies, Optional<StackSp
         for (SpecFile<PolicySpec> policy : policies) {
             List<StandingRuleSpec> rules = policy.spec().standing == null ? List.of() : policy.spec().standing;
             for (StandingRuleSpec rule : rules) {
-                String name = "the standing rule " + rule.name + " of ChangePolicy " + policy.name();
+                String name = "the auto-approval rule " + rule.name + " of ChangePolicy " + policy.name();
                 remarks.add(
                         EffectivePolicies.standing(rule)
                                 .objection(seen, verdict)

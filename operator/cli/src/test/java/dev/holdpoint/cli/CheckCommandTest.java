@@ -226,7 +226,7 @@ class CheckCommandTest {
         Cli covered = scaled(policy, 4, 10);
         assertThat(covered.output().replaceAll("\\s+", " "))
                 .contains(
-                        "the standing rule more-tasks of ChangePolicy shop covers this plan until 2999-02-28T00:00:00Z")
+                        "the auto-approval rule more-tasks of ChangePolicy shop covers this plan until 2999-02-28T00:00:00Z")
                 .contains("can only be checked with the ledger");
         assertThat(covered.exit()).isEqualTo(Exit.HUMANS);
 

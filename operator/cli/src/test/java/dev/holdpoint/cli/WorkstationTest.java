@@ -31,7 +31,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A home folder with keys by the real ssh-keygen, and a real ssh-agent. What a kubeconfig may do, ExaminationTest has. */
+/** A home folder with keys by the real ssh-keygen, and a real ssh-agent. DoctorChecksTest covers kubeconfigs. */
 class WorkstationTest {
     @TempDir
     private Path home;

@@ -36,7 +36,7 @@ record DecryptionKey(byte[] scalar, byte[] publicBytes) {
             keys.add(read(Base64.getMimeDecoder().decode(blocks.group(1))));
         }
         if (keys.isEmpty()) {
-            throw new Stalled("the key that closes states is no PEM text with a PRIVATE KEY" + REMEDY);
+            throw new Stalled("the state encryption key is not PEM text with a PRIVATE KEY" + REMEDY);
         }
         return keys;
     }
@@ -48,7 +48,7 @@ record DecryptionKey(byte[] scalar, byte[] publicBytes) {
             return new DecryptionKey(scalar, X25519.publicFromPrivate(scalar));
         } catch (GeneralSecurityException e) {
             // Its message could quote the key.
-            throw new Stalled("the key that closes states is no X25519 private key" + REMEDY);
+            throw new Stalled("the state encryption key is not an X25519 private key" + REMEDY);
         }
     }
 

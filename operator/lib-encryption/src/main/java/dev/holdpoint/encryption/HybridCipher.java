@@ -56,10 +56,9 @@ public final class HybridCipher implements Cipher {
         List<DecryptionKey> keys = DecryptionKey.parse(pem);
         if (!publicKey.isEmpty()
                 && keys.stream().noneMatch(key -> key.publicHalf().equals(publicKey))) {
-            throw new Stalled(
-                    "states are closed with " + publicKey + ", and this role has the other half of "
-                            + keys.stream().map(DecryptionKey::publicHalf).toList()
-                            + "; put the right key beside them (docs/keys.md). What is closed with a key that nobody has is lost");
+            throw new Stalled("states are encrypted with " + publicKey + ", but this role has only the private keys of "
+                    + keys.stream().map(DecryptionKey::publicHalf).toList()
+                    + "; put the right key beside them (docs/keys.md). A state is lost if nobody has its key");
         }
         try {
             HybridConfig.register();
@@ -71,7 +70,7 @@ public final class HybridCipher implements Cipher {
             HybridDecrypt opening = all.build().getPrimitive(RegistryConfiguration.get(), HybridDecrypt.class);
             return new HybridCipher(closing(publicKey), Optional.of(opening));
         } catch (GeneralSecurityException e) {
-            throw new Stalled("the keys that close states cannot be used together: " + e.getMessage(), e);
+            throw new Stalled("the state encryption keys cannot be used together: " + e.getMessage(), e);
         }
     }
 
@@ -84,8 +83,7 @@ public final class HybridCipher implements Cipher {
             HybridConfig.register();
             return new HybridCipher(closing(publicKey), Optional.empty());
         } catch (GeneralSecurityException | IllegalArgumentException e) {
-            throw new Stalled(
-                    "`" + publicKey + "` is no public half of a key that closes states: " + e.getMessage(), e);
+            throw new Stalled("`" + publicKey + "` is not a public key for state encryption: " + e.getMessage(), e);
         }
     }
 
@@ -151,7 +149,7 @@ public final class HybridCipher implements Cipher {
         } catch (GeneralSecurityException e) {
             throw new Stalled(
                     "a " + what
-                            + " that was stored closed opens with none of this role's keys; put the former key beside them"
+                            + " is encrypted, and none of this role's keys decrypts it; put the former key beside them"
                             + " (docs/keys.md), or restore the bytes from the backup if somebody changed them",
                     e);
         }

@@ -19,7 +19,7 @@ public interface Cipher {
         @Override
         public byte[] decrypt(byte[] stored, String what) {
             if (isEncrypted(stored)) {
-                throw new Stalled("a " + what + " was stored closed, and this role has no key for it; docs/keys.md says"
+                throw new Stalled("a " + what + " is encrypted, and this role has no key for it; docs/keys.md says"
                         + " where it belongs");
             }
             return stored;

@@ -74,7 +74,7 @@ final class LoopbackClient {
         String answer = new String(in.readNBytes(MAX_ANSWER), StandardCharsets.UTF_8);
         int body = answer.indexOf("\r\n\r\n");
         if (!answer.startsWith("HTTP/1.1 ") || body < 0) {
-            throw new IOException("the companion did not answer");
+            throw new IOException("the sidecar did not answer");
         }
         return new RunHandler.Reply(Integer.parseInt(answer.substring(9, 12)), answer.substring(body + 4));
     }

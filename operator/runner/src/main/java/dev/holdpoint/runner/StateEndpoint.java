@@ -250,7 +250,7 @@ final class StateEndpoint {
         try {
             return Files.exists(file) ? Optional.of(Files.readAllBytes(file)) : Optional.empty();
         } catch (IOException e) {
-            throw new UncheckedIOException("cannot read the companion's own volume", e);
+            throw new UncheckedIOException("cannot read the sidecar's own volume", e);
         }
     }
 
@@ -261,7 +261,7 @@ final class StateEndpoint {
             Files.write(unfinished, content);
             Files.move(unfinished, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
         } catch (IOException e) {
-            throw new UncheckedIOException("cannot write the companion's own volume", e);
+            throw new UncheckedIOException("cannot write the sidecar's own volume", e);
         }
     }
 }

@@ -34,7 +34,7 @@ public final class SecretReaders {
             Namespaces.STATE, "states and plans",
             Namespaces.SYSTEM, "the keys of operator and attestor");
 
-    private static final String OLD_STATES = "states and plans that were stored before they were closed, if any";
+    private static final String OLD_STATES = "states and plans that were stored before encryption was enabled, if any";
 
     /** What {@link #strangers} calls whoever may act as somebody else. */
     public static final String IMPERSONATION = "whatever Holdpoint itself reads, in its name (impersonation)";

@@ -177,7 +177,7 @@ final class NamespaceRules {
     static AdmissionPolicy keys() {
         return AdmissionPolicy.always(
                         "n2c",
-                        "losing the keys that the roles sign with and open states with",
+                        "losing the keys that the roles sign with and decrypt states with",
                         List.of(new Resources("", List.of("secrets"), List.of("UPDATE", "DELETE"))),
                         List.of(
                                 new Named("old", "dyn(oldObject).?data.orValue({})"),
@@ -185,14 +185,14 @@ final class NamespaceRules {
                         List.of(
                                 new Validation(
                                         "request.operation != 'DELETE'",
-                                        "holdpoint/N2C: the keys of Holdpoint are never deleted: without them no state may open"
-                                                + " again; docs/keys.md says how to use another one"),
+                                        "holdpoint/N2C: the keys of Holdpoint are never deleted: without them no state can be"
+                                                + " decrypted; docs/keys.md says how to use another one"),
                                 new Validation(
                                         // A file may come closed by a KMS, as key.aws-kms, and go back.
                                         "request.operation == 'DELETE' || variables.old.all(name,"
                                                 + " name.replace('.aws-kms', '') in variables.now"
                                                 + " || name.replace('.aws-kms', '') + '.aws-kms' in variables.now)",
-                                        "holdpoint/N2C: no key is taken out of this Secret: without it no state may open again;"
+                                        "holdpoint/N2C: no key is taken out of this Secret: without it states cannot be decrypted;"
                                                 + " put a new one beside it, as docs/keys.md says"),
                                 new Validation(
                                         // In base64 the last four characters may change when something follows.
@@ -200,7 +200,7 @@ final class NamespaceRules {
                                                 + " || !('states' in variables.now) || size(variables.old['states']) < 4"
                                                 + " || variables.now['states'].startsWith(variables.old['states'].substring(0,"
                                                 + " size(variables.old['states']) - 4))",
-                                        "holdpoint/N2C: every state is closed with the key of its time, so a new one comes behind"
+                                        "holdpoint/N2C: each state is encrypted with the key of its time, so add a new key after"
                                                 + " the old ones in the file states; docs/keys.md says how"),
                                 new Validation(
                                         "request.operation == 'DELETE' || !dyn(object).?immutable.orValue(false)",

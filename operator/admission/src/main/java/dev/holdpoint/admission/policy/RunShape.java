@@ -65,7 +65,7 @@ final class RunShape {
         return Stream.of(
                         new Validation(
                                 "variables.notes.all(k, variables.notes[k].matches(" + FORMS + "[?k].orValue('.*')))",
-                                "its annotations name a desk by address and pin, and an order by number"),
+                                "its annotations name a run endpoint by address and pin, and an order by number"),
                         new Validation(
                                 "variables.containers.all(c, !(c.name in " + OURS + ") || (c.image in "
                                         + Cel.strings(values.images()) + """
@@ -95,7 +95,7 @@ final class RunShape {
                                         + values.statesKey()
                                         + "' : e.?valueFrom.?fieldRef.?fieldPath.orValue('') == " + FIELDS
                                         + "[?e.name].orValue('-')))))",
-                                "the environment is the companion's, from the pod itself, and the installed pin and key;"
+                                "the environment is the sidecar's, from the pod itself, and the installed pin and key;"
                                         + " other containers have none"),
                         new Validation(
                                 "variables.volumes.all(v, has(v.projected) ? v.projected.?sources.orValue([]) != null && v.projected.sources.all(s, v.name == 'api-token'"
@@ -104,7 +104,7 @@ final class RunShape {
                                         + " ? s.?serviceAccountToken.?audience.orValue('') == 'holdpoint-handover'"
                                         + " : " + PodIdentity.CLOUD_TOKEN + ")"
                                         + " : has(v.emptyDir) && v.name in " + PLACES + ")",
-                                "its volumes are memory, disk, and tokens for its desk and its cloud; it mounts no Secret"),
+                                "its volumes are memory, disk, and tokens for its run endpoint and its cloud; it mounts no Secret"),
                         new Validation(
                                 "variables.containers.all(c, !(c.name in " + OURS
                                         + ") || c.?volumeMounts.orValue([]).all(m, !has(m.subPath) && !has(m.subPathExpr) && ("
@@ -118,7 +118,7 @@ final class RunShape {
                                   !(m.name in ['handover-token', 'api-token', 'git-objects', 'companion'])
                                     && (!(m.name.startsWith('own-') || m.name.startsWith('tmp-'))
                                       || m.name.endsWith('-' + c.name))))""",
-                                "tokens and what Git gave are the companion's alone, and no container reaches another one's own"),
+                                "tokens and what Git gave are the sidecar's alone, and no container reaches another one's own"),
                         new Validation("""
                                 variables.containers.all(c, c.name in ['companion', 'render', 'engine-run']
                                   || c.?volumeMounts.orValue([]).all(m,

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The pods that the job controller makes of the controller's own Jobs; their image is another one than on paper. */
 class RunShapeTest {
     private static final YAMLMapper YAML = new YAMLMapper();
-    private static final String FORM = "its annotations name a desk";
+    private static final String FORM = "its annotations name a run endpoint";
 
     private static String answer(String kind, String annotation, String value) throws IOException {
         try (InputStream job = RunShapeTest.class.getResourceAsStream("/run-jobs/" + kind + ".yaml")) {

@@ -58,7 +58,7 @@ final class RetentionCommand implements Callable<Integer> {
 
     /** Prometheus' text. */
     static String metrics(Look look) {
-        return gauge("retention_looked_timestamp_seconds", "When custody was last looked at.")
+        return gauge("retention_looked_timestamp_seconds", "When state storage was last checked.")
                 + "holdpoint_retention_looked_timestamp_seconds " + look.at().getEpochSecond() + "\n"
                 + "# HELP holdpoint_retention_deleted_total Objects deleted since the process started.\n"
                 + "# TYPE holdpoint_retention_deleted_total counter\nholdpoint_retention_deleted_total "

@@ -19,7 +19,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** The containers of a run pod. */
-@Command(name = "run", description = "Works inside a run pod: as its companion, its render container or its wrapper.")
+@Command(name = "run", description = "Works inside a run pod: as its sidecar, its render container or its wrapper.")
 final class RunCommand implements Callable<Integer> {
     /** How long a companion tries to reach the role that started it. */
     private static final Duration PATIENCE = Duration.ofMinutes(3);

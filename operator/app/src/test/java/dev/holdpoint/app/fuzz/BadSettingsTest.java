@@ -32,10 +32,10 @@ class BadSettingsTest {
         ChangePolicy | massDestroy: {percent: 5000} | spec.massDestroy.percent: expected at most 100, found 5000
         ChangePolicy | freezes: [{from: '2027-01-02T00:00:00Z', until: '2026-12-24T00:00:00Z', reason: a}] | a freeze ends after it begins
         ChangePolicy | windows: [{days: [Monday], from: '09:00', until: '16:00', zone: Europe/Nowhere}] | no clock shows the time
-        ChangePolicy | standing: [STANDING, STANDING] | two standing rules have one name
+        ChangePolicy | standing: [STANDING, STANDING] | two auto-approval rules have one name
         ChangePolicy | standing: [{name: a, types: [x_y], effects: [Update], UNTIL}] | attributes say what an Update may change
-        ChangePolicy | standing: [{name: a, types: ['x_*'], effects: [Create], UNTIL}] | a standing rule names each type in full
-        ChangePolicy | standing: [{name: a, types: [x_y], effects: [Create], until: '2027-02-31T00:00:00Z', uses: 1, atMost: 1}] | a standing rule ends on a day
+        ChangePolicy | standing: [{name: a, types: ['x_*'], effects: [Create], UNTIL}] | an auto-approval rule names each type in full
+        ChangePolicy | standing: [{name: a, types: [x_y], effects: [Create], until: '2027-02-31T00:00:00Z', uses: 1, atMost: 1}] | an auto-approval rule ends on a day
         DeletionGuard | reason: a | a guard names what it covers
         DeletionGuard | types: [] | spec.types: expected at least 1 items, found 0
         DeletionGuard | types: [x], stack: A_B | spec.stack: expected a text that matches

@@ -25,15 +25,15 @@ class AutoApprovalStatusTest {
 
             world.now = Instant.parse(UNTIL);
             assertThat(AutoApprovalStatus.inForce(policy, history, world.ports()))
-                    .isEqualTo("in force; the standing rule small-things has ended");
+                    .isEqualTo("in force; the auto-approval rule small-things has ended");
 
             ChangePolicy vain = world.shop.standing(3, "2026-12-01T00:00:00Z", 1);
             vain.getSpec().standing.getFirst().types = List.of("aws_db_instance", "aws_ecs_servise");
             History later = world.git.append(world.shop.settings(vain, "ada", "ben"));
             assertThat(AutoApprovalStatus.inForce(vain, later, world.ports()))
                     .isEqualTo(
-                            "in force; the standing rule small-things never covers aws_db_instance, which holds data;"
-                                    + " the standing rule small-things never covers aws_ecs_servise, which is of a type that is"
+                            "in force; the auto-approval rule small-things never covers aws_db_instance, which holds data;"
+                                    + " the auto-approval rule small-things never covers aws_ecs_servise, which is of a type that is"
                                     + " not in the catalog, unless another policy of the stack describes it");
         }
     }

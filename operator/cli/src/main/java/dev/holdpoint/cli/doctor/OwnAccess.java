@@ -76,7 +76,7 @@ public final class OwnAccess {
         }
         if (reads(Namespaces.STATE) || reads(Namespaces.SYSTEM)) {
             all.add(Finding.ill(
-                    who + "can read Holdpoint's Secrets: states, plans and keys, unless a KMS has closed them",
+                    who + "can read Holdpoint's Secrets: states, plans and keys, unless they are encrypted with a KMS",
                     ELSEWHERE));
         }
         if (user.getGroups().contains(BREAK_GLASS)) {

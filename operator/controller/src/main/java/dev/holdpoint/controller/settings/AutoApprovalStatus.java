@@ -30,7 +30,7 @@ final class AutoApprovalStatus {
         Instant now = ports.clock().instant();
         for (SignedAutoApprovalRule rule :
                 AutoApprovalHistory.of(history.proven(), policy.getMetadata().getName(), policy.getSpec().version)) {
-            String name = "the standing rule " + rule.cover().rule();
+            String name = "the auto-approval rule " + rule.cover().rule();
             if (!now.isBefore(rule.cover().until())) {
                 words.add(name + " has ended");
             }

@@ -56,7 +56,7 @@ public record PlanApproved(ApprovalStatement template, String previewCommit, Pla
             approvers = approvers.stream().sorted().toList();
             FactReader.demand(
                     cover.isEmpty() || quorum.equals(Quorum.nobody()),
-                    "a standing rule is named, and people were needed");
+                    "an auto-approval rule is named, and people were needed");
         }
 
         /** Of people. */

@@ -52,7 +52,7 @@ final class RunJob {
     Job of(RunRequest order) {
         check(
                 order.asker().equals(desk.asker()),
-                "the desk of " + desk.asker() + " takes nothing for " + order.asker());
+                "the run endpoint of " + desk.asker() + " takes nothing for " + order.asker());
         check(order.kind() != RunKind.APPLY || order.plan().isPresent(), "an apply needs the digest of its plan");
         check(order.kind() != RunKind.APPLY || order.order().isPresent(), "an apply needs the number of its order");
         Map<String, String> annotations = annotations(order);
@@ -71,7 +71,7 @@ final class RunJob {
      * @throws IllegalArgumentException for an apply, which never starts before its order
      */
     Job standby(RunRequest like, int number) {
-        check(like.kind() != RunKind.APPLY, "no apply stands by");
+        check(like.kind() != RunKind.APPLY, "the warm pool takes no apply runs");
         Map<String, String> labels = own(like);
         labels.put(RunLabels.STANDBY, Integer.toString(number));
         long deadline = WarmPoolRegistry.WANTED.toSeconds() + deadline(like);

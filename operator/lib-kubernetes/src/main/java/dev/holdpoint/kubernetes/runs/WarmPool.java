@@ -86,7 +86,7 @@ final class WarmPool {
         own.warmPool().superfluous(stacks).forEach(this::end);
         for (RunKind kind : List.of(RunKind.PLAN, RunKind.RENDER)) {
             KubeFailure.of(
-                            "read runs that stand by",
+                            "read the warm pool's runs",
                             () -> client.batch()
                                     .v1()
                                     .jobs()

@@ -56,7 +56,7 @@ public record StorageUsage(long budget, Map<Kind, Long> taken, Map<String, Long>
         long all = taken.values().stream().mapToLong(Long::longValue).sum();
         return all < budget / 100 * NEAR_PERCENT
                 ? Optional.empty()
-                : Optional.of("custody takes " + words() + " of the cluster's etcd"
+                : Optional.of("state storage takes " + words() + " of the cluster's etcd"
                         + largest()
                                 .map(stack -> ", " + megabytes(stacks.get(stack)) + " MB of it for the stack " + stack)
                                 .orElse("")

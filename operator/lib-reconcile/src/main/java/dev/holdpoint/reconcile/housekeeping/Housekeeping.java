@@ -36,9 +36,9 @@ public record Housekeeping(List<Task> all) implements Runnable {
         try {
             task.work().run();
         } catch (Unavailable | Stalled | KubernetesClientException e) {
-            LOG.warn("chore={} not done: {}", task.name(), e.getMessage());
+            LOG.warn("task={} not done: {}", task.name(), e.getMessage());
         } catch (RuntimeException e) {
-            LOG.error("chore={} bug", task.name(), e);
+            LOG.error("task={} bug", task.name(), e);
         }
     }
 }

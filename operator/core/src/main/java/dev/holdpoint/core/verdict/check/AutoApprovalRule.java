@@ -42,7 +42,7 @@ public record AutoApprovalRule(
     /** @throws IllegalArgumentException for an effect that takes something away */
     public AutoApprovalRule {
         if (!HARMLESS.containsAll(effects)) {
-            throw new IllegalArgumentException("no standing rule covers " + effects);
+            throw new IllegalArgumentException("no auto-approval rule covers " + effects);
         }
         types = Frozen.set(types);
         effects = Frozen.set(effects);
