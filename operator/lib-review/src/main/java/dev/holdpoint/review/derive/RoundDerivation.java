@@ -159,6 +159,7 @@ public final class RoundDerivation {
         StackSpec stack = sources.settings().stack().getSpec();
         List<ScanFinding> findings =
                 new ArrayList<>(scan.apply(sources.tree(), stack).toJudge());
+        findings.addAll(sources.findings());
         findings.addAll(ProviderNotes.of(stack, sources.plan().getSpec().lockFile, sources.baseTree(), sources.tree()));
         PlanBundle.read(sources.planFile())
                 .ifPresent(bundle -> findings.addAll(BundleEvidence.files(bundle, sources.tree())));
