@@ -311,7 +311,7 @@ public final class ShopAtWork {
 
     /** What a companion of {@link #POD} has when it was just started. */
     public ApplyGate gate(Ports ports, RunApi.Assignment assignment, Runnable claimed) {
-        return ShopGate.of(world, ports, assignment, claimed);
+        return ShopGate.of(world, ports, assignment, claimed, change());
     }
 
     /** The world with these two, and with a clock that goes on, since a gate does not wait for ever. */
