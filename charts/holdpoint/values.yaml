@@ -44,3 +44,9 @@ statesKey: ""
 # api: the admission rules are installed as objects of the API. static: the API server has them from files of its own, which
 # no request can change (docs/static-profile.md).
 profile: api
+# A Service and a NetworkPolicy through which a forge's webhooks reach a role (docs/forges.md). No admission rule names these values.
+webhooks:
+  operator: false
+  attestor: false
+  # NetworkPolicy peers that may connect, such as your ingress controller's namespace. Empty allows every source.
+  from: []

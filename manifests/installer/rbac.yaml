@@ -20,6 +20,10 @@ rules:
 - apiGroups: [networking.k8s.io]
   resources: [networkpolicies]
   verbs: [get, list, watch, create, update, patch]
+# Only for the chart's value webhooks.
+- apiGroups: [""]
+  resources: [services]
+  verbs: [get, list, watch, create, update, patch]
 # No Secrets: keys and credentials come from an administrator. It hands out permissions that it does not hold itself.
 - apiGroups: [rbac.authorization.k8s.io]
   resources: [roles, rolebindings, clusterroles, clusterrolebindings]

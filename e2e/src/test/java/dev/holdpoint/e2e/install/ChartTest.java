@@ -13,6 +13,7 @@ import dev.holdpoint.e2e.cluster.GoTool;
 import dev.holdpoint.e2e.cluster.GoTools;
 import dev.holdpoint.e2e.cluster.Progress;
 import dev.holdpoint.e2e.cluster.TextFile;
+import dev.holdpoint.forge.webhook.Webhooks;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -88,6 +89,13 @@ class ChartTest {
                 files.put("templates/" + file.getFileName(), rule ? UNLESS_STATIC + text + END : HEADER + text);
             }
         }
+        for (String role : List.of("operator", "attestor")) {
+            String text = Files.readString(ROOT.resolve("manifests/webhooks/" + role + ".yaml"))
+                    .replace("from: []", "from: {{ toJson (.Values.webhooks.from | default list) }}");
+            // The parentheses allow values that were saved by a release without this key.
+            String condition = "{{- if (.Values.webhooks)." + role + " }}\n";
+            files.put("templates/webhooks-" + role + ".yaml", condition + HEADER + kept(text) + END);
+        }
         return files;
     }
 
@@ -121,12 +129,17 @@ class ChartTest {
     }
 
     private static Map<String, JsonNode> charted(Profile profile) throws IOException {
+        return charted(profile, "{}");
+    }
+
+    private static Map<String, JsonNode> charted(Profile profile, String more) throws IOException {
         String helm = tool(GoTool.HELM);
         String profiled = "profile=" + profile.name().toLowerCase(Locale.ROOT);
-        return objects(Command.of(helm, "template", CHART.toString(), "--set", profiled, "--set-json", """
+        return objects(
+                Command.of(helm, "template", CHART.toString(), "--set", profiled, "--set-json", more, "--set-json", """
                         {"image": "${image}", "pullPolicy": "${pullPolicy}", "standbyStacks": "${standbyStacks}", "custodyMegabytes": "${custodyMegabytes}", "rosterPin": "${rosterPin}",
                          "installers": ["${installer}"], "agents": ["${agent}"], "joiners": ["${joiner}"], "mutators": ["${mutator}"], "keys": "${keys}", "statesKey": "${statesKey}"}""")
-                .run());
+                        .run());
     }
 
     @Test
@@ -154,6 +167,35 @@ class ChartTest {
         assertThat(expected.keySet().removeIf(name -> name.startsWith("ValidatingAdmissionPolicy")))
                 .isTrue();
         assertThat(charted(Profile.STATIC)).isEqualTo(expected).hasSizeGreaterThan(50);
+    }
+
+    @Test
+    void webhooks_add_a_service_and_a_network_policy_for_each_role_that_is_named() throws IOException {
+        Map<String, JsonNode> without = charted(Profile.API);
+        Map<String, JsonNode> both = charted(Profile.API, """
+                {"webhooks": {"operator": true, "attestor": true}}""");
+        assertThat(both).containsAllEntriesOf(without);
+        both.keySet().removeAll(without.keySet());
+        both.values().forEach(ChartTest::takeKeepOff);
+        assertThat(both)
+                .isEqualTo(objects(Files.readString(ROOT.resolve("manifests/webhooks/operator.yaml")) + "---\n"
+                        + Files.readString(ROOT.resolve("manifests/webhooks/attestor.yaml"))));
+        assertThat(both.get("Service holdpoint-system/operator-webhooks")
+                        .at("/spec/ports/0/targetPort")
+                        .asInt())
+                .isEqualTo(Webhooks.PORT);
+
+        Map<String, JsonNode> one = charted(Profile.API, """
+                {"webhooks": {"operator": true, "from": [{"ipBlock": {"cidr": "10.0.0.0/16"}}]}}""");
+        one.keySet().removeAll(without.keySet());
+        assertThat(one)
+                .containsOnlyKeys(
+                        "Service holdpoint-system/operator-webhooks",
+                        "NetworkPolicy holdpoint-system/operator-webhooks");
+        assertThat(one.get("NetworkPolicy holdpoint-system/operator-webhooks")
+                        .at("/spec/ingress/0/from/0/ipBlock/cidr")
+                        .asText())
+                .isEqualTo("10.0.0.0/16");
     }
 
     /** It is on every object, and is all that the chart says besides. */

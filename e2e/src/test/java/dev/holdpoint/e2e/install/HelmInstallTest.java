@@ -138,8 +138,25 @@ class HelmInstallTest {
         assertThat(policies()).contains("holdpoint-a1");
 
         // What a former chart had beside its templates becomes part of the release: docs/install.md.
-        chart("upgrade", "1", bare.root().resolve("charts/holdpoint"), "--take-ownership")
+        chart(
+                        "upgrade",
+                        "1",
+                        bare.root().resolve("charts/holdpoint"),
+                        "--take-ownership",
+                        "--set",
+                        "webhooks.operator=true")
                 .run();
+        assertThat(admin.run(
+                                "get",
+                                "service,networkpolicy",
+                                "operator-webhooks",
+                                "-n",
+                                "holdpoint-system",
+                                "-o",
+                                "name")
+                        .lines())
+                .as("the installer may add what webhooks need")
+                .hasSize(2);
         assertThat(image()).endsWith("1".repeat(64));
         guards();
         peopleCanSignForIt();

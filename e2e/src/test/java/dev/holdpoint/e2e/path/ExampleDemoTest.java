@@ -3,20 +3,35 @@ package dev.holdpoint.e2e.path;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.abort;
 
+import dev.holdpoint.api.ChangeRepository;
+import dev.holdpoint.cli.doctor.DoctorChecks;
 import dev.holdpoint.e2e.cluster.Cache;
 import dev.holdpoint.e2e.cluster.GoTool;
 import dev.holdpoint.e2e.cluster.GoTools;
 import dev.holdpoint.e2e.cluster.InstalledCluster;
 import dev.holdpoint.e2e.cluster.Progress;
+import dev.holdpoint.e2e.cluster.Wait;
 import dev.holdpoint.e2e.demo.ExampleDemo;
 import dev.holdpoint.e2e.demo.ExistingState;
 import dev.holdpoint.e2e.demo.Show;
 import dev.holdpoint.e2e.install.ExampleShop;
+import dev.holdpoint.forge.webhook.Webhooks;
+import io.fabric8.kubernetes.client.Config;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientBuilder;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -32,7 +47,16 @@ final class ExampleDemoTest {
                 .or(() -> new GoTools(root, cache, progress).unavailable(GoTool.GITEA))
                 .ifPresent(why -> abort(why));
         InstalledCluster installed = InstalledCluster.withExample();
-        try {
+        try (KubernetesClient admin = new KubernetesClientBuilder()
+                .withConfig(Config.fromKubeconfig(
+                        installed.cluster().adminKubeconfig().toFile()))
+                .build()) {
+            // Before the demo, because the kubelet takes a minute to show it to the running operator.
+            admin.secrets()
+                    .inNamespace("holdpoint-system")
+                    .withName("operator-git")
+                    .patch(PatchContext.of(PatchType.JSON_MERGE), """
+                            {"stringData": {"webhook-secret": "It's a Secret to Everybody\\n"}}""");
             ByteArrayOutputStream shown = new ByteArrayOutputStream();
             int failures = new ExampleDemo(
                             DemoTest.site(installed),
@@ -47,8 +71,48 @@ final class ExampleDemoTest {
                             "✓ the state is imported",
                             "✓ the pull request shows as merged",
                             "✓ the deletion guard refuses");
+            doctorFindsNoProblemOnTheForge(admin);
+            theOperatorAcceptsAWebhook(admin);
         } finally {
             installed.stop();
+        }
+    }
+
+    private static void doctorFindsNoProblemOnTheForge(KubernetesClient admin) {
+        assertThat(new DoctorChecks(admin, Clock.systemUTC()).findings())
+                .filteredOn(finding -> finding.what().contains(" account: "))
+                .hasSize(3)
+                .allMatch(finding -> finding.well() && finding.remedy().isEmpty());
+    }
+
+    private static void theOperatorAcceptsAWebhook(KubernetesClient admin) {
+        String pod = admin.pods()
+                .inNamespace("holdpoint-system")
+                .withLabel("app.kubernetes.io/name", "operator")
+                .list()
+                .getItems()
+                .getFirst()
+                .getStatus()
+                .getPodIP();
+        String repository = admin.resources(ChangeRepository.class)
+                .list()
+                .getItems()
+                .getFirst()
+                .getMetadata()
+                .getName();
+        HttpRequest delivery = HttpRequest.newBuilder(
+                        URI.create("http://" + pod + ":" + Webhooks.PORT + "/webhooks/operator/" + repository))
+                .header("X-Gitea-Signature", "757107ea0eb2509fc211221cce984b8a37570b6d7586c22c46f4379c8b043e17")
+                .timeout(Duration.ofSeconds(10))
+                .POST(HttpRequest.BodyPublishers.ofString("Hello, World!"))
+                .build();
+        try (HttpClient http = HttpClient.newHttpClient()) {
+            Wait.until(
+                    "the operator accepts a signed delivery",
+                    Duration.ofMinutes(2),
+                    () -> http.sendAsync(delivery, HttpResponse.BodyHandlers.discarding())
+                            .handle((response, refused) -> refused == null && response.statusCode() == 202)
+                            .join());
         }
     }
 }

@@ -35,7 +35,7 @@ public final class AttestorWiring {
     private final ChangeReconciler reconciler;
     private final ReviewReader reviews;
     private final RunApi desk;
-    private final Runnable watch;
+    private final ChangePoller watch;
 
     /**
      * @param ledgers that can append, with the attestor's key
@@ -103,6 +103,12 @@ public final class AttestorWiring {
     /** Polls the forges once, and wakes the changes whose pull requests were updated. */
     public void pollForges() {
         reviews.poll();
+    }
+
+    /** Polls Git and the forges early, after a webhook. Returns at once. */
+    public void pollSoon() {
+        reviews.pollSoon();
+        watch.pollSoon();
     }
 
     /** To be run in a thread of its own, until interrupted. */

@@ -18,6 +18,7 @@ import dev.holdpoint.git.JGitRepository;
 import dev.holdpoint.git.ledger.GitLedgerReader;
 import dev.holdpoint.ports.AdmissionHealth;
 import dev.holdpoint.ports.LedgerReader;
+import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.ports.Unavailable;
 import dev.holdpoint.reconcile.Ports;
 import dev.holdpoint.reconcile.ShopWorld;
@@ -207,6 +208,26 @@ class SettingsReporterTest {
 
         assertThat(roster().getStatus().inForce).isEqualTo(2);
         assertThat(policy().inForce).isEqualTo(1);
+    }
+
+    @Test
+    void a_repository_says_when_an_administrator_must_make_it_readable_but_not_during_an_outage() {
+        report();
+        report(repository -> {
+            throw new Unavailable("no answer");
+        });
+        assertThat(world.repository().getStatus().message).isEqualTo("in force");
+
+        report(repository -> {
+            throw new Stalled("no credentials");
+        });
+        assertThat(world.repository().getStatus().message).isEqualTo("cannot be read: no credentials");
+        assertThat(world.repository().getStatus().inForce).isEqualTo(1);
+        assertThat(condition(world.repository().getStatus(), "Ready").getStatus())
+                .isEqualTo("False");
+
+        report();
+        assertThat(world.repository().getStatus().message).isEqualTo("in force");
     }
 
     private void report(Function<ChangeRepository, LedgerReader> ledgers) {

@@ -41,7 +41,7 @@ final class ForgeFindings {
             String checked = " (checked " + audit.get().checkedAt + ")";
             List<ForgeProblemStatus> found = Objects.requireNonNullElse(audit.get().problems, List.of());
             if (found.isEmpty()) {
-                findings.add(Finding.well(subject + "permissions and branch protection are correct" + checked));
+                findings.add(Finding.well(subject + "no problem found on the forge" + checked));
             }
             found.forEach(problem -> findings.add(finding(subject + problem.message + checked, problem)));
             problems |= !found.isEmpty();

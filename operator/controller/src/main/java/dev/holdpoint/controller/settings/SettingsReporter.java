@@ -18,6 +18,7 @@ import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.ports.Unavailable;
 import dev.holdpoint.reconcile.ChangeConditions;
 import dev.holdpoint.reconcile.Ports;
+import dev.holdpoint.reconcile.RepositoryTasks;
 import dev.holdpoint.reconcile.settings.RosterElsewhere;
 import dev.holdpoint.settings.ApplyPreconditions;
 import dev.holdpoint.settings.LiftHistory;
@@ -34,6 +35,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -50,12 +52,17 @@ public final class SettingsReporter {
     private final Ports ports;
     private final GuardCoverage coverage;
     private final UnreadablePolicies unreadable;
+    private final RepositoryTasks<ChangeRepository> reads;
+
+    /** By UID, each ledger as it was last read. */
+    private final Map<String, History> ledgers = new ConcurrentHashMap<>();
 
     public SettingsReporter(KubernetesClient client, Ports ports) {
         this.client = client;
         this.ports = ports;
         this.coverage = new GuardCoverage(ports);
         this.unreadable = new UnreadablePolicies(ports.rounds());
+        this.reads = new RepositoryTasks<>("settings", SettingsReporter::uid, ports.steady());
     }
 
     /** Looks at all settings of all repositories and writes what differs; one that cannot be read hides no other. */
@@ -102,19 +109,36 @@ public final class SettingsReporter {
     }
 
     private Map<ChangeRepository, History> histories() {
+        List<ChangeRepository> repositories =
+                client.resources(ChangeRepository.class).list().getItems();
+        ledgers.keySet()
+                .retainAll(repositories.stream().map(SettingsReporter::uid).toList());
+        reads.run(repositories, this::read);
         Map<ChangeRepository, History> histories = new LinkedHashMap<>();
-        for (ChangeRepository repository :
-                client.resources(ChangeRepository.class).list().getItems()) {
-            try {
-                histories.put(repository, ports.ledgers().apply(repository).read(Optional.empty()));
-            } catch (Unavailable | Stalled e) {
-                LOG.warn(
-                        "settings repository={} unavailable={}",
-                        repository.getMetadata().getName(),
-                        e.getMessage());
+        repositories.forEach(repository -> Optional.ofNullable(ledgers.get(uid(repository)))
+                .ifPresent(history -> histories.put(repository, history)));
+        return histories;
+    }
+
+    private void read(ChangeRepository repository) {
+        try {
+            ledgers.put(uid(repository), ports.ledgers().apply(repository).read(Optional.empty()));
+        } catch (Unavailable | Stalled e) {
+            ledgers.remove(uid(repository));
+            LOG.warn(
+                    "settings repository={} unavailable={}",
+                    repository.getMetadata().getName(),
+                    e.getMessage());
+            if (e instanceof Stalled) {
+                Optional<Long> version =
+                        Optional.ofNullable(repository.getStatus()).map(status -> status.inForce);
+                write(repository, RepositoryStatus::new, Word.notInForce(version, "cannot be read: " + e.getMessage()));
             }
         }
-        return histories;
+    }
+
+    private static String uid(ChangeRepository repository) {
+        return repository.getMetadata().getUid();
     }
 
     /** What was in force once does not become unknown because a ledger cannot be read now, so the status counts too. */

@@ -14,25 +14,25 @@ import dev.holdpoint.ports.ForgeAudit.Problem;
 import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.ports.Unavailable;
 import dev.holdpoint.reconcile.Ports;
+import dev.holdpoint.reconcile.RepositoryTasks;
 import dev.holdpoint.settings.SettingsVerifier;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Audits a role's own forge accounts, and writes the results into each ChangeRepository's status for doctor. For one thread. */
+/** Audits a role's own forge accounts, and writes the results into each ChangeRepository's status for doctor. */
 public final class ForgeAuditor implements Runnable {
     private static final Logger LOG = LoggerFactory.getLogger(ForgeAuditor.class);
     private static final Duration INTERVAL = Duration.ofMinutes(ForgeAuditStatus.INTERVAL_MINUTES);
@@ -47,7 +47,8 @@ public final class ForgeAuditor implements Runnable {
     private final Ports ports;
     private final List<Account> accounts;
     private final BiFunction<ChangeRepository, Account, ForgeAudit> audits;
-    private final Map<String, Result> byUid = new HashMap<>();
+    private final Map<String, Result> byUid = new ConcurrentHashMap<>();
+    private final RepositoryTasks<ChangeRepository> tasks;
 
     /**
      * @param at by the steady clock
@@ -75,9 +76,10 @@ public final class ForgeAuditor implements Runnable {
         this.ports = ports;
         this.accounts = List.copyOf(accounts);
         this.audits = audits;
+        this.tasks = new RepositoryTasks<>("forge-audit", it -> it.getMetadata().getUid(), ports.steady());
     }
 
-    /** Runs the audits that are due. A repository that fails does not delay the others. */
+    /** Runs the audits that are due. One thread calls this at a time. */
     @Override
     public void run() {
         List<ChangeRepository> repositories =
@@ -86,16 +88,7 @@ public final class ForgeAuditor implements Runnable {
                 .retainAll(repositories.stream()
                         .map(it -> it.getMetadata().getUid())
                         .toList());
-        for (ChangeRepository repository : repositories) {
-            try {
-                report(repository);
-            } catch (Unavailable | Stalled | KubernetesClientException e) {
-                LOG.warn(
-                        "audit repository={} not done: {}",
-                        repository.getMetadata().getName(),
-                        e.getMessage());
-            }
-        }
+        tasks.run(repositories, this::report);
     }
 
     private void report(ChangeRepository repository) {
@@ -159,6 +152,11 @@ public final class ForgeAuditor implements Runnable {
         } catch (Stalled e) {
             return List.of(
                     new Problem(true, "not checked: " + e.getMessage(), "set it up as docs/forges.md describes"));
+        } catch (RuntimeException e) {
+            // Recorded like any failure, or the forge would be asked again at every run.
+            LOG.error("audit repository={} bug", repository.getMetadata().getName(), e);
+            return List.of(new Problem(
+                    true, "not checked: " + e.getClass().getSimpleName(), "report this bug with the role's log"));
         }
     }
 

@@ -6,16 +6,21 @@ import dev.holdpoint.core.ledger.LedgerFolder;
 import dev.holdpoint.ports.Refs;
 import dev.holdpoint.ports.Repository;
 import dev.holdpoint.ports.Stalled;
+import dev.holdpoint.ports.SteadyClock;
 import dev.holdpoint.ports.Unavailable;
+import dev.holdpoint.reconcile.RepositoryTasks;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.time.Clock;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -42,7 +47,12 @@ public final class ChangePoller implements Runnable {
     private final Consumer<InfrastructureChange> wake;
     private final Runnable task;
     private final Duration interval;
-    private final Map<String, Refs> refs = new HashMap<>();
+    private final RepositoryTasks<ChangeRepository> fetches;
+    private final Map<String, Refs> refs = new ConcurrentHashMap<>();
+
+    /** For each ref that moved, the changes that it concerns; empty if these may be any. Filled by the fetching threads. */
+    private final Queue<Optional<Set<String>>> moved = new ConcurrentLinkedQueue<>();
+
     private final Semaphore requests = new Semaphore(0);
     private String settings = "";
     private Map<String, String> states = Map.of();
@@ -71,6 +81,12 @@ public final class ChangePoller implements Runnable {
 
     /** @param task what this role does besides, after every look */
     public ChangePoller(Eyes eyes, Consumer<InfrastructureChange> wake, Runnable task, Duration interval) {
+        this(eyes, wake, task, interval, new SteadyClock());
+    }
+
+    /** @param steady measures the wait for a slow repository */
+    ChangePoller(Eyes eyes, Consumer<InfrastructureChange> wake, Runnable task, Duration interval, Clock steady) {
+        this.fetches = new RepositoryTasks<>("watch", it -> it.getMetadata().getName(), steady);
         this.eyes = eyes;
         this.wake = wake;
         this.task = task;
@@ -119,7 +135,10 @@ public final class ChangePoller implements Runnable {
         stacks.addAll(differing(states, statesNow));
         settings = settingsNow;
         states = statesNow;
-        repositories.forEach(this::look);
+        fetches.run(repositories, this::look);
+        while (!moved.isEmpty()) {
+            moved.remove().ifPresentOrElse(names::addAll, () -> all = true);
+        }
         if (all || !names.isEmpty() || !stacks.isEmpty()) {
             eyes.changes().get().stream().filter(this::concerns).forEach(wake);
         }
@@ -142,10 +161,10 @@ public final class ChangePoller implements Runnable {
             Refs fresh = git.fetch();
             String uid = repository.getMetadata().getUid();
             Optional<Refs> before = Optional.ofNullable(refs.get(uid));
-            all |= before.isEmpty();
-            before.map(seen -> differing(seen.byName(), fresh.byName())).orElse(Set.of()).stream()
-                    .filter(ref -> !note(ref, git, before.get(), fresh))
-                    .forEach(ref -> all = true);
+            before.ifPresentOrElse(
+                    seen -> differing(seen.byName(), fresh.byName())
+                            .forEach(ref -> moved.add(concerned(ref, git, seen, fresh))),
+                    () -> moved.add(Optional.empty()));
             refs.put(uid, fresh);
         } catch (Unavailable | Stalled e) {
             LOG.warn(
@@ -155,12 +174,8 @@ public final class ChangePoller implements Runnable {
         }
     }
 
-    /** Notes the changes that a ref which moved concerns; false when these may be any. */
-    private boolean note(String ref, Repository git, Refs before, Refs fresh) {
-        Optional<Set<String>> concerned =
-                ref.equals(LedgerFolder.BRANCH) ? ledger(git, before, fresh) : own(ref).map(Set::of);
-        concerned.ifPresent(names::addAll);
-        return concerned.isPresent();
+    private static Optional<Set<String>> concerned(String ref, Repository git, Refs before, Refs fresh) {
+        return ref.equals(LedgerFolder.BRANCH) ? ledger(git, before, fresh) : own(ref).map(Set::of);
     }
 
     private static Set<String> differing(Map<String, String> before, Map<String, String> after) {

@@ -15,8 +15,10 @@ import dev.holdpoint.ports.Repository;
 import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.ports.Unavailable;
 import java.lang.reflect.Proxy;
+import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -57,7 +59,8 @@ class ChangePollerTest {
                     change -> over.contains(change.getMetadata().getName())),
             change -> woken.add(change.getMetadata().getName()),
             () -> {},
-            Duration.ZERO);
+            Duration.ZERO,
+            Clock.fixed(Instant.EPOCH, ZoneOffset.UTC));
 
     private <T> T unlessFailing(String what, T otherwise) {
         if (failing.equals(what)) {
@@ -302,7 +305,12 @@ class ChangePollerTest {
     /** One look at which this fails in an unforeseen way, and the next one. */
     private void failOnce(String what) {
         failing = what;
-        assertThatThrownBy(watch::look).hasMessage(what + " failed");
+        if (what.equals("a remote")) {
+            // Its own thread logs the failure.
+            watch.look();
+        } else {
+            assertThatThrownBy(watch::look).hasMessage(what + " failed");
+        }
         failing = "";
         watch.look();
     }

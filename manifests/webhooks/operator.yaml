@@ -1,0 +1,18 @@
+# Optional: lets a forge's webhooks reach the operator. See docs/forges.md.
+apiVersion: v1
+kind: Service
+metadata: {name: operator-webhooks, namespace: holdpoint-system}
+spec:
+  selector: {app.kubernetes.io/name: operator}
+  ports: [{name: http, protocol: TCP, port: 80, targetPort: 8090}]
+---
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata: {name: operator-webhooks, namespace: holdpoint-system}
+spec:
+  podSelector: {matchLabels: {app.kubernetes.io/name: operator}}
+  policyTypes: [Ingress]
+  ingress:
+  # An empty list allows every source.
+  - from: []
+    ports: [{protocol: TCP, port: 8090}]

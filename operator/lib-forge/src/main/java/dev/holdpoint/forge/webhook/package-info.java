@@ -1,0 +1,2 @@
+/** Receives webhooks. A delivery only triggers a poll; its payload is never parsed. */
+package dev.holdpoint.forge.webhook;
