@@ -55,7 +55,7 @@ final class FakeGitLabJson {
                 "reviewers",
                         request.reviewers.stream().map(FakeGitLabJson::user).toList(),
                 "labels", request.labels,
-                "draft", request.title.matches("(?i)(draft:|\\[draft]|\\(draft\\)).*"),
+                "draft", request.isDraft(),
                 "detailed_merge_status", request.isOpen() ? status : "not_open",
                 "sha", request.latest().head(),
                 "merge_commit_sha", request.mergeCommit,

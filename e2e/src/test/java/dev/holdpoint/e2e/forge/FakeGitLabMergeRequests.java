@@ -188,9 +188,7 @@ final class FakeGitLabMergeRequests {
     }
 
     private Response oneNote(Call call, FakeMergeRequest request) {
-        Optional<FakeMergeRequest.Note> found = request.notes.stream()
-                .filter(note -> note.id == Long.parseLong(call.part(2)))
-                .findFirst();
+        Optional<FakeMergeRequest.Note> found = request.note(Long.parseLong(call.part(2)));
         if (found.isEmpty()) {
             return error(404, "404 Not found");
         }

@@ -50,6 +50,7 @@ final class FakeGitLabProject {
 
     private final FakeForgeServer server;
     private final Queue<Runnable> jobs = new ArrayDeque<>();
+    private final Map<Account, BareRepository> forks = new HashMap<>();
     private boolean jobsHeld;
     private long lastId = 5000;
 
@@ -98,16 +99,51 @@ final class FakeGitLabProject {
         return git.at(HEADS + branch);
     }
 
-    FakeMergeRequest open(Account author, String source, String target, String title, String description) {
+    /** Creates the account's fork and returns its path. */
+    String fork(Account owner) throws IOException {
+        String path = owner.login + "/infra";
+        BareRepository fork = server.createRepository(path, push -> pushedToFork(owner, push));
+        fork.git("fetch", "-q", git.folder().toString(), HEADS + "*:" + HEADS + "*");
+        forks.put(owner, fork);
+        return path;
+    }
+
+    FakeMergeRequest openFromFork(Account author, String source, String target, String title) {
+        FakeMergeRequest request = add(author, source, target, title);
+        request.fork = true;
+        addVersion(request, fetchFromFork(author, source));
+        return request;
+    }
+
+    private void pushedToFork(Account owner, Push push) {
+        mergeRequests.values().stream()
+                .filter(it -> it.isOpen()
+                        && it.fork
+                        && it.author.equals(owner)
+                        && push.ref().equals(HEADS + it.source))
+                .forEach(it -> follow(it, push, fetchFromFork(owner, it.source)));
+    }
+
+    private String fetchFromFork(Account owner, String branch) {
+        git.git("fetch", "-q", forks.get(owner).folder().toString(), HEADS + branch);
+        return forks.get(owner).at(HEADS + branch).orElseThrow();
+    }
+
+    private FakeMergeRequest add(Account author, String source, String target, String title) {
         FakeMergeRequest request = new FakeMergeRequest(mergeRequests.size() + 1L, author, source, target, tick());
         mergeRequests.put(request.iid, request);
         request.title = title;
+        return request;
+    }
+
+    FakeMergeRequest open(Account author, String source, String target, String title, String description) {
+        FakeMergeRequest request = add(author, source, target, title);
         addVersion(request, head(source).orElseThrow());
         request.description = runQuickActions(request, author, description);
         return request;
     }
 
-    void addVersion(FakeMergeRequest request, String head) {
+    private void addVersion(FakeMergeRequest request, String head) {
         String base = git.git("merge-base", HEADS + request.target, head);
         request.versions.add(new Version(nextId(), head, base, tick()));
         git.set("refs/merge-requests/" + request.iid + "/head", head);
@@ -136,7 +172,7 @@ final class FakeGitLabProject {
         request.touch(note.updated);
     }
 
-    private Note addNote(FakeMergeRequest request, Account author, boolean system, String body) {
+    Note addNote(FakeMergeRequest request, Account author, boolean system, String body) {
         Note note = new Note(nextId(), author, system, body, tick());
         request.notes.add(note);
         request.touch(note.created);
@@ -185,10 +221,15 @@ final class FakeGitLabProject {
 
     /** The merge button. */
     void merge(FakeMergeRequest request, Account account) {
-        String before = head(request.target).orElseThrow();
-        String merge = git.mergeCommit(before, request.latest().head(), "Merge branch '" + request.source + "'");
-        git.set(HEADS + request.target, merge);
-        pushed(new Push(account, HEADS + request.target, Optional.of(before), Optional.of(merge)));
+        String base = head(request.target).orElseThrow();
+        push(account, request.target, git.mergeCommit(base, request.latest().head(), "Merge branch " + request.source));
+    }
+
+    /** Moves a branch to a commit that the repository has already. */
+    void push(Account account, String branch, String commit) {
+        Optional<String> before = head(branch);
+        git.set(HEADS + branch, commit);
+        pushed(new Push(account, HEADS + branch, before, Optional.of(commit)));
     }
 
     private String patch(FakeMergeRequest request) {

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -84,6 +85,14 @@ final class FakeMergeRequest {
         if (Duration.between(updated, now).compareTo(Duration.ofMinutes(1)) > 0) {
             updated = now;
         }
+    }
+
+    boolean isDraft() {
+        return title.matches("(?i)(draft:|\\[draft]|\\(draft\\)).*");
+    }
+
+    Optional<Note> note(long id) {
+        return notes.stream().filter(note -> note.id == id).findFirst();
     }
 
     List<Note> comments() {

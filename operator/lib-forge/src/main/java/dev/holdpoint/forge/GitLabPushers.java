@@ -52,6 +52,7 @@ final class GitLabPushers {
                 .filter(note -> PUSH_NOTE.matcher(text(note, "/body")).lookingAt())
                 .map(GitLabJson::author)
                 .forEach(pushers::add);
+        pushers.remove(project.self());
         return pushers;
     }
 
@@ -69,7 +70,8 @@ final class GitLabPushers {
         for (int page = 1; page <= MAX_PAGES; page++) {
             RestClient.Response response = project.api().get(events + "&page=" + page, privateFork);
             if (!response.ok()) {
-                return known;
+                pushers.add(GitLabJson.author(mergeRequest));
+                return new Search(pushers, newest);
             }
             boolean last = response.nextPage(events).isEmpty();
             for (JsonNode event : response.rows()) {
