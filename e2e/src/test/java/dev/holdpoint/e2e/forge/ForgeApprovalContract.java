@@ -221,8 +221,7 @@ abstract class ForgeApprovalContract extends OnForge {
         shop.approve("ada");
 
         assertThat(afterCounting()).isEqualTo(Phase.AwaitingApproval);
-        // Where reviews name no commit, the operator dismisses them at each new round.
-        expected.putAll(Map.of("ada", "approve", "carl", namesCommits ? "vote-elsewhere" : "vote-dismissed"));
+        expected.putAll(Map.of("ada", "approve", "carl", "vote-elsewhere"));
         assertThat(shop.votes()).isEqualTo(expected);
     }
 

@@ -93,7 +93,10 @@ abstract class PullRequestContract extends OnForge {
 
         int before = hosted.requests().size();
         shop.roles.syncPullRequest();
-        assertThat(hosted.requests().stream().skip(before)).hasSize(2).allMatch(request -> request.startsWith("GET "));
+        assertThat(hosted.requests().stream().skip(before))
+                .as("reads of the pull request, our comment and the comment commands")
+                .hasSize(3)
+                .allMatch(request -> request.startsWith("GET "));
 
         hosted.editComment("ben", shop.number(), shop.status().pullRequest.comment, "Harmless.");
         shop.roles.syncPullRequest();
