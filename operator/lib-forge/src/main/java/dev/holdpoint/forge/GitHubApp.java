@@ -50,8 +50,8 @@ public final class GitHubApp implements GitHubCredential {
                 address,
                 () -> key.jwt(clock.instant()),
                 trust,
-                "check that the private key belongs to GitHub App " + appId.strip()
-                        + ", and that the App is installed on " + address.path(),
+                "the role's token is valid only if the private key belongs to GitHub App " + appId.strip()
+                        + " and the App is installed on " + address.path() + ", so check both",
                 clock);
         List<String> repository = List.of(address.name());
         this.full = new CachedToken(Map.of("repositories", repository), Duration.ofMinutes(10));

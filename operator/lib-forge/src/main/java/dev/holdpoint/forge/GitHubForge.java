@@ -165,6 +165,7 @@ public final class GitHubForge implements Forge {
             throw new Unavailable("GitHub does not list who pushed the head of pull request " + pullRequest.number()
                     + " yet; if this stays, push to its branch once more");
         }
+        accounts.remove(api.self());
         return accounts;
     }
 

@@ -99,15 +99,6 @@ final class RestClient {
         this.rateLimit = new RateLimit(root, clock);
     }
 
-    RestClient(String root, String authorization, Optional<SSLContext> trust, String permissions, Clock clock) {
-        this(
-                root,
-                new Credentials("Authorization", "token ", () -> authorization.substring(6)),
-                trust,
-                permissions,
-                clock);
-    }
-
     /** A response with status 2xx, or with a status that the caller expects. */
     record Response(int status, JsonNode body, HttpHeaders headers) {
         boolean ok() {

@@ -1,0 +1,162 @@
+package dev.holdpoint.e2e.forge;
+
+import static dev.holdpoint.e2e.forge.FakeGitHubCall.REPO;
+import static dev.holdpoint.e2e.forge.FakeGitHubCall.invalid;
+import static dev.holdpoint.e2e.forge.FakeGitHubJson.object;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.holdpoint.e2e.forge.FakeForgeServer.Account;
+import dev.holdpoint.e2e.forge.FakeGitHubCall.Route;
+import dev.holdpoint.e2e.forge.FakeGitHubState.CheckRun;
+import dev.holdpoint.e2e.forge.FakeGitHubState.Ruleset;
+import dev.holdpoint.e2e.forge.LoopbackServer.Response;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** The fake GitHub's operations on accounts, the repository, its pushes, statuses, check runs and rulesets. */
+record FakeGitHubRepos(FakeGitHubState state, FakeGitHubJson json, FakeGitHubApps apps) {
+    private static final String METADATA = "metadata:read";
+    private static final String CONTENTS = "contents:read";
+
+    List<Route> routes() {
+        return List.of(
+                new Route("GET", "/user", METADATA, this::self),
+                new Route("GET", "/users/{username}", METADATA, this::user),
+                new Route("GET", REPO, METADATA, this::repository),
+                new Route("GET", REPO + "/collaborators", METADATA, this::collaborators),
+                new Route("GET", REPO + "/activity", CONTENTS, this::activity),
+                new Route("GET", REPO + "/branches", CONTENTS, call -> call.page(List.of("main"), it -> Map.of("name", it))),
+                new Route("GET", REPO + "/branches/{branch}", CONTENTS, this::branch),
+                new Route("GET", REPO + "/rules/branches/{branch}", METADATA, this::rules),
+                new Route("GET", REPO + "/rulesets/{ruleset_id}", METADATA, this::ruleset),
+                new Route("GET", REPO + "/commits/{ref}/status", "statuses:read", this::statuses),
+                new Route("POST", REPO + "/statuses/{sha}", "statuses:write", this::setStatus),
+                new Route("GET", REPO + "/commits/{ref}/check-runs", "checks:read", this::checkRuns),
+                new Route("POST", REPO + "/check-runs", "checks:write", this::createRun),
+                new Route("PATCH", REPO + "/check-runs/{check_run_id}", "checks:write", this::updateRun));
+    }
+
+    private Response self(FakeGitHubCall call) {
+        return call.account().bot
+                ? FakeGitHubCall.error(403, "Resource not accessible by integration")
+                : Response.json(200, FakeGitHubJson.user(call.account()));
+    }
+
+    private Response user(FakeGitHubCall call) {
+        return state.server.accounts().stream()
+                .filter(account -> account.login.equals(call.parameters().getFirst()))
+                .map(account -> Response.json(200, FakeGitHubJson.user(account)))
+                .findFirst()
+                .orElseGet(FakeGitHubCall::notFound);
+    }
+
+    private Response repository(FakeGitHubCall call) {
+        String role = state.collaborators.getOrDefault(call.account(), "read");
+        ObjectNode repository = json.repository();
+        repository.putObject("permissions").put("pull", true).put("push", !role.equals("read")).put("admin", role.equals("admin"));
+        return Response.json(200, repository);
+    }
+
+    private Response collaborators(FakeGitHubCall call) {
+        return call.page(List.copyOf(state.collaborators.keySet()), FakeGitHubJson::user);
+    }
+
+    private Response activity(FakeGitHubCall call) {
+        return call.pageAfter(
+                state.activities.reversed().stream()
+                        .filter(it -> it.repository().equals(call.repository()))
+                        .filter(it -> it.time().isBefore(state.activityListedUntil))
+                        .filter(it -> call.query("ref", it.push().ref()).equals(it.push().ref()))
+                        .toList(),
+                FakeGitHubJson::activity);
+    }
+
+    private Response branch(FakeGitHubCall call) {
+        return Response.json(200, Map.of("name", call.subject(), "protection", Map.of("enabled", false)));
+    }
+
+    private Response rules(FakeGitHubCall call) {
+        List<ObjectNode> rules = new ArrayList<>();
+        for (Ruleset ruleset : state.rulesets) {
+            for (String type : call.subject().matches(ruleset.branches()) ? ruleset.rules() : List.<String>of()) {
+                ObjectNode rule = object().put("type", type).put("ruleset_id", state.rulesets.indexOf(ruleset));
+                if (type.equals("required_status_checks")) {
+                    rule.putObject("parameters").putArray(type).addObject().put("context", "holdpoint");
+                }
+                rules.add(rule);
+            }
+        }
+        return call.page(rules, rule -> rule);
+    }
+
+    private Response ruleset(FakeGitHubCall call) {
+        Ruleset ruleset = state.rulesets.get((int) call.id());
+        String bypass = ruleset.bypass().contains(call.account()) ? "always" : "never";
+        return Response.json(200, Map.of("id", call.id(), "name", ruleset.name(), "current_user_can_bypass", bypass));
+    }
+
+    private Response statuses(FakeGitHubCall call) {
+        return Response.json(
+                200, Map.of("statuses", state.statuses.getOrDefault(call.subject(), Map.of()).values()));
+    }
+
+    private Response setStatus(FakeGitHubCall call) {
+        if (!state.git.has(call.subject()) || call.body().path("description").asText().length() > 140) {
+            return invalid("no such commit, or the description is too long (maximum is 140 characters)");
+        }
+        state.statuses
+                .computeIfAbsent(call.subject(), commit -> new HashMap<>())
+                .put(call.body().path("context").asText(), (ObjectNode) call.body());
+        return Response.json(201, call.body());
+    }
+
+    private Response checkRuns(FakeGitHubCall call) {
+        Map<Account, ObjectNode> latest = new HashMap<>();
+        for (CheckRun run : state.checkRuns) {
+            String app = String.valueOf(apps.of(run.app()).orElseThrow().id());
+            if (run.fields().path("head_sha").asText().equals(call.subject())
+                    && run.fields().path("name").asText().equals(call.query("check_name", ""))
+                    && call.query("app_id", app).equals(app)) {
+                latest.put(run.app(), FakeGitHubJson.checkRun(run));
+            }
+        }
+        return Response.json(200, Map.of("total_count", latest.size(), "check_runs", latest.values()));
+    }
+
+    private Response createRun(FakeGitHubCall call) {
+        if (apps.of(call.account()).isEmpty()) {
+            return FakeGitHubCall.error(403, "You must authenticate via a GitHub App.");
+        }
+        if (!state.git.has(call.body().path("head_sha").asText())) {
+            return invalid("No commit found for SHA");
+        }
+        CheckRun run = new CheckRun(state.nextId(), call.account(), object(), new ArrayList<>());
+        state.checkRuns.add(run);
+        return update(run, call, 201);
+    }
+
+    private Response updateRun(FakeGitHubCall call) {
+        return state.checkRuns.stream()
+                .filter(run -> run.id() == call.id() && run.app().equals(call.account()))
+                .findFirst()
+                .map(run -> update(run, call, 200))
+                .orElseGet(FakeGitHubCall::notFound);
+    }
+
+    /** Annotations add up, and a completed run stays completed. The description limits a call to 50 annotations. */
+    private static Response update(CheckRun run, FakeGitHubCall call, int status) {
+        ObjectNode fields = (ObjectNode) call.body();
+        for (JsonNode annotation : fields.at("/output/annotations")) {
+            run.annotations().add((ObjectNode) annotation);
+        }
+        fields.withObjectProperty("output").remove("annotations");
+        if (run.fields().has("conclusion")) {
+            fields.remove("status");
+        }
+        run.fields().setAll(fields);
+        return Response.json(status, FakeGitHubJson.checkRun(run));
+    }
+}

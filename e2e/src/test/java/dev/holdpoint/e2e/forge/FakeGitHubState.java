@@ -1,0 +1,255 @@
+package dev.holdpoint.e2e.forge;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.holdpoint.e2e.forge.FakeForgeServer.Account;
+import dev.holdpoint.e2e.forge.FakeForgeServer.Push;
+import java.io.IOException;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** The fake GitHub's one repository, and how pushes change it. Callers synchronize on the server. */
+final class FakeGitHubState {
+    static final String OWNER = "shop";
+    static final String NAME = "infra";
+    static final String PATH = OWNER + "/" + NAME;
+    static final String HEADS = "refs/heads/";
+
+    final FakeForgeServer server;
+    final BareRepository git;
+    final List<Pull> pulls = new ArrayList<>();
+    final List<Comment> comments = new ArrayList<>();
+    final List<Activity> activities = new ArrayList<>();
+    final List<CheckRun> checkRuns = new ArrayList<>();
+    final List<Ruleset> rulesets = new ArrayList<>();
+
+    /** By name, the colour. */
+    final Map<String, String> labels = new HashMap<>();
+
+    /** By commit, the latest status of each context. */
+    final Map<String, Map<String, ObjectNode>> statuses = new HashMap<>();
+
+    /** The role of each collaborator: read, write or admin. */
+    final Map<Account, String> collaborators = new LinkedHashMap<>();
+
+    /** By path. */
+    final Map<String, BareRepository> forks = new HashMap<>();
+
+    /** Whether only their owners can read the forks. */
+    boolean privateForks;
+
+    /** Pushes at or after this time are not listed yet. */
+    Instant activityListedUntil = Instant.MAX;
+
+    private long lastId = 5_000_000_000L;
+
+    static final class Pull {
+        long number;
+        Account author;
+
+        /** The path of the repository that has the head branch. */
+        String source;
+
+        String head;
+        String base;
+        String commit;
+        String title;
+        String body;
+        boolean draft;
+        boolean open = true;
+        Optional<String> mergeCommit = Optional.empty();
+        Instant created;
+        Instant updated;
+        final Set<String> labels = new LinkedHashSet<>();
+        final Set<Account> requested = new LinkedHashSet<>();
+        final List<Review> reviews = new ArrayList<>();
+
+        boolean isFork() {
+            return !source.equals(PATH);
+        }
+    }
+
+    static final class Review {
+        long id;
+        Account author;
+        String state;
+        String commit;
+        Instant submitted;
+    }
+
+    static final class Comment {
+        long id;
+        Pull pull;
+        Account author;
+        String text;
+        Instant created;
+        Instant updated;
+    }
+
+    record Activity(long id, String repository, Push push, String type, Instant time) {}
+
+    /** @param fields as the last request left them */
+    record CheckRun(long id, Account app, ObjectNode fields, List<ObjectNode> annotations) {}
+
+    /** @param branches a regular expression
+     * @param rules their types; a required status check is named holdpoint */
+    record Ruleset(String name, String branches, List<String> rules, Set<Account> bypass) {}
+
+    FakeGitHubState(FakeForgeServer server) throws IOException {
+        this.server = server;
+        this.git = server.createRepository(PATH, push -> pushed(PATH, push));
+    }
+
+    /** Returns the fork's path. A fork shares its objects with the repository, as on GitHub. */
+    String fork(Account owner) throws IOException {
+        String path = owner.login + "/" + NAME;
+        BareRepository fork = server.createRepository(path, push -> {
+            push.after().ifPresent(commit -> git.git("fetch", "-q", forks.get(path).folder().toString(), commit));
+            pushed(path, push);
+        });
+        fork.git("fetch", "-q", git.folder().toString(), HEADS + "*:" + HEADS + "*");
+        forks.put(path, fork);
+        return path;
+    }
+
+    /** GitHub's times have whole seconds. */
+    Instant now() {
+        return server.now().truncatedTo(ChronoUnit.SECONDS);
+    }
+
+    long nextId() {
+        return ++lastId;
+    }
+
+    Optional<Pull> pull(long number) {
+        return number < 1 || number > pulls.size() ? Optional.empty() : Optional.of(pulls.get((int) number - 1));
+    }
+
+    Optional<Comment> comment(long id) {
+        return comments.stream().filter(comment -> comment.id == id).findFirst();
+    }
+
+    Pull open(Account author, String source, String head, String base, String title, String body) {
+        Pull pull = new Pull();
+        pulls.add(pull);
+        pull.number = pulls.size();
+        pull.author = author;
+        pull.source = source;
+        pull.head = head;
+        pull.base = base;
+        pull.title = title;
+        pull.body = body;
+        pull.created = now();
+        moveHead(pull, forks.getOrDefault(source, git).at(HEADS + head).orElseThrow());
+        return pull;
+    }
+
+    void close(Pull pull, Optional<String> mergeCommit) {
+        pull.open = false;
+        pull.mergeCommit = mergeCommit;
+        pull.updated = now();
+    }
+
+    /** @param commit null for a review whose commit GitHub no longer has */
+    Review review(Pull pull, Account author, String state, String commit) {
+        Review review = new Review();
+        review.id = nextId();
+        review.author = author;
+        review.state = state;
+        review.commit = commit;
+        review.submitted = now();
+        pull.reviews.add(review);
+        pull.requested.remove(author);
+        pull.updated = now();
+        return review;
+    }
+
+    Comment comment(Pull pull, Account author, String text) {
+        Comment comment = new Comment();
+        comment.id = nextId();
+        comment.pull = pull;
+        comment.author = author;
+        comment.created = now();
+        edit(comment, text);
+        comments.add(comment);
+        pull.updated = now();
+        return comment;
+    }
+
+    /** Leaves the pull request's own time as it is. */
+    void edit(Comment comment, String text) {
+        comment.text = text;
+        comment.updated = now();
+    }
+
+    /** The merge button. */
+    String merge(Pull pull, Account person) {
+        String before = git.at(HEADS + pull.base).orElseThrow();
+        String merge = git.mergeCommit(before, pull.commit, "Merge pull request #" + pull.number);
+        git.set(HEADS + pull.base, merge);
+        pushed(PATH, new Push(person, HEADS + pull.base, Optional.of(before), Optional.of(merge)));
+        return merge;
+    }
+
+    void pushed(String repository, Push push) {
+        if (!push.ref().startsWith(HEADS)) {
+            return;
+        }
+        String type = type(push);
+        activities.add(new Activity(nextId(), repository, push, type, now()));
+        for (Pull pull : pulls.stream().filter(it -> it.open).toList()) {
+            if (repository.equals(pull.source) && push.ref().equals(HEADS + pull.head)) {
+                headPushed(pull, push, type.equals("force_push"));
+            } else if (repository.equals(PATH) && push.ref().equals(HEADS + pull.base)
+                    && push.after().filter(base -> git.contains(base, pull.commit)).isPresent()) {
+                close(pull, push.after());
+            }
+        }
+    }
+
+    private String type(Push push) {
+        if (push.before().isEmpty() || push.after().isEmpty()) {
+            return push.before().isEmpty() ? "branch_creation" : "branch_deletion";
+        }
+        return git.contains(push.after().get(), push.before().get()) ? "push" : "force_push";
+    }
+
+    /** GitHub is known to move reviews when the diff stays the same. The fake assumes the worst: every force-push moves them. */
+    private void headPushed(Pull pull, Push push, boolean forced) {
+        if (push.after().isEmpty()) {
+            close(pull, Optional.empty());
+            return;
+        }
+        String commit = push.after().get();
+        if (forced || git.git("diff", "--name-only", pull.commit, commit).isEmpty()) {
+            pull.reviews.stream().filter(review -> review.commit != null).forEach(review -> review.commit = commit);
+        }
+        moveHead(pull, commit);
+        // Only a later push to the base marks a pull request as merged; one that has no commits left is closed.
+        if (lastPushed(pull.base).filter(base -> git.contains(base, commit)).isPresent()) {
+            close(pull, Optional.empty());
+        }
+    }
+
+    private Optional<String> lastPushed(String branch) {
+        return activities.reversed().stream()
+                .filter(activity -> activity.repository().equals(PATH))
+                .map(Activity::push)
+                .filter(push -> push.ref().equals(HEADS + branch))
+                .findFirst()
+                .flatMap(Push::after);
+    }
+
+    private void moveHead(Pull pull, String commit) {
+        pull.commit = commit;
+        pull.updated = now();
+        git.set("refs/pull/" + pull.number + "/head", commit);
+    }
+}

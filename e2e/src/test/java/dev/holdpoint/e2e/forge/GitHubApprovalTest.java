@@ -1,0 +1,7 @@
+package dev.holdpoint.e2e.forge;
+
+class GitHubApprovalTest extends ForgeApprovalContract {
+    GitHubApprovalTest() {
+        super(GitHubRepository::withApps);
+    }
+}

@@ -1,0 +1,115 @@
+package dev.holdpoint.e2e.forge;
+
+import static dev.holdpoint.ports.ForgeAudit.Account.ATTESTOR;
+import static dev.holdpoint.ports.ForgeAudit.Account.OPERATOR;
+import static dev.holdpoint.ports.ForgeAudit.Account.READER;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.holdpoint.e2e.forge.FakeGitHubState.Ruleset;
+import dev.holdpoint.forge.GitHubAudit;
+import dev.holdpoint.forge.GitHubCredential;
+import dev.holdpoint.ports.ForgeAudit;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+class GitHubAuditTest extends OnForge {
+    private GitHubRepository repository;
+
+    GitHubAuditTest() {
+        super(GitHubRepository::withApps);
+    }
+
+    /** As docs/forges.md says, for the Apps and for Ada as an operator with a token. */
+    @BeforeEach
+    void protect() {
+        repository = (GitHubRepository) hosted;
+        ruleset("main", List.of("pull_request", "required_status_checks"), "operator", "ada");
+        ruleset("main", List.of("deletion", "non_fast_forward"));
+        ruleset("holdpoint-ledger", List.of("creation", "update"), "attestor");
+        ruleset("holdpoint-ledger", List.of("deletion", "non_fast_forward"));
+    }
+
+    private void ruleset(String branches, List<String> rules, String... bypass) {
+        repository.state.rulesets.add(new Ruleset(
+                branches, branches, rules, Stream.of(bypass).map(repository.server::account).collect(Collectors.toSet())));
+    }
+
+    private List<String> audit(String account, ForgeAudit.Account role) {
+        GitHubCredential credential = repository.credential(account);
+        return new GitHubAudit(
+                        repository.address(), () -> credential, Optional.of(repository.server.trust()), repository.server.clock())
+                .audit(role, "main").stream()
+                        .map(problem -> (problem.fatal() ? "fatal: " : "warning: ") + problem.message())
+                        .toList();
+    }
+
+    @Test
+    void the_documented_setup_has_no_problem() {
+        assertThat(audit("operator", OPERATOR)).isEmpty();
+        assertThat(audit("attestor", ATTESTOR)).isEmpty();
+        assertThat(audit("operator", READER)).isEmpty();
+        assertThat(audit("ada", OPERATOR)).isEmpty();
+        assertThat(audit("mallory", READER)).isEmpty();
+        assertThat(hosted.requests()).allMatch(it -> it.startsWith("GET") || it.endsWith("/access_tokens"));
+    }
+
+    @Test
+    void an_app_has_too_few_or_too_many_permissions() {
+        repository.github.apps.install("operator", Set.of("contents:write", "pull_requests:read", "checks:write", "administration:write"));
+
+        assertThat(audit("operator", OPERATOR))
+                .containsExactly(
+                        "fatal: the App lacks the permission pull_requests: write",
+                        "warning: the App has the permission administration: write, which this role does not need");
+    }
+
+    @Test
+    void an_account_has_too_few_or_too_many_rights() {
+        repository.server.account("ada").administrator = true;
+        repository.state.collaborators.put(repository.server.account("ada"), "admin");
+        repository.issue("ben", Set.of("contents:write", "statuses:write"));
+        repository.state.collaborators.remove(repository.server.account("carl"));
+
+        assertThat(audit("ada", OPERATOR))
+                .containsExactly(
+                        "fatal: the account ada is a site administrator, who can approve as anybody",
+                        "warning: the account ada administers the repository");
+        assertThat(audit("ben", OPERATOR)).containsExactly("fatal: the token lacks the permission Pull requests");
+        assertThat(audit("carl", ATTESTOR)).containsExactly("fatal: the token cannot see shop/infra (Not Found)");
+        assertThat(audit("mallory", ATTESTOR)).containsExactly("fatal: the account mallory cannot push");
+        assertThat(audit("dora", READER)).containsExactly("warning: the account dora can push");
+    }
+
+    @Test
+    void branches_are_not_protected() {
+        repository.state.rulesets.clear();
+        assertThat(audit("operator", OPERATOR))
+                .containsExactly(
+                        "fatal: main is not protected", "fatal: no ruleset keeps the operator from pushing to holdpoint-ledger");
+
+        ruleset("main", List.of("pull_request"), "operator");
+        ruleset("holdpoint-ledger", List.of("update"), "attestor", "operator");
+        assertThat(audit("operator", OPERATOR))
+                .containsExactly(
+                        "warning: main does not require the status check holdpoint, so edits can be merged unapplied",
+                        "fatal: no ruleset keeps the operator from pushing to holdpoint-ledger");
+    }
+
+    @Test
+    void a_ruleset_refuses_the_pushes_of_a_role() {
+        ruleset("holdpoint.*", List.of("non_fast_forward"));
+        ruleset("main", List.of("required_linear_history"));
+
+        assertThat(audit("operator", OPERATOR))
+                .containsExactly(
+                        "fatal: the ruleset \"main\" refuses this role's pushes to main (required_linear_history)",
+                        "fatal: the ruleset \"holdpoint.*\" refuses this role's pushes to holdpoint/** (non_fast_forward)");
+        assertThat(audit("ben", ATTESTOR))
+                .containsExactly("fatal: the ruleset \"holdpoint-ledger\" refuses this role's pushes to holdpoint-ledger (update)");
+    }
+}

@@ -1,0 +1,7 @@
+package dev.holdpoint.e2e.forge;
+
+class GitHubPullRequestTest extends PullRequestContract {
+    GitHubPullRequestTest() {
+        super(GitHubRepository::withApps);
+    }
+}

@@ -1,0 +1,334 @@
+package dev.holdpoint.e2e.forge;
+
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.holdpoint.api.ForgeType;
+import dev.holdpoint.api.PullRequestState;
+import dev.holdpoint.e2e.forge.FakeForgeServer.Account;
+import dev.holdpoint.e2e.forge.FakeGitHubState.Pull;
+import dev.holdpoint.e2e.forge.LoopbackServer.Response;
+import dev.holdpoint.forge.ForgeAddress;
+import dev.holdpoint.forge.GitHubApp;
+import dev.holdpoint.forge.GitHubCredential;
+import dev.holdpoint.forge.GitHubForge;
+import dev.holdpoint.git.GitRemote;
+import dev.holdpoint.ports.Forge;
+import dev.holdpoint.testing.Shop;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+/** A repository on the fake GitHub. The operator and the attestor have exactly the permissions that docs/forges.md lists. */
+final class GitHubRepository implements HostedRepository {
+    private static final Set<String> OPERATOR_APP = Set.of("contents:write", "pull_requests:write", "checks:write");
+    private static final Set<String> OPERATOR_TOKEN = Set.of("contents:write", "pull_requests:write", "statuses:write");
+    private static final Set<String> ATTESTOR = Set.of("contents:write", "pull_requests:read");
+
+    /** The time that a person needs for one action. */
+    private static final Duration CLICK = Duration.ofSeconds(15);
+
+    final FakeGitHub github;
+    final FakeForgeServer server;
+    final FakeGitHubState state;
+
+    /** Whether {@link #remote} bypasses the server, which then does not notice pushes. */
+    boolean rolesUseDisk;
+
+    private final Map<String, String> tokens = new HashMap<>();
+
+    private GitHubRepository(Path folder, boolean apps) throws IOException {
+        assumeTrue(GitHubDescriptionFiles.available(), "GitHub's OpenAPI description comes from npm, which is not on the PATH");
+        github = new FakeGitHub(folder, Shop.NOW);
+        server = github.server;
+        state = github.state;
+        for (String name : WRITERS) {
+            Set<String> permissions = name.equals("attestor") ? ATTESTOR : OPERATOR_TOKEN;
+            if (apps && List.of("operator", "attestor").contains(name)) {
+                github.apps.install(name, name.equals("operator") ? OPERATOR_APP : ATTESTOR);
+            } else {
+                state.collaborators.put(server.account(name), "write");
+            }
+            issue(name, permissions);
+        }
+        github.apps.install(BOT, OPERATOR_APP);
+        issue(BOT, OPERATOR_APP);
+        state.collaborators.put(server.account("mallory"), "read");
+        issue("mallory", Set.of("contents:write", "pull_requests:write"));
+    }
+
+    /** The operator and the attestor are GitHub Apps. */
+    static GitHubRepository withApps(Path folder) throws IOException {
+        return new GitHubRepository(folder, true);
+    }
+
+    /** The operator and the attestor are accounts with fine-grained tokens. */
+    static GitHubRepository withTokens(Path folder) throws IOException {
+        return new GitHubRepository(folder, false);
+    }
+
+    /** Gives the account a new token that never expires. */
+    String issue(String account, Set<String> permissions) {
+        tokens.put(account, server.issue(server.account(account), true, permissions, Instant.MAX).secret());
+        return token(account);
+    }
+
+    ForgeAddress address() {
+        return new ForgeAddress(server.url(), FakeGitHubState.OWNER, FakeGitHubState.NAME);
+    }
+
+    GitHubApp app(String account, String pem) {
+        long id = github.apps.of(server.account(account)).orElseThrow().id();
+        return new GitHubApp(
+                address(), String.valueOf(id), Optional.empty(), pem, Optional.of(server.trust()), server.clock());
+    }
+
+    GitHubCredential credential(String account) {
+        return server.account(account).bot
+                ? app(account, FakeGitHubApps.pem(FakeGitHubApps.KEY))
+                : new GitHubCredential.Token(token(account));
+    }
+
+    Forge forgeWith(Supplier<GitHubCredential> credential) {
+        return new GitHubForge(address(), credential, Optional.of(server.trust()), server.clock());
+    }
+
+    @Override
+    public Forge forge(Supplier<String> token) {
+        return forgeWith(() -> new GitHubCredential.Token(token.get()));
+    }
+
+    @Override
+    public Forge forge(String account) {
+        GitHubCredential credential = credential(account);
+        return forgeWith(() -> credential);
+    }
+
+    @Override
+    public ForgeType type() {
+        return ForgeType.GitHub;
+    }
+
+    @Override
+    public Set<Feature> features() {
+        return Set.of(Feature.REVIEWS_NAME_COMMITS, Feature.MARKS_BOTS);
+    }
+
+    @Override
+    public String host() {
+        return server.host();
+    }
+
+    @Override
+    public Path folder() {
+        return state.git.folder();
+    }
+
+    @Override
+    public String gitUrl() {
+        return server.url() + "/" + FakeGitHubState.PATH + ".git";
+    }
+
+    @Override
+    public GitRemote remote(String account) {
+        return rolesUseDisk
+                ? new GitRemote(folder().toUri().toString(), Optional.empty(), Optional.empty(), Optional.empty(), GitRemote.Limits.USUAL)
+                : HostedRepository.super.remote(account);
+    }
+
+    @Override
+    public Path caFile() {
+        return server.caFile();
+    }
+
+    @Override
+    public long id(String account) {
+        return server.account(account).id;
+    }
+
+    @Override
+    public String token(String account) {
+        return tokens.get(account);
+    }
+
+    /** Tests call the fake from one thread, between the adapters' requests; moving the clock synchronizes with the server. */
+    private Pull clickOn(long number) {
+        server.advance(CLICK);
+        return state.pull(number).orElseThrow();
+    }
+
+    private Pull open(String account, String source, String branch, String title, String body) {
+        server.advance(CLICK);
+        return state.open(server.account(account), source, branch, "main", title, body);
+    }
+
+    @Override
+    public long open(String account, String branch, String title, String body) {
+        return open(account, FakeGitHubState.PATH, branch, title, body).number;
+    }
+
+    @Override
+    public long openDraft(String account, String branch, String title) {
+        Pull pull = open(account, FakeGitHubState.PATH, branch, title, "");
+        pull.draft = true;
+        return pull.number;
+    }
+
+    @Override
+    public long openFromFork(String account, String branch, String title) {
+        return open(account, server.account(account).login + "/" + FakeGitHubState.NAME, branch, title, "").number;
+    }
+
+    @Override
+    public String fork(String account) {
+        try {
+            return server.url() + "/" + state.fork(server.account(account)) + ".git";
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    @Override
+    public void review(String account, long number, ReviewAction action) {
+        review(account, number, action, state.pull(number).orElseThrow().commit);
+    }
+
+    @Override
+    public void review(String account, long number, ReviewAction action, String commit) {
+        String name = switch (action) {
+            case APPROVE -> "APPROVED";
+            case REQUEST_CHANGES -> "CHANGES_REQUESTED";
+            case COMMENT -> "COMMENTED";
+        };
+        state.review(clickOn(number), server.account(account), name, commit);
+    }
+
+    @Override
+    public void dismiss(String account, long number) {
+        dismiss(server.account(account), clickOn(number), "APPROVED");
+    }
+
+    @Override
+    public void retractRejection(String account, long number) {
+        dismiss(server.account(account), clickOn(number), "CHANGES_REQUESTED");
+    }
+
+    private void dismiss(Account author, Pull pull, String decision) {
+        FakeGitHubState.Review review = pull.reviews.reversed().stream()
+                .filter(it -> it.author.equals(author) && it.state.equals(decision))
+                .findFirst()
+                .orElseThrow();
+        review.state = "DISMISSED";
+        pull.updated = state.now();
+    }
+
+    @Override
+    public long comment(String account, long number, String text) {
+        return state.comment(clickOn(number), server.account(account), text).id;
+    }
+
+    @Override
+    public void editComment(String account, long number, long comment, String text) {
+        clickOn(number);
+        state.edit(state.comment(comment).orElseThrow(), text);
+    }
+
+    @Override
+    public void closePullRequest(String account, long number) {
+        state.close(clickOn(number), Optional.empty());
+    }
+
+    @Override
+    public void merge(String account, long number) {
+        state.merge(clickOn(number), server.account(account));
+    }
+
+    @Override
+    public void rename(String account, String login) {
+        server.account(account).login = login;
+    }
+
+    @Override
+    public PullRequestPage page(long number) {
+        Pull pull = state.pull(number).orElseThrow();
+        PullRequestState closed = pull.mergeCommit.isPresent() ? PullRequestState.Merged : PullRequestState.Closed;
+        return new PullRequestPage(
+                server.url() + "/" + FakeGitHubState.PATH + "/pull/" + number,
+                pull.open ? PullRequestState.Open : closed,
+                pull.draft,
+                pull.author.id,
+                pull.body,
+                pull.commit,
+                pull.mergeCommit,
+                Set.copyOf(pull.labels),
+                pull.requested.stream().map(account -> account.id).collect(Collectors.toSet()));
+    }
+
+    @Override
+    public List<Long> pullRequests() {
+        return state.pulls.stream().map(pull -> pull.number).toList();
+    }
+
+    @Override
+    public List<String> comments(long number) {
+        return state.comments.stream()
+                .filter(comment -> comment.pull.number == number)
+                .map(comment -> comment.text)
+                .toList();
+    }
+
+    @Override
+    public Optional<Forge.CommitStatus.State> status(String commit) {
+        return state.checkRuns.reversed().stream()
+                .map(FakeGitHubState.CheckRun::fields)
+                .filter(run -> run.path("head_sha").asText().equals(commit)
+                        && run.path("name").asText().equals(Forge.STATUS_NAME))
+                .findFirst()
+                .map(run -> run.path("conclusion").asText("pending"))
+                .or(() -> Optional.ofNullable(state.statuses.getOrDefault(commit, Map.of()).get(Forge.STATUS_NAME))
+                        .map(status -> status.path("state"))
+                        .map(JsonNode::asText))
+                .map(name -> Forge.CommitStatus.State.valueOf(name.toUpperCase(Locale.ROOT)));
+    }
+
+    @Override
+    public void failWith(int status) {
+        Response failure = Response.empty(status);
+        server.failWith = status == 0 ? null : status == 429 ? failure.with("Retry-After", RETRY_AFTER.toSeconds()) : failure;
+    }
+
+    @Override
+    public void loseAnswerOf(Creation creation) {
+        server.loseAnswerOf = "POST /api/v3/repos/" + FakeGitHubState.PATH + (creation == Creation.COMMENT ? "/issues/1/comments" : "/pulls");
+    }
+
+    @Override
+    public void limitPageSize(int rows) {
+        github.largestPage = rows;
+    }
+
+    @Override
+    public List<String> requests() {
+        return server.requests();
+    }
+
+    @Override
+    public void advance(Duration time) {
+        server.advance(time);
+    }
+
+    @Override
+    public void close() {
+        github.close();
+    }
+}
