@@ -1,0 +1,8 @@
+package dev.holdpoint.e2e.forge;
+
+/** With tokens; the tests of the whole path use Apps. */
+class GitHubForgeTest extends ForgeContract {
+    GitHubForgeTest() {
+        super(GitHubRepository::withTokens);
+    }
+}
