@@ -78,7 +78,8 @@ final class FakeGitHub implements AutoCloseable {
             enterprise.validate(route.template(), request);
             return limited(route, request, token);
         } catch (IllegalArgumentException e) {
-            throw new AssertionError(request.method() + " " + request.uri() + " differs from GitHub's description: " + e, e);
+            throw new AssertionError(
+                    request.method() + " " + request.uri() + " differs from GitHub's description: " + e, e);
         }
     }
 
@@ -94,11 +95,14 @@ final class FakeGitHub implements AutoCloseable {
             return limit.withHeaders(completed(route, refusal.get()));
         }
         Response response = authorized(
-                route, new FakeGitHubCall(request, account.get(), route.match(request).orElseThrow(), largestPage), token);
+                route,
+                new FakeGitHubCall(request, account.get(), route.match(request).orElseThrow(), largestPage),
+                token);
         if (request.method().equals("GET") && response.status() == 200) {
             // GitHub's ETag covers the token too, so a renewed token starts with an empty cache.
             String etag = "W/\""
-                    + Digest.of(request.header("Authorization").orElseThrow() + new String(response.body(), UTF_8)) + "\"";
+                    + Digest.of(request.header("Authorization").orElseThrow() + new String(response.body(), UTF_8))
+                    + "\"";
             if (request.header("If-None-Match").equals(Optional.of(etag))) {
                 return limit.withHeaders(Response.empty(304).with("ETag", etag));
             }
@@ -112,14 +116,18 @@ final class FakeGitHub implements AutoCloseable {
         if (route.template().startsWith(FakeGitHubCall.REPO) && !isVisible(call)) {
             return FakeGitHubCall.notFound();
         }
-        return route.permission().equals(Route.JWT) || FakeGitHubApps.grants(token.orElseThrow().scopes(), route.permission())
+        return route.permission().equals(Route.JWT)
+                        || FakeGitHubApps.grants(token.orElseThrow().scopes(), route.permission())
                 ? route.handler().apply(call)
-                : FakeGitHubCall.error(403, "Resource not accessible by " + (call.account().bot ? "integration" : "personal access token"));
+                : FakeGitHubCall.error(
+                        403,
+                        "Resource not accessible by " + (call.account().bot ? "integration" : "personal access token"));
     }
 
     private boolean isVisible(FakeGitHubCall call) {
         return call.repository().equals(FakeGitHubState.PATH)
-                ? state.collaborators.containsKey(call.account()) || apps.of(call.account()).isPresent()
+                ? state.collaborators.containsKey(call.account())
+                        || apps.of(call.account()).isPresent()
                 : state.forks.containsKey(call.repository()) && !state.privateForks;
     }
 

@@ -93,7 +93,10 @@ final class FakeGitHubApps {
 
     /** The App whose valid JSON Web Token the request has. */
     Optional<Account> signer(Request request) {
-        String[] parts = request.header("Authorization").orElse("").replaceFirst("^Bearer ", "").split("\\.");
+        String[] parts = request.header("Authorization")
+                .orElse("")
+                .replaceFirst("^Bearer ", "")
+                .split("\\.");
         if (parts.length != 3) {
             return Optional.empty();
         }
@@ -131,7 +134,15 @@ final class FakeGitHubApps {
         app.permissions().forEach(it -> permissions.put(it.split(":")[0], it.split(":")[1]));
         return Response.json(
                 200,
-                Map.of("id", app.installation(), "app_id", app.id(), "app_slug", app.slug(), "permissions", permissions));
+                Map.of(
+                        "id",
+                        app.installation(),
+                        "app_id",
+                        app.id(),
+                        "app_slug",
+                        app.slug(),
+                        "permissions",
+                        permissions));
     }
 
     private Response token(FakeGitHubCall call) {

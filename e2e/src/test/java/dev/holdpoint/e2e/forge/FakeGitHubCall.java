@@ -35,7 +35,8 @@ record FakeGitHubCall(Request request, Account account, List<String> parameters,
             if (!method.equals(request.method())) {
                 return Optional.empty();
             }
-            Matcher path = Pattern.compile("/api/v3" + template.replaceAll("\\{\\w+}", "([^/]+)")).matcher(request.path());
+            Matcher path = Pattern.compile("/api/v3" + template.replaceAll("\\{\\w+}", "([^/]+)"))
+                    .matcher(request.path());
             return path.matches()
                     ? Optional.of(IntStream.rangeClosed(1, path.groupCount())
                             .mapToObj(group -> URLDecoder.decode(path.group(group), StandardCharsets.UTF_8))
@@ -76,7 +77,11 @@ record FakeGitHubCall(Request request, Account account, List<String> parameters,
     static Response invalid(String message) {
         return Response.json(
                 422,
-                Map.of("message", "Validation Failed", "errors", List.of(Map.of("code", "custom", "message", message))));
+                Map.of(
+                        "message",
+                        "Validation Failed",
+                        "errors",
+                        List.of(Map.of("code", "custom", "message", message))));
     }
 
     <T> Response page(List<T> rows, Function<T, ?> json) {
@@ -96,9 +101,10 @@ record FakeGitHubCall(Request request, Account account, List<String> parameters,
 
     /** GitHub's links name a repository by its id. The fake serves no such path, so only a link's query is of use. */
     private <T> Response page(List<T> rows, int from, Function<T, ?> json, String name, String next) {
-        Response response =
-                Response.json(200, rows.stream().skip(from).limit(pageSize()).map(json).toList());
-        String query = Optional.ofNullable(request.uri().getRawQuery()).orElse("").replaceAll("(^|&)" + name + "=[^&]*", "");
+        Response response = Response.json(
+                200, rows.stream().skip(from).limit(pageSize()).map(json).toList());
+        String query =
+                Optional.ofNullable(request.uri().getRawQuery()).orElse("").replaceAll("(^|&)" + name + "=[^&]*", "");
         String link = "<https://" + request.header("Host").orElseThrow() + "/api/v3/repositories/1/rows?" + query
                 + (query.isEmpty() ? "" : "&") + name + "=";
         return from + pageSize() >= rows.size() ? response : response.with("Link", link + next + ">; rel=\"next\"");

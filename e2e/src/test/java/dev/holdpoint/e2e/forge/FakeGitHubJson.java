@@ -29,7 +29,12 @@ record FakeGitHubJson(FakeGitHubState state) {
     ObjectNode repository() {
         return object().put("id", 1)
                 .put("full_name", FakeGitHubState.PATH)
-                .put("pushed_at", (state.activities.isEmpty() ? Instant.EPOCH : state.activities.getLast().time()).toString());
+                .put(
+                        "pushed_at",
+                        (state.activities.isEmpty()
+                                        ? Instant.EPOCH
+                                        : state.activities.getLast().time())
+                                .toString());
     }
 
     ObjectNode label(String name) {
@@ -45,7 +50,9 @@ record FakeGitHubJson(FakeGitHubState state) {
                 .put("draft", pull.draft)
                 .put("created_at", pull.created.toString())
                 .put("updated_at", pull.updated.toString())
-                .put("merged_at", pull.mergeCommit.map(any -> pull.updated.toString()).orElse(null))
+                .put(
+                        "merged_at",
+                        pull.mergeCommit.map(any -> pull.updated.toString()).orElse(null))
                 // Before the merge, this is GitHub's test merge.
                 .put("merge_commit_sha", pull.mergeCommit.orElse("e".repeat(40)));
         json.set("user", user(pull.author));
@@ -93,7 +100,8 @@ record FakeGitHubJson(FakeGitHubState state) {
 
     static ObjectNode checkRun(CheckRun run) {
         ObjectNode json = run.fields().deepCopy().put("id", run.id());
-        json.withObjectProperty("output").put("annotations_count", run.annotations().size());
+        json.withObjectProperty("output")
+                .put("annotations_count", run.annotations().size());
         return json;
     }
 

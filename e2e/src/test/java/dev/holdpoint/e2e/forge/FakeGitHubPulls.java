@@ -34,11 +34,16 @@ record FakeGitHubPulls(FakeGitHubState state, FakeGitHubJson json) {
                 new Route("POST", REPO + "/pulls", WRITE, this::open),
                 new Route("GET", PULL, READ, onPull((call, pull) -> Response.json(200, json.pull(pull)))),
                 new Route("PATCH", PULL, WRITE, onPull(this::close)),
-                new Route("GET", PULL + "/reviews", READ, onPull((call, pull) -> call.page(pull.reviews, FakeGitHubJson::review))),
+                new Route(
+                        "GET",
+                        PULL + "/reviews",
+                        READ,
+                        onPull((call, pull) -> call.page(pull.reviews, FakeGitHubJson::review))),
                 new Route("GET", PULL + "/commits", READ, onPull(this::commits)),
                 new Route("POST", PULL + "/requested_reviewers", WRITE, onPull(this::requestReviews)),
                 new Route("GET", REPO + "/issues/comments", READ, this::allComments),
-                new Route("GET", COMMENT, READ, onComment((call, comment) -> Response.json(200, json.comment(comment)))),
+                new Route(
+                        "GET", COMMENT, READ, onComment((call, comment) -> Response.json(200, json.comment(comment)))),
                 new Route("PATCH", COMMENT, WRITE, onComment(this::edit)),
                 new Route("GET", ISSUE + "/comments", READ, onPull(this::comments)),
                 new Route("POST", ISSUE + "/comments", WRITE, onPull(this::comment)),
@@ -48,11 +53,13 @@ record FakeGitHubPulls(FakeGitHubState state, FakeGitHubJson json) {
     }
 
     private Function<FakeGitHubCall, Response> onPull(BiFunction<FakeGitHubCall, Pull, Response> handler) {
-        return call -> state.pull(call.id()).map(pull -> handler.apply(call, pull)).orElseGet(FakeGitHubCall::notFound);
+        return call ->
+                state.pull(call.id()).map(pull -> handler.apply(call, pull)).orElseGet(FakeGitHubCall::notFound);
     }
 
     private Function<FakeGitHubCall, Response> onComment(BiFunction<FakeGitHubCall, Comment, Response> handler) {
-        return call -> state.comment(call.id()).map(it -> handler.apply(call, it)).orElseGet(FakeGitHubCall::notFound);
+        return call ->
+                state.comment(call.id()).map(it -> handler.apply(call, it)).orElseGet(FakeGitHubCall::notFound);
     }
 
     private Response list(FakeGitHubCall call) {
@@ -69,8 +76,13 @@ record FakeGitHubPulls(FakeGitHubState state, FakeGitHubJson json) {
     }
 
     private static <T> List<T> sorted(
-            FakeGitHubCall call, Stream<T> rows, Function<T, Instant> created, Function<T, Instant> updated, String direction) {
-        List<T> sorted = rows.sorted(Comparator.comparing(call.query("sort", "created").equals("updated") ? updated : created))
+            FakeGitHubCall call,
+            Stream<T> rows,
+            Function<T, Instant> created,
+            Function<T, Instant> updated,
+            String direction) {
+        List<T> sorted = rows.sorted(
+                        Comparator.comparing(call.query("sort", "created").equals("updated") ? updated : created))
                 .toList();
         return call.query("direction", direction).equals("desc") ? sorted.reversed() : sorted;
     }
@@ -84,14 +96,20 @@ record FakeGitHubPulls(FakeGitHubState state, FakeGitHubJson json) {
         if (commit.isEmpty() || target.isEmpty() || state.git.contains(target.get(), commit.get())) {
             return invalid("No commits between " + base + " and " + head);
         }
-        if (state.pulls.stream().anyMatch(it -> it.open && !it.isFork() && it.head.equals(head) && it.base.equals(base))) {
+        if (state.pulls.stream()
+                .anyMatch(it -> it.open && !it.isFork() && it.head.equals(head) && it.base.equals(base))) {
             return invalid("A pull request already exists for " + FakeGitHubState.OWNER + ":" + head + ".");
         }
         if (body.path("title").asText().length() > 256 || isTooLong(call)) {
             return invalid("title or body is too long");
         }
         Pull pull = state.open(
-                call.account(), FakeGitHubState.PATH, head, base, body.path("title").asText(), body.path("body").asText());
+                call.account(),
+                FakeGitHubState.PATH,
+                head,
+                base,
+                body.path("title").asText(),
+                body.path("body").asText());
         return Response.json(201, json.pull(pull));
     }
 
@@ -108,11 +126,16 @@ record FakeGitHubPulls(FakeGitHubState state, FakeGitHubJson json) {
 
     /** The fake links no e-mail address to an account, and credits the head commit to the pull request's author. */
     private Response commits(FakeGitHubCall call, Pull pull) {
-        return call.page(List.of(pull.commit), commit -> Map.of("sha", commit, "author", FakeGitHubJson.user(pull.author)));
+        return call.page(
+                List.of(pull.commit), commit -> Map.of("sha", commit, "author", FakeGitHubJson.user(pull.author)));
     }
 
     private Response requestReviews(FakeGitHubCall call, Pull pull) {
-        List<String> names = call.body().path("reviewers").valueStream().map(JsonNode::asText).toList();
+        List<String> names = call.body()
+                .path("reviewers")
+                .valueStream()
+                .map(JsonNode::asText)
+                .toList();
         List<Account> accounts = state.collaborators.keySet().stream()
                 .filter(account -> names.contains(account.login) && !account.equals(pull.author))
                 .toList();
@@ -125,17 +148,22 @@ record FakeGitHubPulls(FakeGitHubState state, FakeGitHubJson json) {
     }
 
     private Response allComments(FakeGitHubCall call) {
-        return call.page(sorted(call, state.comments.stream(), it -> it.created, it -> it.updated, "asc"), json::comment);
+        return call.page(
+                sorted(call, state.comments.stream(), it -> it.created, it -> it.updated, "asc"), json::comment);
     }
 
     private Response comments(FakeGitHubCall call, Pull pull) {
-        return call.page(state.comments.stream().filter(it -> it.pull.equals(pull)).toList(), json::comment);
+        return call.page(
+                state.comments.stream().filter(it -> it.pull.equals(pull)).toList(), json::comment);
     }
 
     private Response comment(FakeGitHubCall call, Pull pull) {
         return isTooLong(call)
                 ? invalid("Body is too long (maximum is 65536 characters)")
-                : Response.json(201, json.comment(state.comment(pull, call.account(), call.body().path("body").asText())));
+                : Response.json(
+                        201,
+                        json.comment(state.comment(
+                                pull, call.account(), call.body().path("body").asText())));
     }
 
     private Response edit(FakeGitHubCall call, Comment comment) {

@@ -28,7 +28,11 @@ record FakeGitHubRepos(FakeGitHubState state, FakeGitHubJson json, FakeGitHubApp
                 new Route("GET", REPO, METADATA, this::repository),
                 new Route("GET", REPO + "/collaborators", METADATA, this::collaborators),
                 new Route("GET", REPO + "/activity", CONTENTS, this::activity),
-                new Route("GET", REPO + "/branches", CONTENTS, call -> call.page(List.of("main"), it -> Map.of("name", it))),
+                new Route(
+                        "GET",
+                        REPO + "/branches",
+                        CONTENTS,
+                        call -> call.page(List.of("main"), it -> Map.of("name", it))),
                 new Route("GET", REPO + "/branches/{branch}", CONTENTS, this::branch),
                 new Route("GET", REPO + "/rules/branches/{branch}", METADATA, this::rules),
                 new Route("GET", REPO + "/rulesets/{ruleset_id}", METADATA, this::ruleset),
@@ -56,7 +60,11 @@ record FakeGitHubRepos(FakeGitHubState state, FakeGitHubJson json, FakeGitHubApp
     private Response repository(FakeGitHubCall call) {
         String role = state.collaborators.getOrDefault(call.account(), "read");
         ObjectNode repository = json.repository();
-        repository.putObject("permissions").put("pull", true).put("push", !role.equals("read")).put("admin", role.equals("admin"));
+        repository
+                .putObject("permissions")
+                .put("pull", true)
+                .put("push", !role.equals("read"))
+                .put("admin", role.equals("admin"));
         return Response.json(200, repository);
     }
 
@@ -69,7 +77,8 @@ record FakeGitHubRepos(FakeGitHubState state, FakeGitHubJson json, FakeGitHubApp
                 state.activities.reversed().stream()
                         .filter(it -> it.repository().equals(call.repository()))
                         .filter(it -> it.time().isBefore(state.activityListedUntil))
-                        .filter(it -> call.query("ref", it.push().ref()).equals(it.push().ref()))
+                        .filter(it -> call.query("ref", it.push().ref())
+                                .equals(it.push().ref()))
                         .toList(),
                 FakeGitHubJson::activity);
     }
@@ -100,11 +109,15 @@ record FakeGitHubRepos(FakeGitHubState state, FakeGitHubJson json, FakeGitHubApp
 
     private Response statuses(FakeGitHubCall call) {
         return Response.json(
-                200, Map.of("statuses", state.statuses.getOrDefault(call.subject(), Map.of()).values()));
+                200,
+                Map.of(
+                        "statuses",
+                        state.statuses.getOrDefault(call.subject(), Map.of()).values()));
     }
 
     private Response setStatus(FakeGitHubCall call) {
-        if (!state.git.has(call.subject()) || call.body().path("description").asText().length() > 140) {
+        if (!state.git.has(call.subject())
+                || call.body().path("description").asText().length() > 140) {
             return invalid("no such commit, or the description is too long (maximum is 140 characters)");
         }
         state.statuses

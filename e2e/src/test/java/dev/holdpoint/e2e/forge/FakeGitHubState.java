@@ -111,7 +111,9 @@ final class FakeGitHubState {
     String fork(Account owner) throws IOException {
         String path = owner.login + "/" + NAME;
         BareRepository fork = server.createRepository(path, push -> {
-            push.after().ifPresent(commit -> git.git("fetch", "-q", forks.get(path).folder().toString(), commit));
+            push.after()
+                    .ifPresent(commit ->
+                            git.git("fetch", "-q", forks.get(path).folder().toString(), commit));
             pushed(path, push);
         });
         fork.git("fetch", "-q", git.folder().toString(), HEADS + "*:" + HEADS + "*");
@@ -207,8 +209,11 @@ final class FakeGitHubState {
         for (Pull pull : pulls.stream().filter(it -> it.open).toList()) {
             if (repository.equals(pull.source) && push.ref().equals(HEADS + pull.head)) {
                 headPushed(pull, push, type.equals("force_push"));
-            } else if (repository.equals(PATH) && push.ref().equals(HEADS + pull.base)
-                    && push.after().filter(base -> git.contains(base, pull.commit)).isPresent()) {
+            } else if (repository.equals(PATH)
+                    && push.ref().equals(HEADS + pull.base)
+                    && push.after()
+                            .filter(base -> git.contains(base, pull.commit))
+                            .isPresent()) {
                 close(pull, push.after());
             }
         }

@@ -47,7 +47,9 @@ class GitHubAdapterTest extends OnForge {
 
     /** Read by a new adapter each time, as after a restart. */
     private List<String> reviewedCommits() {
-        return hosted.forge("attestor").reviews(number).stream().map(ForgeReview::commit).toList();
+        return hosted.forge("attestor").reviews(number).stream()
+                .map(ForgeReview::commit)
+                .toList();
     }
 
     private String forcePush() {
@@ -108,7 +110,9 @@ class GitHubAdapterTest extends OnForge {
         repository.state.activityListedUntil = repository.state.now();
         String second = forcePush();
         hosted.review("ben", number, APPROVE);
-        assertThatThrownBy(this::reviewedCommits).isInstanceOf(Unavailable.class).hasMessageContaining(second);
+        assertThatThrownBy(this::reviewedCommits)
+                .isInstanceOf(Unavailable.class)
+                .hasMessageContaining(second);
         assertThatThrownBy(() -> forge.pushers(forge.get(number).orElseThrow())).isInstanceOf(Unavailable.class);
 
         hosted.review("carl", number, REQUEST_CHANGES);
@@ -139,7 +143,8 @@ class GitHubAdapterTest extends OnForge {
         ben.git("push", "-q", "origin", "HEAD:refs/heads/other");
         cloneAs("dora").checkout("fix").commit("more.tf", "").push("fix");
 
-        assertThat(forge.pushers(forge.get(fix).orElseThrow())).containsExactlyInAnyOrder(hosted.id("ada"), hosted.id("dora"));
+        assertThat(forge.pushers(forge.get(fix).orElseThrow()))
+                .containsExactlyInAnyOrder(hosted.id("ada"), hosted.id("dora"));
     }
 
     @Test
@@ -191,7 +196,8 @@ class GitHubAdapterTest extends OnForge {
                 description,
                 "https://forge.example/pull/1",
                 IntStream.rangeClosed(1, annotations)
-                        .mapToObj(line -> new Forge.Annotation("main.tf", line, line == annotations, "rule", "Finding " + line))
+                        .mapToObj(line ->
+                                new Forge.Annotation("main.tf", line, line == annotations, "rule", "Finding " + line))
                         .toList());
     }
 
@@ -235,7 +241,9 @@ class GitHubAdapterTest extends OnForge {
         hosted.forge("ben").setStatus(first, status);
 
         assertThat(hosted.status(first)).contains(CommitStatus.State.PENDING);
-        assertThat(hosted.requests()).filteredOn(request -> request.startsWith("POST")).hasSize(1);
+        assertThat(hosted.requests())
+                .filteredOn(request -> request.startsWith("POST"))
+                .hasSize(1);
     }
 
     @Test
@@ -257,7 +265,9 @@ class GitHubAdapterTest extends OnForge {
     }
 
     private void assertPaused() {
-        assertThatThrownBy(() -> forge.get(number)).isInstanceOf(Unavailable.class).hasMessageContaining("request rate");
+        assertThatThrownBy(() -> forge.get(number))
+                .isInstanceOf(Unavailable.class)
+                .hasMessageContaining("request rate");
     }
 
     @Test
@@ -288,7 +298,8 @@ class GitHubAdapterTest extends OnForge {
     @Test
     void a_burst_of_writes_stops_before_the_secondary_limit_so_reads_go_on() {
         Optional<Long> comment = Optional.of(forge.writeComment(number, Optional.empty(), "0"));
-        assertThatThrownBy(() -> IntStream.range(1, 80).forEach(count -> forge.writeComment(number, comment, "" + count)))
+        assertThatThrownBy(
+                        () -> IntStream.range(1, 80).forEach(count -> forge.writeComment(number, comment, "" + count)))
                 .isInstanceOf(Unavailable.class)
                 .hasMessageContaining("writes per minute");
         assertThat(forge.get(number)).isPresent();

@@ -77,11 +77,13 @@ class GitHubAppTest extends OnForge {
     @Test
     void the_key_is_read_as_people_store_it() {
         String pkcs8 = PEM.lines().findFirst().orElseThrow().replace("RSA ", "") + "\n"
-                + Base64.getMimeEncoder().encodeToString(FakeGitHubApps.KEY.getPrivate().getEncoded()) + "\n"
+                + Base64.getMimeEncoder()
+                        .encodeToString(FakeGitHubApps.KEY.getPrivate().getEncoded()) + "\n"
                 + PEM.lines().toList().getLast().replace("RSA ", "");
         assertThat(PEM).contains("BEGIN RSA");
 
-        for (String pem : List.of(pkcs8, "\uFEFF" + PEM.replace("\n", "\r\n"), PEM.replace("\n", "\\n"), PEM.replace('\n', ' '))) {
+        for (String pem : List.of(
+                pkcs8, "\uFEFF" + PEM.replace("\n", "\r\n"), PEM.replace("\n", "\\n"), PEM.replace('\n', ' '))) {
             assertThat(repository.app("operator", pem).token()).isNotEmpty();
         }
     }
@@ -103,7 +105,8 @@ class GitHubAppTest extends OnForge {
 
     @Test
     void a_clock_that_is_three_minutes_off_and_a_given_installation_work() {
-        FakeGitHubApps.App installed = repository.github.apps.of(repository.server.account("operator")).orElseThrow();
+        FakeGitHubApps.App installed =
+                repository.github.apps.of(repository.server.account("operator")).orElseThrow();
         for (int minutes : List.of(-3, 3)) {
             GitHubApp skewed = new GitHubApp(
                     repository.address(),

@@ -36,13 +36,19 @@ class GitHubAuditTest extends OnForge {
 
     private void ruleset(String branches, List<String> rules, String... bypass) {
         repository.state.rulesets.add(new Ruleset(
-                branches, branches, rules, Stream.of(bypass).map(repository.server::account).collect(Collectors.toSet())));
+                branches,
+                branches,
+                rules,
+                Stream.of(bypass).map(repository.server::account).collect(Collectors.toSet())));
     }
 
     private List<String> audit(String account, ForgeAudit.Account role) {
         GitHubCredential credential = repository.credential(account);
         return new GitHubAudit(
-                        repository.address(), () -> credential, Optional.of(repository.server.trust()), repository.server.clock())
+                        repository.address(),
+                        () -> credential,
+                        Optional.of(repository.server.trust()),
+                        repository.server.clock())
                 .audit(role, "main").stream()
                         .map(problem -> (problem.fatal() ? "fatal: " : "warning: ") + problem.message())
                         .toList();
@@ -60,7 +66,8 @@ class GitHubAuditTest extends OnForge {
 
     @Test
     void an_app_has_too_few_or_too_many_permissions() {
-        repository.github.apps.install("operator", Set.of("contents:write", "pull_requests:read", "checks:write", "administration:write"));
+        repository.github.apps.install(
+                "operator", Set.of("contents:write", "pull_requests:read", "checks:write", "administration:write"));
 
         assertThat(audit("operator", OPERATOR))
                 .containsExactly(
@@ -90,7 +97,8 @@ class GitHubAuditTest extends OnForge {
         repository.state.rulesets.clear();
         assertThat(audit("operator", OPERATOR))
                 .containsExactly(
-                        "fatal: main is not protected", "fatal: no ruleset keeps the operator from pushing to holdpoint-ledger");
+                        "fatal: main is not protected",
+                        "fatal: no ruleset keeps the operator from pushing to holdpoint-ledger");
 
         ruleset("main", List.of("pull_request"), "operator");
         ruleset("holdpoint-ledger", List.of("update"), "attestor", "operator");
@@ -110,6 +118,7 @@ class GitHubAuditTest extends OnForge {
                         "fatal: the ruleset \"main\" refuses this role's pushes to main (required_linear_history)",
                         "fatal: the ruleset \"holdpoint.*\" refuses this role's pushes to holdpoint/** (non_fast_forward)");
         assertThat(audit("ben", ATTESTOR))
-                .containsExactly("fatal: the ruleset \"holdpoint-ledger\" refuses this role's pushes to holdpoint-ledger (update)");
+                .containsExactly(
+                        "fatal: the ruleset \"holdpoint-ledger\" refuses this role's pushes to holdpoint-ledger (update)");
     }
 }

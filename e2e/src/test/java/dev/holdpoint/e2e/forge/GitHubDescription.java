@@ -37,7 +37,8 @@ final class GitHubDescription {
                     .path("parameters")
                     .valueStream()
                     .map(this::resolve)
-                    .filter(it -> it.path("in").asText().equals("query") && it.path("name").asText().equals(name))
+                    .filter(it -> it.path("in").asText().equals("query")
+                            && it.path("name").asText().equals(name))
                     .findFirst()
                     .orElseThrow(() -> new IllegalArgumentException(template + " has no query parameter " + name));
             schema(parameter.path("schema"))

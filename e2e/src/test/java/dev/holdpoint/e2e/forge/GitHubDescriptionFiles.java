@@ -68,8 +68,12 @@ final class GitHubDescriptionFiles {
                     .in(work)
                     .run();
             for (String name : List.of(GITHUB_COM, ENTERPRISE_SERVER)) {
-                ObjectNode description = (ObjectNode) JSON.readTree(work.resolve(generated + name).toFile());
-                description.retain("paths", "components").withObject("/components").remove("examples");
+                ObjectNode description = (ObjectNode)
+                        JSON.readTree(work.resolve(generated + name).toFile());
+                description
+                        .retain("paths", "components")
+                        .withObject("/components")
+                        .remove("examples");
                 removeProse(description);
                 JSON.writeValue(work.resolve(name).toFile(), description);
                 Files.move(work.resolve(name), folder().resolve(name), StandardCopyOption.ATOMIC_MOVE);

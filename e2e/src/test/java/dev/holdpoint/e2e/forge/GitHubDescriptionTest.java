@@ -34,7 +34,10 @@ class GitHubDescriptionTest {
             """)
     void a_wrong_request_is_refused(String method, String path, String query, String body, String error) {
         Request request = new Request(
-                method, URI.create(query == null ? "/" : "/?" + query), Map.of(), body == null ? new byte[0] : body.getBytes(UTF_8));
+                method,
+                URI.create(query == null ? "/" : "/?" + query),
+                Map.of(),
+                body == null ? new byte[0] : body.getBytes(UTF_8));
 
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> description.validate(FakeGitHubCall.REPO + path, request))

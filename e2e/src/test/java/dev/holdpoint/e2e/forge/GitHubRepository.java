@@ -48,7 +48,9 @@ final class GitHubRepository implements HostedRepository {
     private final Map<String, String> tokens = new HashMap<>();
 
     private GitHubRepository(Path folder, boolean apps) throws IOException {
-        assumeTrue(GitHubDescriptionFiles.available(), "GitHub's OpenAPI description comes from npm, which is not on the PATH");
+        assumeTrue(
+                GitHubDescriptionFiles.available(),
+                "GitHub's OpenAPI description comes from npm, which is not on the PATH");
         github = new FakeGitHub(folder, Shop.NOW);
         server = github.server;
         state = github.state;
@@ -79,7 +81,10 @@ final class GitHubRepository implements HostedRepository {
 
     /** Gives the account a new token that never expires. */
     String issue(String account, Set<String> permissions) {
-        tokens.put(account, server.issue(server.account(account), true, permissions, Instant.MAX).secret());
+        tokens.put(
+                account,
+                server.issue(server.account(account), true, permissions, Instant.MAX)
+                        .secret());
         return token(account);
     }
 
@@ -142,7 +147,12 @@ final class GitHubRepository implements HostedRepository {
     @Override
     public GitRemote remote(String account) {
         return rolesUseDisk
-                ? new GitRemote(folder().toUri().toString(), Optional.empty(), Optional.empty(), Optional.empty(), GitRemote.Limits.USUAL)
+                ? new GitRemote(
+                        folder().toUri().toString(),
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.empty(),
+                        GitRemote.Limits.USUAL)
                 : HostedRepository.super.remote(account);
     }
 
@@ -295,7 +305,8 @@ final class GitHubRepository implements HostedRepository {
                         && run.path("name").asText().equals(Forge.STATUS_NAME))
                 .findFirst()
                 .map(run -> run.path("conclusion").asText("pending"))
-                .or(() -> Optional.ofNullable(state.statuses.getOrDefault(commit, Map.of()).get(Forge.STATUS_NAME))
+                .or(() -> Optional.ofNullable(
+                                state.statuses.getOrDefault(commit, Map.of()).get(Forge.STATUS_NAME))
                         .map(status -> status.path("state"))
                         .map(JsonNode::asText))
                 .map(name -> Forge.CommitStatus.State.valueOf(name.toUpperCase(Locale.ROOT)));
@@ -304,12 +315,14 @@ final class GitHubRepository implements HostedRepository {
     @Override
     public void failWith(int status) {
         Response failure = Response.empty(status);
-        server.failWith = status == 0 ? null : status == 429 ? failure.with("Retry-After", RETRY_AFTER.toSeconds()) : failure;
+        server.failWith =
+                status == 0 ? null : status == 429 ? failure.with("Retry-After", RETRY_AFTER.toSeconds()) : failure;
     }
 
     @Override
     public void loseAnswerOf(Creation creation) {
-        server.loseAnswerOf = "POST /api/v3/repos/" + FakeGitHubState.PATH + (creation == Creation.COMMENT ? "/issues/1/comments" : "/pulls");
+        server.loseAnswerOf = "POST /api/v3/repos/" + FakeGitHubState.PATH
+                + (creation == Creation.COMMENT ? "/issues/1/comments" : "/pulls");
     }
 
     @Override

@@ -15,8 +15,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeSet;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -61,7 +61,8 @@ class GitHubRequestsTest extends OnForge {
     }
 
     private void run(Duration time) {
-        for (Instant end = repository.server.now().plus(time); repository.server.now().isBefore(end); ) {
+        for (Instant end = repository.server.now().plus(time);
+                repository.server.now().isBefore(end); ) {
             roles.poll();
             hosted.advance(POLL_INTERVAL);
         }

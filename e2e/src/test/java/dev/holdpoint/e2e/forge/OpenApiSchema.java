@@ -16,7 +16,16 @@ import java.util.Set;
 final class OpenApiSchema {
     private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
     private static final List<String> CONSTRAINTS = List.of(
-            "type", "enum", "required", "minimum", "maximum", "minLength", "maxLength", "minItems", "maxItems", "pattern");
+            "type",
+            "enum",
+            "required",
+            "minimum",
+            "maximum",
+            "minLength",
+            "maxLength",
+            "minItems",
+            "maxItems",
+            "pattern");
     private static final String TIME = "^\\d{4}-\\d\\d-\\d\\dT\\d\\d:\\d\\d:\\d\\dZ$";
 
     private final JsonNode schema;
@@ -24,7 +33,8 @@ final class OpenApiSchema {
 
     OpenApiSchema(JsonNode description, JsonNode schema) {
         this.schema = jsonSchema(description, schema);
-        this.validator = JsonSchemaFactory.getInstance(SpecVersion.VersionFlag.V7).getSchema(this.schema);
+        this.validator =
+                JsonSchemaFactory.getInstance(SpecVersion.VersionFlag.V7).getSchema(this.schema);
     }
 
     static JsonNode resolve(JsonNode description, JsonNode node) {
@@ -51,16 +61,21 @@ final class OpenApiSchema {
     private static ObjectNode jsonSchema(JsonNode description, JsonNode reference) {
         JsonNode source = resolve(description, reference);
         ObjectNode target = NODES.objectNode();
-        CONSTRAINTS.stream().filter(source::has).forEach(name -> target.set(name, source.get(name).deepCopy()));
+        CONSTRAINTS.stream()
+                .filter(source::has)
+                .forEach(name -> target.set(name, source.get(name).deepCopy()));
         if (source.path("format").asText().equals("date-time")) {
             target.put("pattern", TIME);
         }
         source.path("properties")
                 .properties()
-                .forEach(it -> target.withObjectProperty("properties").set(it.getKey(), jsonSchema(description, it.getValue())));
+                .forEach(it -> target.withObjectProperty("properties")
+                        .set(it.getKey(), jsonSchema(description, it.getValue())));
         for (String name : List.of("items", "additionalProperties")) {
             if (source.has(name)) {
-                target.set(name, source.get(name).isObject() ? jsonSchema(description, source.get(name)) : source.get(name));
+                target.set(
+                        name,
+                        source.get(name).isObject() ? jsonSchema(description, source.get(name)) : source.get(name));
             }
         }
         for (String name : List.of("oneOf", "anyOf")) {
@@ -102,7 +117,13 @@ final class OpenApiSchema {
         ObjectNode object = NODES.objectNode();
         value.properties().forEach(field -> {
             JsonNode declared = schema.path("properties").path(field.getKey());
-            if (declared.isMissingNode() && !schema.path("additionalProperties").isObject()) {
+            // The description requires a few fields that it gives no schema, such as a label's archived_at.
+            boolean required = schema.path("required")
+                    .valueStream()
+                    .anyMatch(name -> name.asText().equals(field.getKey()));
+            if (declared.isMissingNode()
+                    && !required
+                    && !schema.path("additionalProperties").isObject()) {
                 throw new IllegalArgumentException(place + "." + field.getKey() + " is not declared");
             }
             object.set(field.getKey(), complete(declared, field.getValue(), place + "." + field.getKey()));
@@ -111,7 +132,8 @@ final class OpenApiSchema {
                 .valueStream()
                 .map(JsonNode::asText)
                 .filter(name -> !object.has(name))
-                .forEach(name -> object.set(name, placeholder(schema.path("properties").path(name))));
+                .forEach(name ->
+                        object.set(name, placeholder(schema.path("properties").path(name))));
         return object;
     }
 

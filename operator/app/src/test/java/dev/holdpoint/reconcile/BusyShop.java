@@ -17,9 +17,13 @@ import dev.holdpoint.ports.Ledger;
 import dev.holdpoint.ports.RunApi;
 import dev.holdpoint.ports.RunApi.RunPod;
 import dev.holdpoint.ports.RunKind;
+import dev.holdpoint.ports.RunRequest;
+import dev.holdpoint.ports.Runs;
 import dev.holdpoint.settings.CanonicalSettings;
 import dev.holdpoint.settings.PendingSettings;
 import dev.holdpoint.testing.Shop;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.HashMap;
@@ -28,6 +32,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 
 /** The real controller and attestor with many changes, on a clock that a test moves. The test plays the plan and render pods. */
 public final class BusyShop {
@@ -54,7 +59,19 @@ public final class BusyShop {
     /** Starts both roles afresh, with nothing in memory. */
     public void start(Forges ofOperator, Forges ofAttestor) {
         Ports shop = world.ports();
-        Ports ports = new Ports(shop.settings(), shop.settingsVerifier(), shop.repositories(), shop.ledgers(), shop.plans(), shop.grants(), shop.runs(), shop.stateStore(), shop.rounds(), clock, clock, shop.admissionHealth());
+        Ports ports = new Ports(
+                shop.settings(),
+                shop.settingsVerifier(),
+                shop.repositories(),
+                shop.ledgers(),
+                shop.plans(),
+                shop.grants(),
+                runs(),
+                shop.stateStore(),
+                shop.rounds(),
+                clock,
+                clock,
+                shop.admissionHealth());
         RoleDependencies parts = new RoleDependencies(
                 world.kube.client(), ports, OperatorSignatures::good, Duration.ofMinutes(1), Runnable::run);
         controller = new ControllerWiring(parts.with(ofOperator), world.shop.key("ada"));
@@ -76,6 +93,35 @@ public final class BusyShop {
     /** As after a push to the base branch that concerns no stack. */
     public void wakeAll() {
         changes.keySet().forEach(this::wake);
+    }
+
+    /** A run that was started stays in progress. The shop's own scripted runs cannot tell changes apart. */
+    private Runs runs() {
+        Map<List<Object>, Runs.Observation> started = new HashMap<>();
+        InvocationHandler handler = (self, method, arguments) -> {
+            if (method.getName().equals("start")) {
+                RunRequest run = (RunRequest) arguments[0];
+                String job = run.kind().word() + "-" + run.change().name;
+                started.put(
+                        List.of(run.kind(), run.asker(), run.change().uid, run.round()),
+                        new Runs.Observation(
+                                job,
+                                run.attempt(),
+                                Optional.empty(),
+                                Optional.empty(),
+                                clock.instant(),
+                                Optional.of(run.settings().hex()),
+                                Optional.empty(),
+                                Optional.of(new Runs.Unstarted("")),
+                                Optional.empty(),
+                                List.of(job)));
+                return null;
+            }
+            return method.getName().equals("find")
+                    ? Optional.ofNullable(started.get(List.of(arguments)))
+                    : method.invoke(world.runs, arguments);
+        };
+        return (Runs) Proxy.newProxyInstance(Runs.class.getClassLoader(), new Class<?>[] {Runs.class}, handler);
     }
 
     /** The agent opens a change, which is planned and published. */
@@ -102,6 +148,7 @@ public final class BusyShop {
         runOperator();
         byte[] plan = ShopPlanFile.of(world.git, "holdpoint/" + NAMESPACE + "/" + name, "opentofu-1.11.14");
         deliver(controller.desk(), name, RunKind.PLAN, new RunApi.Delivery.Plan(plan, ""));
+        runOperator();
         deliver(controller.desk(), name, RunKind.RENDER, new RunApi.Delivery.Rendered(ShopAtWork.RENDERED));
         runOperator();
         assertThat(status(name).phase).as(status(name).message).isEqualTo(Phase.AwaitingApproval);
@@ -114,7 +161,13 @@ public final class BusyShop {
 
     private void deliver(RunApi api, String name, RunKind kind, RunApi.Delivery product) {
         RunPod pod = new RunPod(
-                kind, "runs", name, name, kind.word() + "-" + name, changes.get(name).getMetadata().getUid(), 1);
+                kind,
+                "runs",
+                name,
+                name,
+                kind.word() + "-" + name,
+                changes.get(name).getMetadata().getUid(),
+                1);
         assertThat(api.assignment(pod)).as(status(name).message).isPresent();
         assertThat(api.deliver(pod, product)).isEqualTo(RunApi.Receipt.STORED);
     }
@@ -131,15 +184,22 @@ public final class BusyShop {
     public void poll() {
         controller.takeInPullRequests(Runnable::run);
         attestor.pollForges();
-        do {
+        untilIdle(() -> {
             runOperator();
-        } while (attesting.runDue(this::wakeIfWritten));
+            return attesting.runDue(this::wakeIfWritten);
+        });
     }
 
     private void runOperator() {
-        for (boolean busy = true; busy; ) {
-            busy = controlling.runDue(this::afterPush);
-            busy |= displaying.runDue(this::afterPush);
+        untilIdle(() -> {
+            boolean busy = controlling.runDue(this::afterPush);
+            return displaying.runDue(this::afterPush) || busy;
+        });
+    }
+
+    private static void untilIdle(BooleanSupplier work) {
+        for (int turn = 0; work.getAsBoolean(); turn++) {
+            assertThat(turn).as("turns without becoming idle").isLessThan(40);
         }
     }
 
@@ -151,7 +211,11 @@ public final class BusyShop {
 
     /** As the informer does. */
     private boolean wakeIfWritten(String name) {
-        String version = world.changes().find(NAMESPACE, name).orElseThrow().getMetadata().getResourceVersion();
+        String version = world.changes()
+                .find(NAMESPACE, name)
+                .orElseThrow()
+                .getMetadata()
+                .getResourceVersion();
         boolean written = !version.equals(versions.put(name, version));
         if (written) {
             wake(name);

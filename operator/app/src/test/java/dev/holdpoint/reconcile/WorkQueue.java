@@ -36,7 +36,8 @@ final class WorkQueue {
         reconciler
                 .prepareEventSources(new EventSourceContext<>(cache, null, null, InfrastructureChange.class))
                 .forEach(source -> {
-                    source.setEventHandler(event -> wake(event.getRelatedCustomResourceID().getName()));
+                    source.setEventHandler(
+                            event -> wake(event.getRelatedCustomResourceID().getName()));
                     source.start();
                 });
     }
@@ -48,10 +49,14 @@ final class WorkQueue {
     /** Reconciles each change that is due, once. Returns whether there was any. */
     boolean runDue(Consumer<String> afterEach) {
         Instant now = clock.instant();
-        List<String> names = due.keySet().stream().filter(name -> !due.get(name).isAfter(now)).toList();
+        List<String> names = due.keySet().stream()
+                .filter(name -> !due.get(name).isAfter(now))
+                .toList();
         for (String name : names) {
-            Duration again = Duration.ofMillis(
-                    reconciler.reconcile(changes.get(name), null).getScheduleDelay().orElseThrow());
+            Duration again = Duration.ofMillis(reconciler
+                    .reconcile(changes.get(name), null)
+                    .getScheduleDelay()
+                    .orElseThrow());
             due.put(name, clock.instant().plus(again.equals(RequeueIntervals.AT_ONCE) ? Duration.ZERO : again));
             afterEach.accept(name);
         }

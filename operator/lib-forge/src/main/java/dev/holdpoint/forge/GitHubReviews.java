@@ -12,6 +12,7 @@ import dev.holdpoint.ports.Unavailable;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /** Reads a pull request's reviews and binds each to the commit that its reviewer saw. Keeps no state. */
@@ -39,8 +40,9 @@ final class GitHubReviews {
         // Read after the reviews, so that a push which has moved one of them is not missed.
         RestClient.Response pullRequest = api.get(path);
         String head = text(pullRequest.body(), "/head/sha");
-        GitHubPushes pushes = GitHubPushes.of(api, pullRequest.body()).orElse(new GitHubPushes(List.of(), head));
-        if (!pushes.isCurrent() && mayWait(rows, head, pullRequest.requiredDate())) {
+        Optional<GitHubPushes> readable = GitHubPushes.of(api, pullRequest.body());
+        GitHubPushes pushes = readable.orElse(new GitHubPushes(List.of(), head));
+        if (readable.isPresent() && !pushes.isCurrent() && mayWait(rows, head, pullRequest.requiredDate())) {
             throw new Unavailable("GitHub does not list the push of commit " + head + " yet; Holdpoint retries");
         }
         return rows.stream().map(row -> review(row, pushes, forge, number)).toList();

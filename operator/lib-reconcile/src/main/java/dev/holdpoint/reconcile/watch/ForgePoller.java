@@ -5,6 +5,7 @@ import dev.holdpoint.ports.Forge;
 import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.ports.Unavailable;
 import dev.holdpoint.reconcile.PrunedItemStore;
+import dev.holdpoint.reconcile.RepositoryTasks;
 import dev.holdpoint.reconcile.RequeueIntervals;
 import java.time.Clock;
 import java.time.Duration;
@@ -42,6 +43,7 @@ public final class ForgePoller implements Runnable {
 
     private final Consumer<InfrastructureChange> wake;
     private final Clock clock;
+    private final RepositoryTasks<Forge> tasks;
     private final Map<String, Watched> watched = new ConcurrentHashMap<>();
     private final Map<String, Subscriber> subscribers = new ConcurrentHashMap<>();
     private final Map<Forge, Feed> feeds = new ConcurrentHashMap<>();
@@ -96,6 +98,7 @@ public final class ForgePoller implements Runnable {
     public ForgePoller(Consumer<InfrastructureChange> wake, Clock clock) {
         this.wake = wake;
         this.clock = clock;
+        this.tasks = new RepositoryTasks<>("forges", forge -> forge, clock);
     }
 
     /** Call this before reading the pull request, so that no later update is missed. A change can have several. */
@@ -189,7 +192,7 @@ public final class ForgePoller implements Runnable {
             watched.values().forEach(one -> forges.add(one.forge));
             subscribers.values().forEach(one -> forges.add(one.forge));
             feeds.keySet().retainAll(forges);
-            forges.forEach(forge -> poll(forge, feeds.computeIfAbsent(forge, any -> new Feed())));
+            tasks.run(forges, forge -> poll(forge, feeds.computeIfAbsent(forge, any -> new Feed())));
         } finally {
             polling.unlock();
         }
