@@ -32,12 +32,10 @@ import dev.holdpoint.reconcile.ShopAtWork;
 import dev.holdpoint.reconcile.ShopWorld;
 import dev.holdpoint.review.engine.PlanJson;
 import dev.holdpoint.runner.ApplyGate;
-import dev.holdpoint.testing.MemoryGate;
 import dev.holdpoint.testing.Processes;
 import dev.holdpoint.testing.Shop;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -374,30 +372,7 @@ final class StateImportTest {
         return product;
     }
 
-    /** The shop's settings name an invented engine binary; the run gets the real one. */
     private Delivery run(RunKind kind, Assignment given, Optional<byte[]> from, Optional<byte[]> plan) {
-        try {
-            Assignment real = new Assignment(
-                    given.engine(),
-                    given.engineVersion(),
-                    PlayedPod.engineDigest().hex(),
-                    given.stackPath(),
-                    given.files(),
-                    given.manifest(),
-                    given.lockFile(),
-                    from,
-                    plan,
-                    given.limitSeconds());
-            try (PlayedPod pod =
-                    new PlayedPod(Files.createTempDirectory(folder, "pod"), kind, real, new MemoryGate()).sidecar()) {
-                pod.wrapper();
-                return pod.product();
-            }
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IllegalStateException(e);
-        }
+        return ShopEngine.run(folder, kind, given, from, plan);
     }
 }

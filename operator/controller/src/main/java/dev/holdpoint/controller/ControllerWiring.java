@@ -41,6 +41,7 @@ public final class ControllerWiring {
     private final Consumer<Executor> intake;
     private final RunApi desk;
     private final BaseBranchWatcher baseBranches;
+    private final Runnable settingsMoved;
     private final Runnable watch;
 
     public ControllerWiring(RoleDependencies parts, SshSigner operator) {
@@ -90,13 +91,13 @@ public final class ControllerWiring {
                 new Housekeeping.Task("outputs", new OutputPublisher(parts.client(), parts.ports())::publish),
                 // Last: nobody waits for it, and a Git server may be slow.
                 new Housekeeping.Task("left-refs", left::remove));
+        this.settingsMoved = () -> {
+            recent.moved();
+            next.settingsMoved();
+            baseBranches.settingsMoved();
+        };
         this.watch = new ChangePoller(
-                new PollSources(parts.client(), () -> {
-                            recent.moved();
-                            next.settingsMoved();
-                            baseBranches.settingsMoved();
-                        })
-                        .of(ports, reconciler),
+                new PollSources(parts.client(), settingsMoved).of(ports, reconciler),
                 this::wake,
                 housekeeping,
                 parts.watchInterval());
@@ -128,6 +129,11 @@ public final class ControllerWiring {
     private void wakePullRequest(InfrastructureChange change) {
         pullRequests.wake(
                 change.getMetadata().getNamespace(), change.getMetadata().getName());
+    }
+
+    /** Drops what was cached of the settings. {@link #watch} calls it when they change. */
+    public void settingsMoved() {
+        settingsMoved.run();
     }
 
     /** Opens changes for unapplied commits. {@link #watch} runs it after each poll. */
