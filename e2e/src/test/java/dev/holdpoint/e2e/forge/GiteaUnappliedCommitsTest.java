@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.PullRequestState;
+import dev.holdpoint.cli.Cli;
 import dev.holdpoint.cli.VerifyCommand;
 import dev.holdpoint.reconcile.BaseBranchShop;
-import dev.holdpoint.cli.Cli;
 import java.io.IOException;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

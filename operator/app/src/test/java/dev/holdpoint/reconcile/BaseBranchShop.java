@@ -168,7 +168,8 @@ public final class BaseBranchShop {
     /** Takes the approved change through the apply gate, with an engine that succeeds, and has the operator merge it. */
     public void applyAndMerge() {
         roles.name(ShopAtWork.POD);
-        ApplyGate gate = roles.gate(roles.with(world.ports().plans(), world.ports().stateStore()), roles.assignment(), () -> {});
+        ApplyGate gate =
+                roles.gate(roles.with(world.ports().plans(), world.ports().stateStore()), roles.assignment(), () -> {});
         assertThat(gate.open(ShopAtWork.RENDERED)).isInstanceOf(ApplyGate.Opening.Go.class);
         gate.finish(new ApplyOutcome.Applied(0, 0));
         world.runs.pods.clear();

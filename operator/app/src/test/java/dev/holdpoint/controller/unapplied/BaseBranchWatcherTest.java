@@ -116,7 +116,8 @@ final class BaseBranchWatcherTest extends OnBaseBranch {
         assertThat(shop.watch()).isEmpty();
         assertThat(roles.change().getSpec().withdrawal.reason).contains("no longer has the trigger");
 
-        InfrastructureStack unsigned = world.ports().settings().stack(Shop.STACK).orElseThrow();
+        InfrastructureStack unsigned =
+                world.ports().settings().stack(Shop.STACK).orElseThrow();
         BaseBranchShop.withTrigger(unsigned);
         world.kube.client().resource(unsigned).update();
         assertThat(afterRestart()).hasSize(1);

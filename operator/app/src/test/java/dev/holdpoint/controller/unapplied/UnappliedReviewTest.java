@@ -26,7 +26,8 @@ final class UnappliedReviewTest extends OnBaseBranch {
         roles.publishRound();
 
         assertThat(shop.review())
-                .contains("1 unapplied commit of the base branch: `" + pushed.substring(0, 10) + "` by `ben@shop.example`")
+                .contains("1 unapplied commit of the base branch: `" + pushed.substring(0, 10)
+                        + "` by `ben@shop.example`")
                 .contains("git diff " + applied.substring(0, 10) + " " + pushed.substring(0, 10));
         roles.vote("ben", 1, "approve");
         roles.attest();
@@ -133,7 +134,8 @@ final class UnappliedReviewTest extends OnBaseBranch {
         shop.opened();
         roles.control();
 
-        var standing = world.branches().of(world.context(roles.change())).standing().orElseThrow();
+        var standing =
+                world.branches().of(world.context(roles.change())).standing().orElseThrow();
         assertThat(world.context(roles.change())
                         .settings()
                         .roster()
@@ -163,7 +165,8 @@ final class UnappliedReviewTest extends OnBaseBranch {
         shop.opened();
         roles.publishRound();
 
-        assertThat(shop.review()).contains("Auto-approval rules do not apply, because the plan includes unapplied commits");
+        assertThat(shop.review())
+                .contains("Auto-approval rules do not apply, because the plan includes unapplied commits");
         var context = world.context(roles.change());
         var plan = world.ports().plans().find(context.uid(), 1).orElseThrow();
         assertThat(context.standing(plan)).isNotEmpty();
@@ -177,7 +180,8 @@ final class UnappliedReviewTest extends OnBaseBranch {
         shop.push("ada", MAIN_TF, variable);
         String applied = shop.recordApply();
         shop.signStack(UnappliedReviewTest::withSecret);
-        String pushed = shop.push("ben", MAIN_TF, variable + "resource \"terraform_data\" \"leak\" { input = var.token }\n");
+        String pushed =
+                shop.push("ben", MAIN_TF, variable + "resource \"terraform_data\" \"leak\" { input = var.token }\n");
         InfrastructureChange unapplied = shop.opened();
         InfrastructureChange agents = world.change(Phase.Pending);
 

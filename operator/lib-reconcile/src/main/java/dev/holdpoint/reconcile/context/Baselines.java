@@ -74,10 +74,11 @@ public final class Baselines {
         if (findings.isEmpty() || unapplied.isEmpty()) {
             return findings;
         }
-        if (isReviewed(context, diff.base(), unapplied)
-                && StaticScan.secretChanges(tree(context, stack.reviewedCommit), after, stack)
-                        .isEmpty()) {
-            return List.of();
+        if (isReviewed(context, diff.base(), unapplied)) {
+            findings = StaticScan.secretChanges(tree(context, stack.reviewedCommit), after, stack);
+            if (findings.isEmpty()) {
+                return findings;
+            }
         }
         List<ScanFinding> own = StaticScan.secretChanges(diff.baseTree(), after, stack);
         String remedy =
