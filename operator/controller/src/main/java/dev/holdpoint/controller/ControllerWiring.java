@@ -42,7 +42,8 @@ public final class ControllerWiring {
     private final RunApi desk;
     private final BaseBranchWatcher baseBranches;
     private final Runnable settingsMoved;
-    private final Runnable watch;
+    private final ChangePoller watch;
+    private final ForgePoller poller;
 
     public ControllerWiring(RoleDependencies parts, SshSigner operator) {
         RecentSettings recent = new RecentSettings(parts.ports().settings(), System::nanoTime);
@@ -71,7 +72,7 @@ public final class ControllerWiring {
                 new ControllerRunApi(ports, changes, branches, new RunApiDependencies(renders, reports, this::wake));
         UnappliedChanges unapplied = new UnappliedChanges(parts.client(), parts.ports());
         this.baseBranches = new BaseBranchWatcher(parts.client(), parts.ports(), unapplied);
-        ForgePoller poller = new ForgePoller(this::wakePullRequest, ports.steady());
+        this.poller = new ForgePoller(this::wakePullRequest, ports.steady());
         PullRequestRole pullRequestRole = new PullRequestRole(parts, ports, operator, poller);
         this.pullRequests = new ChangeReconciler(new SkipUnchanged(pullRequestRole, poller), changes);
         this.intake = executor -> {
@@ -144,6 +145,12 @@ public final class ControllerWiring {
     /** What this role's run pods talk to. */
     public RunApi desk() {
         return desk;
+    }
+
+    /** Polls Git and the forges early, after a webhook. Returns at once. */
+    public void pollSoon() {
+        poller.pollSoon();
+        watch.pollSoon();
     }
 
     /** To be run in a thread of its own, until interrupted. */
