@@ -69,7 +69,7 @@ spec:
       volumes:
       - {name: provider-cache, emptyDir: {sizeLimit: 16Gi}}
       - {name: no-token, emptyDir: {sizeLimit: 1Mi}}
-      - {name: tmp, emptyDir: {sizeLimit: 2Gi}}
+      - {name: tmp, emptyDir: {sizeLimit: 16Gi}}
       - {name: git, secret: {secretName: operator-git, defaultMode: 0440}}
       - {name: signing, secret: {secretName: operator-signing, defaultMode: 0440}}
 ---
@@ -140,7 +140,7 @@ spec:
       volumes:
       - {name: provider-cache, emptyDir: {sizeLimit: 16Gi}}
       - {name: no-token, emptyDir: {sizeLimit: 1Mi}}
-      - {name: tmp, emptyDir: {sizeLimit: 2Gi}}
+      - {name: tmp, emptyDir: {sizeLimit: 16Gi}}
       - {name: git, secret: {secretName: attestor-git, defaultMode: 0440}}
       - {name: signing, secret: {secretName: attestor-signing, defaultMode: 0440}}
 ---
