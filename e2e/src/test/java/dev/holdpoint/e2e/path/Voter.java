@@ -30,16 +30,25 @@ final class Voter {
     }
 
     static Voter of(InstalledCluster installed, String name) {
+        return of(installed, name, "infra", name);
+    }
+
+    /** With a clone of another repository of the same Git server. */
+    static Voter of(InstalledCluster installed, String name, String repository) {
+        return of(installed, name, repository, name + "-" + repository);
+    }
+
+    private static Voter of(InstalledCluster installed, String name, String repository, String folder) {
         String password = TextFile.readIfThere(installed.installed().passwords().resolve(name))
                 .orElseThrow()
                 .strip();
-        String url = "https://" + name + ":" + password + "@" + LocalInstallation.gitHost(installed.cluster())
-                + "/infra.git";
+        String url = "https://" + name + ":" + password + "@" + LocalInstallation.gitHost(installed.cluster()) + "/"
+                + repository + ".git";
         Path keys = installed.installed().people();
         DemoClone clone = DemoClone.of(
                 url,
                 installed.cluster().authority().certificateFile(),
-                installed.folder().resolve(name),
+                installed.folder().resolve(folder),
                 DemoPerson.in(keys, name));
         return new Voter(name, clone, keys);
     }
