@@ -34,6 +34,7 @@ final class AttestorCommand extends RoleCommand {
         SshSigner signer = files.signer(RoleFiles.KEY);
         AttestorWiring attestor = new AttestorWiring(
                 parts, repository -> adapters.ledger(repository, signer, serverTime()), adapters.pendingSettings());
-        return new Working(Map.of("changes", attestor.reconciler()), attestor.desk(), attestor.watch());
+        return new Working(
+                Map.of("changes", attestor.reconciler()), attestor.desk(), attestor.watch(), attestor::pollSoon);
     }
 }

@@ -37,6 +37,7 @@ final class OperatorCommand extends RoleCommand {
         return new Working(
                 Map.of("changes", controller.reconciler(), "pull-requests", controller.pullRequests()),
                 desk,
-                controller.watch());
+                controller.watch(),
+                controller::pollSoon);
     }
 }

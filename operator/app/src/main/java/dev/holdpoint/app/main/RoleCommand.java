@@ -51,7 +51,7 @@ abstract class RoleCommand implements Callable<Integer> {
     }
 
     /** What a role puts to work; the reconcilers are keyed by name. */
-    record Working(Map<String, ChangeReconciler> reconcilers, RunApi desk, Runnable watch) {}
+    record Working(Map<String, ChangeReconciler> reconcilers, RunApi desk, Runnable watch, Runnable pollSoon) {}
 
     /** What this role sees of a repository. */
     abstract Repository view(Repository source);
@@ -114,9 +114,11 @@ abstract class RoleCommand implements Callable<Integer> {
             operator.start();
             Thread watch = Thread.ofVirtual().name("watch").start(working.watch());
             Thread memory = Thread.ofVirtual().name("memory").start(new SpareHeap());
+            ForgeTasks forges = new ForgeTasks(asker, parts, credentials, working.pollSoon());
             trouble.set("");
             LOG.info("role={} desk={} ready", asker, desk.address());
             end.await();
+            forges.close();
             watch.interrupt();
             memory.interrupt();
             operator.stop();
