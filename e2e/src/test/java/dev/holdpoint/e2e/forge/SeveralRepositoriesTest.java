@@ -19,6 +19,9 @@ import dev.holdpoint.e2e.cluster.Wait;
 import dev.holdpoint.git.GitRemote;
 import dev.holdpoint.git.Trust;
 import dev.holdpoint.ports.GitLogin;
+import dev.holdpoint.ports.PushResult;
+import dev.holdpoint.ports.RefMove;
+import dev.holdpoint.ports.Repository;
 import dev.holdpoint.reconcile.ShopWorld;
 import dev.holdpoint.reconcile.context.ChangeContextLoader;
 import dev.holdpoint.testing.GitShop;
@@ -35,6 +38,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
@@ -46,7 +50,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Two repositories of a real Gitea on one installation, through the wiring that reads the roles' Git Secrets. */
+/** Repositories of a real Gitea and of the fake GitHub on one installation, through the wiring that reads the roles' Git Secrets. */
 @Tag("slow")
 @ExtendWith(GiteaExtension.class)
 final class SeveralRepositoriesTest {
@@ -82,10 +86,10 @@ final class SeveralRepositoriesTest {
                         bank.repo + "/collaborators/" + gitea.user("reader").name(),
                         Map.of("permission", "read"));
         gitea.admin().send("PATCH", bank.repo, Map.of("private", true));
-        GitShop git = git(shop);
+        GitShop git = git(shop, "shop");
         git.shop.adjust = this::onGitea;
         world = new ShopWorld(git);
-        bankGit = git(bank);
+        bankGit = git(bank, BANK);
         new WorkingCopy(bank, "ada", folder)
                 .commit("shop/main.tf", "locals {}\n")
                 .push("main");
@@ -103,19 +107,25 @@ final class SeveralRepositoriesTest {
         secret("operator-git", "bank.reader-username", "reader", "bank.reader-password", bank.token("reader"));
         secret("attestor-git", "bank.url", bank.gitUrl(), "bank.username", "attestor");
         secret("attestor-git", "bank.password", bank.token("attestor"));
+        addStack(repository(BANK, bank.gitUrl()));
+        recordUntil(bankGit, "InfrastructureStack");
+    }
+
+    /** Installs a repository with one stack of the same name. */
+    private void addStack(ChangeRepository repository) {
+        String name = repository.getMetadata().getName();
         InfrastructureStack stack = world.shop.stack(1);
-        stack.getMetadata().setName(BANK);
-        stack.getSpec().repository = BANK;
-        stack.getSpec().accounts.plan = BANK;
-        stack.getSpec().accounts.apply = BANK;
+        stack.getMetadata().setName(name);
+        stack.getSpec().repository = name;
+        stack.getSpec().accounts.plan = name;
+        stack.getSpec().accounts.apply = name;
         StackState state = new StackState();
-        state.getMetadata().setName(BANK);
+        state.getMetadata().setName(name);
         state.getMetadata().setNamespace("holdpoint-state");
         state.setSpec(new StackStateSpec());
-        state.getSpec().stack = BANK;
-        state.getSpec().applyAccount = BANK;
-        world.install(repository(BANK, bank.gitUrl()), world.shop.signed(stack, "ada", "ben"), state);
-        recordUntil(bankGit, "InfrastructureStack");
+        state.getSpec().stack = name;
+        state.getSpec().applyAccount = name;
+        world.install(repository, world.shop.signed(stack, "ada", "ben"), state);
     }
 
     @AfterEach
@@ -180,6 +190,42 @@ final class SeveralRepositoriesTest {
         }
     }
 
+    @Test
+    void a_repository_on_github_needs_only_an_app_for_each_role() throws IOException {
+        try (GitHubRepository hub = GitHubRepository.withApps(Files.createDirectory(folder.resolve("github")))) {
+            hub.advance(Duration.between(hub.server.now(), Instant.now()));
+            new WorkingCopy(hub, "ada", folder)
+                    .commit("shop/main.tf", "locals {}\n")
+                    .push("main");
+            for (String role : List.of("operator", "attestor")) {
+                long app = hub.github
+                        .apps
+                        .of(hub.server.account(role))
+                        .orElseThrow()
+                        .id();
+                secret(role + "-git", "hub.url", hub.gitUrl(), "hub.github-app-id", String.valueOf(app));
+                secret(role + "-git", "hub.github-app-private-key", FakeGitHubApps.pem(FakeGitHubApps.KEY));
+            }
+            ChangeRepository repository = repository("hub", hub.gitUrl());
+            repository.getSpec().caBundle = Files.readString(hub.caFile());
+            repository.getSpec().forge.type = ForgeType.GitHub;
+            addStack(world.shop.signed(repository, "ada", "ben"));
+            GitShop git = git(hub, "hub");
+            recordUntil(git, "InfrastructureStack");
+
+            WiredChange change = new WiredChange(world, roles, git, "hub");
+            change.publish();
+            assertThat(hub.page(change.status().pullRequest.number).author()).isEqualTo(hub.id("operator"));
+
+            Repository inPod = roles.applyPod(Optional.of(roles.reader(repository)), "agents", "hub")
+                    .repositories()
+                    .apply(repository);
+            Optional<String> main = inPod.fetch().at("refs/heads/main");
+            assertThat(inPod.push(List.of(new RefMove("refs/heads/by-reader", Optional.empty(), main))))
+                    .isInstanceOf(PushResult.Denied.class);
+        }
+    }
+
     private void approve(GiteaRepository hosted, WiredChange change) {
         hosted.review("ada", change.status().pullRequest.number, HostedRepository.ReviewAction.APPROVE);
         change.attest();
@@ -194,9 +240,9 @@ final class SeveralRepositoriesTest {
         });
     }
 
-    private GitShop git(GiteaRepository hosted) throws IOException {
+    private GitShop git(HostedRepository hosted, String name) throws IOException {
         return new GitShop(
-                Files.createDirectory(folder.resolve(hosted.name)),
+                Files.createDirectory(folder.resolve(name)),
                 Optional.of(new GitShop.Hosted(hosted.folder(), hosted.remote("attestor"), hosted.cloning("ada"))));
     }
 

@@ -35,13 +35,13 @@ public final class WiredRoles {
 
     private final ShopWorld world;
     private final Path folder;
+    private final RoleCredentials ofOperator;
 
     /** @param folder has the Secrets in {@code operator-git/} and {@code attestor-git/}; Git objects go beside them */
     public WiredRoles(ShopWorld world, Path folder) {
         this.world = world;
         this.folder = folder;
-        RoleCredentials ofOperator =
-                RoleCredentials.ofOperator(folder.resolve("operator-git"), SecretDecryption.none());
+        ofOperator = RoleCredentials.ofOperator(folder.resolve("operator-git"), SecretDecryption.none());
         RoleCredentials ofAttestor =
                 RoleCredentials.ofAttestor(folder.resolve("attestor-git"), SecretDecryption.none());
         ofOperator.checkAtStart();
@@ -60,6 +60,11 @@ public final class WiredRoles {
         attestor = new AttestorWiring(parts, ledgers, pending);
         recorder =
                 new SettingsRecorder(world.kube.client(), withGit(parts.ports(), Clock.systemUTC()), ledgers, pending);
+    }
+
+    /** The credential that an apply pod would be given. */
+    public GitLogin reader(ChangeRepository repository) {
+        return ofOperator.reader(repository);
     }
 
     /** The ports of an apply pod that was given this credential. */
