@@ -1,0 +1,7 @@
+package dev.holdpoint.e2e.forge;
+
+class GitLabApprovalTest extends ForgeApprovalContract {
+    GitLabApprovalTest() {
+        super(GitLabRepository::premium);
+    }
+}
