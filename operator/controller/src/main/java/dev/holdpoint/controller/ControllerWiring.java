@@ -73,7 +73,7 @@ public final class ControllerWiring {
         UnappliedChanges unapplied = new UnappliedChanges(parts.client(), parts.ports());
         this.baseBranches = new BaseBranchWatcher(parts.client(), parts.ports(), unapplied);
         this.poller = new ForgePoller(this::wakePullRequest, ports.steady());
-        PullRequestRole pullRequestRole = new PullRequestRole(parts, ports, operator, poller);
+        PullRequestRole pullRequestRole = new PullRequestRole(parts, ports, operator, poller, unapplied);
         this.pullRequests = new ChangeReconciler(new SkipUnchanged(pullRequestRole, poller), changes);
         this.intake = executor -> {
             poller.run();

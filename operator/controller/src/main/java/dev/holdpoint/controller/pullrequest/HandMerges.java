@@ -5,6 +5,7 @@ import dev.holdpoint.api.PullRequestState;
 import dev.holdpoint.ports.Forge;
 import dev.holdpoint.reconcile.Alarms;
 import dev.holdpoint.reconcile.context.ChangeContext;
+import dev.holdpoint.reconcile.context.UnappliedCommits;
 import dev.holdpoint.review.derive.RoundDerivation;
 import java.util.Optional;
 
@@ -33,8 +34,12 @@ record HandMerges(Alarms alarms) {
             }
             return Optional.empty();
         }
-        String reason = merged + " before the apply, so " + base + " has edits that are not applied. Revert "
-                + pull.mergeCommit().map(commit -> "commit " + commit).orElse("the merge") + " and open a new change"
+        String remedy = UnappliedCommits.areTracked(context.settings().stack().getSpec())
+                ? "Holdpoint opens a change for them"
+                : "Revert "
+                        + pull.mergeCommit().map(commit -> "commit " + commit).orElse("the merge")
+                        + " and open a new change";
+        String reason = merged + " before the apply, so " + base + " has edits that are not applied. " + remedy
                 + REQUIRE_STATUS;
         alarms.raise(context.change(), reason);
         return Optional.of(reason);

@@ -73,6 +73,7 @@ final class PullRequestDisplay {
         boolean ordinary = change.getSpec().source.pullRequest != null;
         if (status.phase == Phase.Failed
                 && (ordinary
+                        || change.getSpec().source.unapplied != null
                         || (FailedChanges.canContinue(change)
                                 && PullRequestAuthors.arePlanned(
                                         context.settings().stack().getSpec())))) {

@@ -6,6 +6,7 @@ import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.PullRequestState;
 import dev.holdpoint.api.PullRequestStatus;
 import dev.holdpoint.controller.pullrequest.CommentCommands.Discussion;
+import dev.holdpoint.controller.unapplied.UnappliedChanges;
 import dev.holdpoint.core.approval.SshSigner;
 import dev.holdpoint.core.flow.Actor;
 import dev.holdpoint.core.text.Excerpt;
@@ -25,7 +26,6 @@ import dev.holdpoint.reconcile.context.PlaceholderCommit;
 import dev.holdpoint.reconcile.context.PullRequestAuthors;
 import dev.holdpoint.reconcile.watch.ForgePoller;
 import dev.holdpoint.review.derive.RoundDerivation;
-import dev.holdpoint.review.text.PullRequestNotices.Problem;
 import dev.holdpoint.review.text.PullRequestText;
 import java.time.Duration;
 import java.util.List;
@@ -46,16 +46,19 @@ public final class PullRequestRole implements Role {
     private final PullRequestStatusWriter writer;
     private final PullRequestDisplay display;
     private final IntakeQueue intake;
+    private final OwnCommands own;
     private final SourcePullRequests sources;
 
     /** @param ports with the settings as the controller reads them */
-    public PullRequestRole(RoleDependencies role, Ports ports, SshSigner operator, ForgePoller poller) {
+    public PullRequestRole(
+            RoleDependencies role, Ports ports, SshSigner operator, ForgePoller poller, UnappliedChanges unapplied) {
         this.parts = PullRequestDependencies.of(role, ports, operator, poller);
         this.ports = ports;
         this.poller = poller;
         this.writer = parts.writer();
         this.display = parts.display();
         this.intake = new IntakeQueue(parts);
+        this.own = new OwnCommands(parts.commands(), unapplied);
         this.sources = new SourcePullRequests(parts, intake);
     }
 
@@ -160,21 +163,12 @@ public final class PullRequestRole implements Role {
         long comment = display.show(context, forge, open.get(), "");
         Optional<Integer> requested =
                 ReviewerRequests.request(context, forge, open.get().number(), Optional.empty());
-        answer(new Discussion(context, forge, open.get()))
-                .ifPresent(plan ->
-                        parts.commands().reject(new Discussion(context, forge, open.get()), plan, Problem.AUTOMATIC));
+        own.answer(new Discussion(context, forge, open.get()));
         writer.resolved(context.change(), it -> {
             it.comment = comment;
             requested.ifPresent(round -> it.reviewersRound = round);
         });
         return RequeueIntervals.IDLE;
-    }
-
-    /** Returns a command to plan again, which the caller must answer. */
-    private Optional<CommentCommand> answer(Discussion discussion) {
-        ChangeContext context = discussion.context();
-        return parts.commands()
-                .carryOut(discussion, CommentCommands.read(discussion), Optional.of(context.change()), context.stack());
     }
 
     /** The pull request of a failed change stays open. Once a comment has planned it again, the new change updates it. */
@@ -203,6 +197,12 @@ public final class PullRequestRole implements Role {
                                     context.settings().stack().getSpec()))) {
                 return awaitRetry(context, forge, pull, retried);
             }
+        }
+        if (status.phase == Phase.Failed
+                && context.change().getSpec().source.unapplied != null
+                && pull.state() == PullRequestState.Open
+                && !own.answer(new Discussion(context, forge, pull))) {
+            return awaitRetry(context, forge, pull, false);
         }
         parts.handMerges().check(context, pull);
         if (pull.state() != PullRequestState.Open) {

@@ -30,6 +30,8 @@ public final class PullRequestNotices {
         TOO_LATE("The change cannot be withdrawn: its apply has started, or it has ended."),
         AUTOMATIC(
                 "Holdpoint plans this change again by itself when its inputs change. For other edits or options, create a new change."),
+        NOTHING_UNAPPLIED("The base branch has no unapplied commits for this stack any more."),
+        ON_ORIGINAL("Post this command on the original pull request."),
         NOT_ALLOWED(
                 "This commit is planned only after an approver who neither wrote nor pushed it allows it. See Holdpoint's comment.");
 
@@ -66,6 +68,11 @@ public final class PullRequestNotices {
                         : "The author or a pusher of this pull request is not on the roster for this stack.")
                 + " A plan runs its code with the stack's read-only cloud role. After reading the diff, an approver can allow this commit with the comment:\n\n"
                 + "`/holdpoint plan " + commit + "`\n\nThis allows one plan. It is not an approval.\n";
+    }
+
+    /** The reply to {@code plan} when the next plan gets a pull request of its own. */
+    public static String plannedAs(String change) {
+        return "The commits are planned again as the change " + MarkdownText.code(change) + ".\n";
     }
 
     /** @param problem may quote names from the repository */

@@ -62,6 +62,13 @@ public final class PullRequestText {
             return marker() + "Holdpoint cannot push to the branch of #" + change.getSpec().source.pullRequest.number
                     + ", so its plan is here. Review this pull request. Do not merge by hand: Holdpoint applies the approved plan, then merges both.\n";
         }
+        if (change.getSpec().source.unapplied != null) {
+            return marker() + "The base branch has commits that were never applied to the stack "
+                    + MarkdownText.code(change.getSpec().stacks.getFirst())
+                    + ". This pull request edits no file; approving it applies them.\n\n"
+                    + block(change.getSpec().reasoning)
+                    + "\nDo not merge by hand: Holdpoint applies the approved plan, then merges. Closing this pull request leaves the commits unapplied until the next change of the stack.\n";
+        }
         return marker() + MarkdownText.code(change.getSpec().requester) + " asks to change the stack "
                 + MarkdownText.code(change.getSpec().stacks.getFirst()) + ":\n\n" + block(change.getSpec().reasoning)
                 + "\nDo not merge by hand: Holdpoint applies the approved plan, then merges. Close this pull request to withdraw "

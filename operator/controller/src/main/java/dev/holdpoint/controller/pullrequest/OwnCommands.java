@@ -1,0 +1,40 @@
+package dev.holdpoint.controller.pullrequest;
+
+import dev.holdpoint.api.ChangeSource;
+import dev.holdpoint.api.InfrastructureChange;
+import dev.holdpoint.controller.pullrequest.CommentCommands.Discussion;
+import dev.holdpoint.controller.unapplied.UnappliedChanges;
+import dev.holdpoint.review.text.PullRequestNotices;
+import dev.holdpoint.review.text.PullRequestNotices.Problem;
+import java.util.Optional;
+
+/** Answers the commands on a pull request that Holdpoint opened itself. */
+record OwnCommands(CommentCommands commands, UnappliedChanges unapplied) {
+    /** Returns whether a command has handed the change's commits to another change. */
+    boolean answer(Discussion discussion) {
+        InfrastructureChange change = discussion.context().change();
+        Optional<CommentCommand> plan = commands.carryOut(
+                discussion,
+                CommentCommands.read(discussion),
+                Optional.of(change),
+                discussion.context().stack());
+        if (plan.isEmpty()) {
+            return false;
+        }
+        ChangeSource source = change.getSpec().source;
+        if (source.unapplied == null) {
+            commands.reject(
+                    discussion, plan.get(), source.pullRequest == null ? Problem.AUTOMATIC : Problem.ON_ORIGINAL);
+            return false;
+        }
+        commands.reply(
+                discussion,
+                plan.get(),
+                () -> unapplied
+                        .reopen(change)
+                        .map(next ->
+                                PullRequestNotices.plannedAs(next.getMetadata().getName()))
+                        .orElse(PullRequestNotices.reply(Problem.NOTHING_UNAPPLIED, "")));
+        return true;
+    }
+}

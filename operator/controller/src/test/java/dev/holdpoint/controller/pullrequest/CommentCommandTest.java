@@ -1,0 +1,64 @@
+package dev.holdpoint.controller.pullrequest;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.holdpoint.api.EffectName;
+import dev.holdpoint.ports.Forge;
+import dev.holdpoint.review.text.PullRequestNotices.Problem;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class CommentCommandTest {
+    private static final CommentCommand.Plan PLAN =
+            new CommentCommand.Plan(Optional.empty(), List.of(), Map.of(), false);
+
+    private static Optional<CommentCommand.Request> read(String text) {
+        return CommentCommand.of(new Forge.UserComment(1, 2, text, Instant.EPOCH, false))
+                .map(CommentCommand::request);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "/holdpoint plan",
+                "\uFEFF/holdpoint plan\r\n",
+                "\n  /Holdpoint\u00a0PLAN  \r\nbecause it failed",
+                "/holdpoint\tplan --"
+            })
+    void a_command_is_read_as_people_type_it(String text) {
+        assertThat(read(text)).contains(PLAN);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "> /holdpoint plan", "Try\n/holdpoint plan", "`/holdpoint plan`", "/holdpointer plan"})
+    void a_quoted_or_later_command_is_none(String text) {
+        assertThat(read(text)).isEmpty();
+    }
+
+    @Test
+    void addresses_keep_their_keys_and_lose_a_shells_quotes() {
+        assertThat(
+                        read(
+                                "/holdpoint plan -- -replace='a.b[\"x y\"]' --replace=\"c.d\" -replace=c.d -expect=Delete:3 -decommission"))
+                .contains(new CommentCommand.Plan(
+                        Optional.empty(), List.of("a.b[\"x y\"]", "c.d"), Map.of(EffectName.Delete, 3), true));
+    }
+
+    @Test
+    void an_unknown_word_is_named() {
+        assertThat(read("/holdpoint plan -target=a.b"))
+                .contains(new CommentCommand.Invalid(Problem.UNKNOWN, "-target=a.b"));
+        assertThat(read("/holdpoint")).contains(new CommentCommand.Invalid(Problem.UNKNOWN, ""));
+    }
+
+    @Test
+    void too_many_addresses_are_refused() {
+        assertThat(read("/holdpoint plan" + " -replace=a.b".repeat(100_000)))
+                .contains(new CommentCommand.Invalid(Problem.TOO_MANY, ""));
+    }
+}
