@@ -37,7 +37,7 @@ final class ForgeShop implements AutoCloseable {
 
     final HostedRepository hosted;
     final ShopWorld world;
-    final ShopAtWork roles;
+    ShopAtWork roles;
 
     /**
      * @param hosted empty; closed with the shop
@@ -53,6 +53,11 @@ final class ForgeShop implements AutoCloseable {
             adjust.accept(settings);
         };
         world = new ShopWorld(git);
+        restartRoles();
+    }
+
+    /** Starts operator and attestor anew, with nothing in memory. */
+    void restartRoles() {
         Forge operator = hosted.forge("operator");
         Forge attestor = hosted.forge("attestor");
         roles = new ShopAtWork(world, Shop.NOW, any -> operator, any -> attestor);

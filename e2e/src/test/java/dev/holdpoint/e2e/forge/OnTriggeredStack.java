@@ -97,7 +97,9 @@ abstract class OnTriggeredStack extends OnForge {
         return fresh.getFirst();
     }
 
+    /** The roles are restarted, because the played runs of all changes have the same names. */
     void follow(InfrastructureChange change) {
+        shop.restartRoles();
         shop.world.runs.sights.clear();
         shop.world.runs.pods.clear();
         shop.roles.follow(change);
