@@ -676,6 +676,100 @@ spec:
                     - Normal
                     type: string
                 type: object
+              progress:
+                description: Progress of the apply by resource. Set by the apply pod.
+                properties:
+                  done:
+                    description: Number of resources that are done.
+                    minimum: 0.0
+                    type: integer
+                  ended:
+                    description: "True if this is the final report. If false on a change that has ended, the apply may have gone further than reported."
+                    type: boolean
+                  failed:
+                    description: Number of resources that have failed.
+                    minimum: 0.0
+                    type: integer
+                  inProgress:
+                    description: Number of resources in progress.
+                    minimum: 0.0
+                    type: integer
+                  incomplete:
+                    description: Number of resources that were started and not finished when the engine exited.
+                    minimum: 0.0
+                    type: integer
+                  notStarted:
+                    description: Number of resources that were not started when the engine exited.
+                    minimum: 0.0
+                    type: integer
+                  pending:
+                    description: Number of resources that the running engine has not started yet.
+                    minimum: 0.0
+                    type: integer
+                  reportedAt:
+                    description: "When this was reported, in RFC 3339."
+                    maxLength: 40
+                    type: string
+                  resources:
+                    description: "The resources, grouped by state. Of more than 100, some of each state are listed."
+                    items:
+                      properties:
+                        action:
+                          description: "The planned action: Create, Update, Replace or Delete."
+                          enum:
+                          - Create
+                          - Delete
+                          - Forget
+                          - Import
+                          - Move
+                          - Replace
+                          - Update
+                          type: string
+                        address:
+                          description: "Address of the resource instance, redacted as in the review."
+                          maxLength: 256
+                          type: string
+                        completedStep:
+                          description: "The finished half of an unfinished replacement: Create or Delete."
+                          enum:
+                          - Create
+                          - Delete
+                          - Forget
+                          - Import
+                          - Move
+                          - Replace
+                          - Update
+                          type: string
+                        elapsedSeconds:
+                          description: "Time spent on the resource, as the engine last reported it."
+                          minimum: 0.0
+                          type: integer
+                        error:
+                          description: "The engine's error, redacted. Set when the apply has ended."
+                          maxLength: 512
+                          type: string
+                        state:
+                          description: "Incomplete means that the action was started, and the engine exited before its end."
+                          enum:
+                          - Done
+                          - Failed
+                          - InProgress
+                          - Incomplete
+                          - NotStarted
+                          - Pending
+                          type: string
+                      required:
+                      - action
+                      - address
+                      - state
+                      type: object
+                    maxItems: 100
+                    type: array
+                    x-kubernetes-list-type: atomic
+                required:
+                - reportedAt
+                - resources
+                type: object
               pullRequest:
                 description: "The pull request, where the repository names a forge."
                 properties:

@@ -62,8 +62,8 @@ spec:
     - expression: variables.controller || (object.?status.?branch == oldObject.?status.?branch && object.?status.?plan == oldObject.?status.?plan && object.?status.?round == oldObject.?status.?round && object.?status.?run == oldObject.?status.?run && object.?status.?findings == oldObject.?status.?findings && object.?status.?tier == oldObject.?status.?tier && object.?status.?summary == oldObject.?status.?summary && object.?status.?pullRequest == oldObject.?status.?pullRequest)
       message: "holdpoint/F5: of the status, branch, plan, round, run, findings, tier, summary, pullRequest are written by the controller alone; open, approve or withdraw a change instead"
       reason: Forbidden
-    - expression: variables.apply || (object.?status.?order == oldObject.?status.?order)
-      message: "holdpoint/F5: of the status, order is written by the apply run alone; open, approve or withdraw a change instead"
+    - expression: variables.apply || (object.?status.?order == oldObject.?status.?order && object.?status.?progress == oldObject.?status.?progress)
+      message: "holdpoint/F5: of the status, order, progress are written by the apply run alone; open, approve or withdraw a change instead"
       reason: Forbidden
     - expression: |-
         !variables.apply
@@ -72,7 +72,8 @@ spec:
               && object.?status.?order == oldObject.?status.?order)
           || (variables.from == 'Approved' && !variables.moves
               && object.?status.?order == oldObject.?status.?order
-              && object.?status.?outcome == oldObject.?status.?outcome)
+              && object.?status.?progress == oldObject.?status.?progress
+            && object.?status.?outcome == oldObject.?status.?outcome)
       message: "holdpoint/F5: only the apply pod that claimed the order (status.order.podUid) writes on; wait for its end"
       reason: Forbidden
     - expression: object.?status.?outcome == oldObject.?status.?outcome || variables.apply || (variables.attestor && variables.to == 'Failed') || (variables.controller && variables.edge == 'Planning>Failed') || (variables.controller && variables.from == 'Applied' && object.?status.?outcome.?result == oldObject.?status.?outcome.?result && object.?status.?outcome.?message == oldObject.?status.?outcome.?message && object.?status.?outcome.?serialBefore == oldObject.?status.?outcome.?serialBefore && object.?status.?outcome.?serialAfter == oldObject.?status.?outcome.?serialAfter && object.?status.?outcome.?orphans == oldObject.?status.?outcome.?orphans)

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdpoint.api.ChangeStatus;
 import dev.holdpoint.api.Phase;
+import dev.holdpoint.api.ProgressStatus;
 import dev.holdpoint.api.StackStateStatus;
 import dev.holdpoint.e2e.cluster.OnlyInFull;
 import dev.holdpoint.ports.RunKind;
@@ -29,6 +30,10 @@ final class ApplyCrashTest {
         String holder = place.state().lock.holder;
 
         try {
+            TestInstallation.until(() -> "the sidecar reports progress", () -> {
+                ProgressStatus progress = place.status("companion-dies").progress;
+                return progress != null && progress.done > 0 && progress.done < RESOURCES;
+            });
             // Nobody is left who knows what this pod was given.
             Crash.role(place, "operator");
             pod.killCompanion();
@@ -37,6 +42,8 @@ final class ApplyCrashTest {
                 pod.letTheEngineGoOn();
                 ChangeStatus ended = place.await("companion-dies", Phase.Applied, Phase.Failed);
                 assertThat(ended.phase).as(place.told("companion-dies")).isEqualTo(Phase.Applied);
+                assertThat(ended.progress.done).isEqualTo(RESOURCES);
+                assertThat(ended.progress.resources).hasSize(ProgressStatus.MAX_RESOURCES);
                 place.says("companion-dies", "does not answer");
                 assertThat(place.state().unmerged).isEqualTo(place.state().lastOrder);
             });

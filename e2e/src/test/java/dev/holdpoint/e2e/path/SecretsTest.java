@@ -68,6 +68,9 @@ final class SecretsTest {
             assertThat(place.await("told-by-an-apply", Phase.Failed).outcome.message)
                     .contains("postcondition failed")
                     .doesNotContain(WORD);
+            assertThat(place.status("told-by-an-apply").progress.resources)
+                    .extracting(resource -> resource.address)
+                    .containsExactly("terraform_data.error");
             place.awaitCleanEnd("told-by-an-apply");
             leaks.search();
             applied(

@@ -6,6 +6,7 @@ import dev.holdpoint.core.apply.ApplyOutcome;
 import dev.holdpoint.core.apply.ApplyOutcome.Applied;
 import dev.holdpoint.core.apply.ApplyOutcome.NothingDone;
 import dev.holdpoint.core.apply.ApplyOutcome.PartlyDone;
+import dev.holdpoint.e2e.cluster.Wait;
 import dev.holdpoint.ports.RunApi.Assignment;
 import dev.holdpoint.ports.RunApi.Delivery;
 import dev.holdpoint.ports.RunKind;
@@ -19,8 +20,10 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.Optional;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.AfterEach;
@@ -127,6 +130,31 @@ class ApplyRunTest {
         assertThat(((PartlyDone) outcome).why()).contains("local-exec provisioner error");
         assertThat(((PartlyDone) outcome).orphans()).isEmpty();
         assertThat(outcome + pod.log()).doesNotContain("hunter2");
+        assertThat(pod.gate.progress.toString())
+                .contains("local-exec provisioner error")
+                .doesNotContain("hunter2");
+    }
+
+    @Test
+    void progress_that_cannot_be_written_does_not_disturb_the_apply() throws Exception {
+        Path leave = folder.resolve("leave");
+        applyPod("""
+                resource "terraform_data" "slow" {
+                  provisioner "local-exec" {
+                    command = "for i in $(seq 1200); do [ -e %s ] && exit 0; sleep 0.1; done; exit 1"
+                  }
+                }
+                """.formatted(leave), Optional.empty());
+        pod.gate.refusesProgress = true;
+        assertThat(pod.render()).as(pod::log).isEqualTo(EngineRun.DONE);
+
+        FutureTask<Integer> wrapper = new FutureTask<>(pod::wrapper);
+        Thread.ofVirtual().start(wrapper);
+        Wait.until("a report is refused", Duration.ofMinutes(2), () -> pod.log().contains("progress=not-written"));
+        Files.createFile(leave);
+
+        assertThat(wrapper.get()).as(pod::log).isEqualTo(EngineRun.DONE);
+        assertThat(pod.gate.outcomes).singleElement().isInstanceOf(Applied.class);
     }
 
     @Test

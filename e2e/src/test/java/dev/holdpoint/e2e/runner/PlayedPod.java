@@ -14,6 +14,7 @@ import dev.holdpoint.ports.RunClient;
 import dev.holdpoint.ports.RunKind;
 import dev.holdpoint.ports.RunPaths;
 import dev.holdpoint.review.engine.TofuEngine;
+import dev.holdpoint.runner.ApplyGate;
 import dev.holdpoint.runner.EngineRun;
 import dev.holdpoint.runner.Sidecar;
 import dev.holdpoint.testing.MemoryGate;
@@ -31,10 +32,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 
 /** A run pod played with the real engine, real files and real sockets, in threads of this process below a folder. */
 final class PlayedPod implements RunClient, AutoCloseable {
     static final Duration PATIENCE = Duration.ofSeconds(5);
+    private static final Duration FIRST_PROGRESS = Duration.ofMillis(250);
     private static Path tofu;
     private static Sha256 tofuDigest;
 
@@ -166,9 +169,14 @@ final class PlayedPod implements RunClient, AutoCloseable {
 
     /** Starts the companion, or starts it again. */
     PlayedPod sidecar() throws IOException {
+        return sidecar(gate::fresh);
+    }
+
+    /** The same in front of another gate. */
+    PlayedPod sidecar(Function<Assignment, ApplyGate> gates) throws IOException {
         PrintStream out = new PrintStream(log, true, StandardCharsets.UTF_8);
-        Sidecar.Parts parts = new Sidecar.Parts(paths, this, new TofuEngine(), PATIENCE, out);
-        sidecar = new Sidecar(kind, parts, gate::fresh);
+        Sidecar.Parts parts = new Sidecar.Parts(paths, this, new TofuEngine(), PATIENCE, out, FIRST_PROGRESS);
+        sidecar = new Sidecar(kind, parts, gates);
         sidecar.start();
         return this;
     }

@@ -64,6 +64,9 @@ public final class ChangeStatus {
     @JsonPropertyDescription("Set by the apply pod when it takes the lock.")
     public OrderStatus order;
 
+    @JsonPropertyDescription("Progress of the apply by resource. Set by the apply pod.")
+    public ProgressStatus progress;
+
     @JsonPropertyDescription("Result of the apply.")
     public OutcomeStatus outcome;
 

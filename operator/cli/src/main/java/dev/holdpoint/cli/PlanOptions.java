@@ -8,6 +8,7 @@ import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.core.apply.Calendar;
 import dev.holdpoint.core.approval.Electorate;
 import dev.holdpoint.core.approval.Quorum;
+import dev.holdpoint.core.change.ReplaceAddresses;
 import dev.holdpoint.core.plan.Plan;
 import dev.holdpoint.core.plan.StateReading;
 import dev.holdpoint.core.verdict.Verdict;
@@ -151,7 +152,8 @@ final class PlanOptions {
         }
         seen = origin.add(seen, stackFile.map(SpecFile::spec));
         Optional<SpecFile<ChangeSpec>> changed = change == null ? Optional.empty() : Optional.of(changeFile());
-        seen = seen.declaring(changed.map(file -> EffectivePolicies.intent(Optional.ofNullable(file.spec().intent))));
+        seen = seen.declaring(changed.map(file -> EffectivePolicies.intent(Optional.ofNullable(file.spec().intent))
+                .replacing(ReplaceAddresses.of(file.spec().replace))));
         seen = seen.ruled(new CelRules().judge(counting, seen));
         Redactor redactor = Redactor.of(seen);
         Verdict verdict = redactor.verdict(Checks.judge(seen));

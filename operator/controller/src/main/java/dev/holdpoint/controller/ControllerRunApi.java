@@ -28,7 +28,6 @@ import dev.holdpoint.review.derive.KnownSecrets;
 import dev.holdpoint.review.derive.RoundDerivation;
 import dev.holdpoint.review.derive.StackEngine;
 import dev.holdpoint.review.derive.StackSecretValues;
-import dev.holdpoint.review.derive.StackVariables;
 import dev.holdpoint.review.scan.StaticScan;
 import java.util.ArrayList;
 import java.util.List;
@@ -102,7 +101,7 @@ final class ControllerRunApi implements RunApi {
         // What the engine says of this tree comes when the branch may be another one.
         StaticScan.sensitive(standing.tree(), stack).ifPresent(texts -> secrets.put(pod.job(), values.and(texts)));
         return withoutSecrets(pod, context, standing)
-                .map(it -> values.isEmpty() ? it : it.with(StackVariables.inputs(stack, values)));
+                .map(it -> values.isEmpty() ? it : it.with(it.inputs().withSecrets(values)));
     }
 
     private Optional<Assignment> withoutSecrets(RunPod pod, ChangeContext context, ChangeBranch.Standing standing) {

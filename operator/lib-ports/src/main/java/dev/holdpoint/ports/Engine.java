@@ -1,5 +1,6 @@
 package dev.holdpoint.ports;
 
+import dev.holdpoint.core.apply.ApplyProgress;
 import dev.holdpoint.core.plan.ProviderLock;
 import java.io.IOException;
 import java.io.InputStream;
@@ -84,6 +85,14 @@ public interface Engine {
      * @throws IOException if the stream cannot be read
      */
     EngineReport read(InputStream events, Context context) throws IOException;
+
+    /**
+     * Reads the state of each resource from an apply's event stream, which may still be growing.
+     *
+     * @param ended whether the engine has exited
+     * @throws IOException if the stream cannot be read, or exceeds a limit
+     */
+    ApplyProgress progress(InputStream events, Context context, boolean ended) throws IOException;
 
     /** The errors in what a command printed as plain text on standard error, redacted. */
     List<RunApi.Diagnostic> errors(String printed, Context context);

@@ -57,6 +57,13 @@ public final class StatusWriter {
         }
     }
 
+    /** Writes fields that change neither phase, message nor next actor, and announces nothing. */
+    public void amend(InfrastructureChange seen, Consumer<ChangeStatus> edit) {
+        InfrastructureChange copy = json.clone(seen);
+        edit.accept(copy.getStatus());
+        client.resource(copy).updateStatus();
+    }
+
     /** Writes the status if the edit changes it. Returns true when something was written. */
     public boolean report(InfrastructureChange seen, Actor actor, String message, Consumer<ChangeStatus> edit) {
         InfrastructureChange copy = json.clone(seen);

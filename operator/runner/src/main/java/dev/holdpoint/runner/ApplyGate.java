@@ -1,6 +1,7 @@
 package dev.holdpoint.runner;
 
 import dev.holdpoint.core.apply.ApplyOutcome;
+import dev.holdpoint.core.apply.ApplyProgress;
 import java.util.List;
 import java.util.Optional;
 
@@ -50,11 +51,22 @@ public interface ApplyGate {
     boolean resume(long serialBefore);
 
     /**
-     * Writes the outcome to the change and gives the lock back. Safe to call twice.
+     * Writes the outcome and the final progress to the change and gives the lock back. Safe to call twice.
      *
      * @return false when this pod holds nothing and no outcome of its order is written: nobody has concluded anything
      */
-    boolean finish(ApplyOutcome outcome);
+    boolean finish(ApplyOutcome outcome, Optional<ApplyProgress> progress);
+
+    /** The same for an apply without progress to show. */
+    default boolean finish(ApplyOutcome outcome) {
+        return finish(outcome, Optional.empty());
+    }
+
+    /**
+     * Writes the progress of the running apply to the change. Does nothing once the outcome is written, and blocks no other
+     * method while it waits for the cluster.
+     */
+    void report(ApplyProgress progress);
 
     /** Whether the engine may start. */
     sealed interface Opening {

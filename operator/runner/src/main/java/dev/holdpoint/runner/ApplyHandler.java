@@ -1,6 +1,7 @@
 package dev.holdpoint.runner;
 
 import dev.holdpoint.core.apply.ApplyOutcome;
+import dev.holdpoint.core.apply.ApplyProgress;
 import dev.holdpoint.ports.EngineReport;
 import dev.holdpoint.ports.RunApi;
 import dev.holdpoint.ports.RunApi.Assignment;
@@ -15,6 +16,8 @@ import java.io.UncheckedIOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -38,6 +41,8 @@ final class ApplyHandler implements RunHandler {
     private final PrintStream log;
     private final EngineFiles files;
     private final ErroredState errored;
+    private final ProgressReporter progress;
+    private final Duration firstProgress;
     private final CompletableFuture<ApplyGate.Opening> opening = new CompletableFuture<>();
     private StateEndpoint endpoint;
     private final boolean again;
@@ -50,9 +55,14 @@ final class ApplyHandler implements RunHandler {
         this.log = parts.log();
         this.files = new EngineFiles(paths, parts.engine(), assignment);
         this.errored = new ErroredState(files, assignment.stackPath(), gate, runClient, log);
+        this.progress = new ProgressReporter(files, gate::report, log);
+        this.firstProgress = parts.firstProgress();
         this.again = wasOpened(paths);
         if (again) {
             opening.complete(new ApplyGate.Opening.Stop("this pod's sidecar was restarted"));
+        }
+        if (Files.exists(mark("said-go"))) {
+            progress.start(firstProgress);
         }
     }
 
@@ -128,8 +138,16 @@ final class ApplyHandler implements RunHandler {
         return switch (decision(LONG_POLL_SECONDS)) {
             case null -> Reply.wait("not decided yet");
             case ApplyGate.Opening.Stop stop -> Reply.no(stop.why());
-            case ApplyGate.Opening.Go go -> leave(mark("said-go"), "") ? Reply.done() : Reply.no("go was said before");
+            case ApplyGate.Opening.Go go -> sayGo();
         };
+    }
+
+    private Reply sayGo() {
+        if (!leave(mark("said-go"), "")) {
+            return Reply.no("go was said before");
+        }
+        progress.start(firstProgress);
+        return Reply.done();
     }
 
     private ApplyGate.Opening decision(long seconds) {
@@ -150,11 +168,12 @@ final class ApplyHandler implements RunHandler {
         if (handedOver) {
             return Reply.done();
         }
+        progress.stop();
         Reply reply;
         if (Files.exists(mark("said-go"))) {
             // The outcome gives the lock back, and with it the right to store what the engine left behind.
             reply = errored.keep(endpoint, wasUnsaved())
-                    .map(left -> finish(judge(ended, left)))
+                    .map(left -> finish(judge(ended, left), progress.last()))
                     .orElseGet(() -> Reply.wait("nobody took the state that the engine left behind"));
         } else if (mayHoldTheLock()) {
             reply = finish(new ApplyOutcome.NothingDone(ended.text()));
@@ -194,6 +213,7 @@ final class ApplyHandler implements RunHandler {
      */
     @Override
     public synchronized void lastChance() {
+        progress.stop();
         if (handedOver) {
             return;
         }
@@ -223,11 +243,15 @@ final class ApplyHandler implements RunHandler {
     }
 
     private Reply finish(ApplyOutcome outcome) {
+        return finish(outcome, Optional.empty());
+    }
+
+    private Reply finish(ApplyOutcome outcome, Optional<ApplyProgress> last) {
         log.println("outcome=" + outcome.getClass().getSimpleName());
         try {
             boolean concluded = runClient.stubbornly(() -> {
                 holds();
-                return gate.finish(outcome);
+                return gate.finish(outcome, last);
             });
             if (concluded) {
                 return Reply.done();

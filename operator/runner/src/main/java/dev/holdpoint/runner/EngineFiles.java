@@ -1,5 +1,6 @@
 package dev.holdpoint.runner;
 
+import dev.holdpoint.core.apply.ApplyProgress;
 import dev.holdpoint.ports.Engine;
 import dev.holdpoint.ports.EngineReport;
 import dev.holdpoint.ports.RunApi.Assignment;
@@ -46,7 +47,7 @@ final class EngineFiles {
         this.handed = new UntrustedFiles(paths.work());
     }
 
-    /** Standard output of a phase; {@link EngineRun} writes it there. */
+    /** Standard output of a phase; {@link EngineCommands} writes it there. */
     static Path output(RunPaths paths, String phase) {
         return paths.run().resolve(phase + ".out");
     }
@@ -59,6 +60,17 @@ final class EngineFiles {
             return Optional.empty();
         } catch (IOException e) {
             throw new java.io.UncheckedIOException("cannot read the events of " + phase, e);
+        }
+    }
+
+    /** The apply's progress so far; empty while the engine has written no events. */
+    Optional<ApplyProgress> progress(boolean ended) {
+        try (InputStream events = handed.open(output(paths, "apply"))) {
+            return Optional.of(engine.progress(events, context, ended));
+        } catch (NoSuchFileException | UntrustedFiles.NotRegular e) {
+            return Optional.empty();
+        } catch (IOException e) {
+            throw new java.io.UncheckedIOException("cannot read the apply's progress: " + e.getMessage(), e);
         }
     }
 

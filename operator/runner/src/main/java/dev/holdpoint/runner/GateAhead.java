@@ -1,6 +1,7 @@
 package dev.holdpoint.runner;
 
 import dev.holdpoint.core.apply.ApplyOutcome;
+import dev.holdpoint.core.apply.ApplyProgress;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -73,7 +74,12 @@ final class GateAhead implements ApplyGate {
     }
 
     @Override
-    public boolean finish(ApplyOutcome outcome) {
-        return gate().finish(outcome);
+    public boolean finish(ApplyOutcome outcome, Optional<ApplyProgress> progress) {
+        return gate().finish(outcome, progress);
+    }
+
+    @Override
+    public void report(ApplyProgress progress) {
+        gate().report(progress);
     }
 }

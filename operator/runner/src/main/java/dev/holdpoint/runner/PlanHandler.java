@@ -120,7 +120,7 @@ final class PlanHandler implements RunHandler {
 
     /** Only planning asks anybody outside; setting up knows nothing but the tree and the packages beside it. */
     private static Delivery refused(String phase, EngineReport report) {
-        return phase.equals(EngineRun.PLAN) && !report.misconfigured()
+        return phase.equals(EngineCommands.PLAN) && !report.misconfigured()
                 ? new Delivery.Unplanned(report.diagnostics())
                 : new Delivery.Rejected(report.diagnostics());
     }

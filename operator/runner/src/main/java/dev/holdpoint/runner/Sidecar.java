@@ -48,8 +48,14 @@ public final class Sidecar implements AutoCloseable {
      *
      * @param patience how long it tries to reach whom it needs
      * @param log one line per decision; never contents
+     * @param firstProgress time from the start of an apply to its first progress report
      */
-    public record Parts(RunPaths paths, RunClient line, Engine engine, Duration patience, PrintStream log) {}
+    public record Parts(
+            RunPaths paths, RunClient line, Engine engine, Duration patience, PrintStream log, Duration firstProgress) {
+        public Parts(RunPaths paths, RunClient line, Engine engine, Duration patience, PrintStream log) {
+            this(paths, line, engine, patience, log, ProgressReporter.FIRST_INTERVAL);
+        }
+    }
 
     /** @param gates makes the gate of an apply run; never called for another kind */
     public Sidecar(RunKind kind, Parts parts, Function<Assignment, ApplyGate> gates) {

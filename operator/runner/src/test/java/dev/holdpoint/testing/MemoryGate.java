@@ -1,6 +1,7 @@
 package dev.holdpoint.testing;
 
 import dev.holdpoint.core.apply.ApplyOutcome;
+import dev.holdpoint.core.apply.ApplyProgress;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.ports.RunApi.Assignment;
 import dev.holdpoint.ports.Unavailable;
@@ -8,6 +9,7 @@ import dev.holdpoint.runner.ApplyGate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 
 /** The lock of a stack in memory, and the gates of one apply pod to it: each companion has its own, which knows nothing. */
 public final class MemoryGate {
@@ -23,6 +25,9 @@ public final class MemoryGate {
     public final List<byte[]> stored = new ArrayList<>();
     public final List<byte[]> candidates = new ArrayList<>();
     public final List<ApplyOutcome> outcomes = new ArrayList<>();
+    public final List<ApplyProgress> progress = new CopyOnWriteArrayList<>();
+    public volatile boolean refusesProgress;
+
     private boolean locked;
 
     public byte[] newest() {
@@ -89,10 +94,19 @@ public final class MemoryGate {
         }
 
         @Override
-        public boolean finish(ApplyOutcome outcome) {
+        public void report(ApplyProgress running) {
+            if (refusesProgress) {
+                throw new Unavailable("the API server is being restarted");
+            }
+            progress.add(running);
+        }
+
+        @Override
+        public boolean finish(ApplyOutcome outcome, Optional<ApplyProgress> last) {
             synchronized (MemoryGate.this) {
                 if (held) {
                     outcomes.add(outcome);
+                    last.ifPresent(progress::add);
                     locked = false;
                     held = false;
                     return true;

@@ -72,7 +72,7 @@ final class ChangeStatusRule {
                                 "tier",
                                 "summary",
                                 "pullRequest"),
-                        only("apply", "order"),
+                        only("apply", "order", "progress"),
                         order(),
                         outcome()));
     }
@@ -114,7 +114,8 @@ final class ChangeStatusRule {
                       && object.?status.?order == oldObject.?status.?order)
                   || (variables.from == 'Approved' && !variables.moves
                       && object.?status.?order == oldObject.?status.?order
-                      && object.?status.?outcome == oldObject.?status.?outcome)""",
+                      && object.?status.?progress == oldObject.?status.?progress
+                    && object.?status.?outcome == oldObject.?status.?outcome)""",
                 "holdpoint/F5: only the apply pod that claimed the order (status.order.podUid) writes on; wait for its end");
     }
 

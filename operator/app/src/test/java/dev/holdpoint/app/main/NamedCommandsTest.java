@@ -21,8 +21,10 @@ import picocli.CommandLine;
  * Holdpoint is the product, and {@code holdpoint vote v1} and its like are names of formats.
  */
 class NamedCommandsTest {
-    private static final Pattern COMMAND =
-            Pattern.compile("(?<![.\\w-])(?:\\./)?holdpoint ([a-z][a-z-]*+)(?! v[0-9])(?: ([a-z][a-z-]*+))?");
+    /** With a leading slash it is a command in a pull request's comment. */
+    private static final Pattern COMMAND = Pattern.compile(
+            "(?<![.\\w-])(?<![`\" ]/)(?:\\./)?holdpoint ([a-z][a-z-]*+)(?! v[0-9])(?: ([a-z][a-z-]*+))?");
+
     private static final Pattern COMMENT = Pattern.compile("(?m)^\\s*(?:/?\\*|//).*$");
     private static final Pattern CONCATENATION = Pattern.compile("\"\\s*\\+\\s*\"");
 

@@ -139,7 +139,18 @@ class PlanDerivationTest {
         stack.getSpec().stage = stage;
         stack.getSpec().floor = floor;
         ChangeFacts change = new ChangeFacts(
-                "agents", "c", "uid", 1, "Title", reasoning, "agent", intent, "base", "commit", "holdpoint/agents/c");
+                "agents",
+                "c",
+                "uid",
+                1,
+                "Title",
+                reasoning,
+                "agent",
+                intent,
+                List.of(),
+                "base",
+                "commit",
+                "holdpoint/agents/c");
         SettingsInForce settings = new SettingsInForce(stack, null, policies, guards, roster(), Sha256.of(new byte[0]));
         return new PlanDerivation(formats, CatalogFiles.load(), new CelRules())
                 .derive(new Evidence(

@@ -1,5 +1,6 @@
 package dev.holdpoint.core.verdict;
 
+import dev.holdpoint.core.plan.PlannedAction;
 import java.util.List;
 
 /**
@@ -7,10 +8,26 @@ import java.util.List;
  *
  * @param decommission the end of a stack was declared
  * @param allowances kinds and counts; empty: everything but delete, replace and forget
+ * @param replace addresses whose replacement is requested, and thereby declared
  */
-public record Intent(boolean decommission, List<Allowance> allowances) {
+public record Intent(boolean decommission, List<Allowance> allowances, List<String> replace) {
     public Intent {
         allowances = List.copyOf(allowances);
+        replace = List.copyOf(replace);
+    }
+
+    /** An intent that requests no replacement. */
+    public Intent(boolean decommission, List<Allowance> allowances) {
+        this(decommission, allowances, List.of());
+    }
+
+    public Intent replacing(List<String> addresses) {
+        return new Intent(decommission, allowances, addresses);
+    }
+
+    /** Whether this action is a replacement that was requested by address. */
+    public boolean requests(PlannedAction action) {
+        return action.effect().isReplace() && replace.contains(action.address());
     }
 
     /** Nothing was declared. */

@@ -9,6 +9,7 @@ import dev.holdpoint.core.change.EditFinding;
 import dev.holdpoint.core.change.EditRules;
 import dev.holdpoint.core.change.FileEdit;
 import dev.holdpoint.core.change.InlineEdits;
+import dev.holdpoint.core.change.ReplaceAddresses;
 import dev.holdpoint.core.change.RepoPath;
 import dev.holdpoint.core.change.TreeEntry;
 import dev.holdpoint.core.intake.Requester;
@@ -69,6 +70,7 @@ public final class ChangeBuilder {
         }
         Edits edits =
                 spec.source.pullRequest == null ? edits(spec.source, target, refs) : ofPullRequest(spec, target, refs);
+        findings.addAll(ReplaceAddresses.findings(spec.replace));
         findings.addAll(edits.findings());
         if (!findings.isEmpty()) {
             return new BuildResult.Refused(findings.stream().distinct().toList());
@@ -87,9 +89,9 @@ public final class ChangeBuilder {
         }
     }
 
-    /** A state import and a change for unapplied commits edit no file. */
+    /** A state import, a change for unapplied commits and one that only replaces resources edit no file. */
     private Edits edits(ChangeSource source, BaseBranch target, Refs refs) {
-        if (source.state != null || source.unapplied != null) {
+        if (source.git == null && source.files == null) {
             return new Edits(new TreeMap<>(), Optional.empty(), Set.of(), List.of());
         }
         return source.git == null

@@ -1,6 +1,7 @@
 package dev.holdpoint.reconcile.runs;
 
 import dev.holdpoint.api.StackSpec;
+import dev.holdpoint.core.change.ReplaceAddresses;
 import dev.holdpoint.core.change.Tree;
 import dev.holdpoint.ports.PlanBundle;
 import dev.holdpoint.ports.RunApi.Assignment;
@@ -24,7 +25,9 @@ public final class Assignments {
     public static Assignment plan(ChangeContext context, ChangeBranch.Standing standing, Optional<byte[]> state) {
         String lock = StackLock.of(context.stack(), context.settings().stack().getSpec())
                 .text();
-        return withTree(context, standing, RunKind.PLAN, new Product(lock, state, Optional.empty()));
+        Assignment plan = withTree(context, standing, RunKind.PLAN, new Product(lock, state, Optional.empty()));
+        return plan.with(
+                plan.inputs().replacing(ReplaceAddresses.of(context.change().getSpec().replace)));
     }
 
     /** A render run sees the plan file alone, without the files and secrets that are stored with it. */

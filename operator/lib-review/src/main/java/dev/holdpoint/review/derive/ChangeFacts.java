@@ -1,6 +1,7 @@
 package dev.holdpoint.review.derive;
 
 import dev.holdpoint.api.DeclaredIntent;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -10,6 +11,7 @@ import java.util.Optional;
  * @param reasoning the requester's words: a claim
  * @param requester user name in the cluster
  * @param intent what the requester expects; empty: no delete, replace or forget
+ * @param replace addresses whose replacement is requested
  * @param base commit of the base branch that the change stands on
  * @param changeCommit commit with the edits
  * @param branch short name of its branch
@@ -23,6 +25,7 @@ public record ChangeFacts(
         String reasoning,
         String requester,
         Optional<DeclaredIntent> intent,
+        List<String> replace,
         String base,
         String changeCommit,
         String branch) {}

@@ -157,7 +157,8 @@ public final class PlanDerivation implements Derivation {
                 .on(registered, Optional.of(contents.madeOn()))
                 .from(contents, Optional.of(BundleEvidence.giving(evidence.source(), bundle.secrets())))
                 .declaring(
-                        Optional.of(EffectivePolicies.intent(evidence.change().intent())))
+                        Optional.of(EffectivePolicies.intent(evidence.change().intent())
+                                .replacing(evidence.change().replace())))
                 .scanned(evidence.scan());
         if (evidence.quiet().isPresent()) {
             seen = seen.after(evidence.quiet().get());

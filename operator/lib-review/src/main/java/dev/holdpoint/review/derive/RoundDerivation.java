@@ -6,6 +6,7 @@ import dev.holdpoint.api.PolicySpec;
 import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.core.apply.Calendar;
 import dev.holdpoint.core.approval.ApprovalStatement;
+import dev.holdpoint.core.change.ReplaceAddresses;
 import dev.holdpoint.core.change.Tree;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.ledger.Entry;
@@ -74,7 +75,7 @@ public final class RoundDerivation {
                         Sha256.parse(StackEngine.of(stack).sha256()),
                         Sha256.of(lockFile.getBytes(StandardCharsets.UTF_8)))
                 .digest();
-        return StackVariables.digest(others, stack);
+        return ReplaceAddresses.digest(StackVariables.digest(others, stack), change.getSpec().replace);
     }
 
     /**
@@ -174,6 +175,7 @@ public final class RoundDerivation {
                         change.getSpec().reasoning,
                         change.getSpec().requester,
                         Optional.ofNullable(change.getSpec().intent),
+                        ReplaceAddresses.of(change.getSpec().replace),
                         sources.base(),
                         sources.changeCommit(),
                         branch(change)),

@@ -1,9 +1,11 @@
 package dev.holdpoint.review.engine;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.holdpoint.core.plan.Plan;
 import dev.holdpoint.core.scan.EngineSnapshot;
 import dev.holdpoint.core.verdict.catalog.Catalog;
 import dev.holdpoint.ports.Engine;
+import dev.holdpoint.ports.EngineReport;
 import dev.holdpoint.ports.RunApi.Diagnostic;
 import dev.holdpoint.review.text.Redactor;
 import java.nio.charset.StandardCharsets;
@@ -61,6 +63,22 @@ final class Diagnostics {
      * @param values the engine's statements about the values in the failed expression, as {@code is "abc"}
      */
     record Raw(String severity, String summary, String detail, String file, int line, List<String> values) {}
+
+    /** Redacts the {@code diagnostic} object of an event. */
+    Diagnostic redact(JsonNode said) {
+        JsonNode range = said.path("range");
+        return redact(new Raw(
+                said.path("severity").asText().equals(EngineReport.ERROR) ? EngineReport.ERROR : "warning",
+                said.path("summary").asText(),
+                said.path("detail").asText(),
+                range.path("filename").asText(),
+                range.path("start").path("line").asInt(),
+                said.path("snippet")
+                        .path("values")
+                        .valueStream()
+                        .map(value -> value.path("statement").asText())
+                        .toList()));
+    }
 
     Diagnostic redact(Raw raw) {
         return new Diagnostic(

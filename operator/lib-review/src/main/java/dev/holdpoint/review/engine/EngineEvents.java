@@ -1,15 +1,10 @@
 package dev.holdpoint.review.engine;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.ObjectReader;
 import dev.holdpoint.core.text.Excerpt;
 import dev.holdpoint.ports.Engine;
 import dev.holdpoint.ports.EngineReport;
 import dev.holdpoint.ports.RunApi.Diagnostic;
-import java.io.BufferedInputStream;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
@@ -20,22 +15,15 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Reads the machine-readable UI of OpenTofu and Terraform, one JSON object a line
- * (https://opentofu.org/docs/internals/machine-readable-ui). Taken are addresses, actions, and redacted
- * diagnostics; never snippets, values or outputs, which print secrets.
+ * Reads what decides a run's outcome from the engine's events. Taken are addresses, actions, and redacted diagnostics; never
+ * snippets, values or outputs, which print secrets.
  */
 final class EngineEvents {
-    /** The longest line that is looked at; events about resources are short, outputs and details need not be. */
-    private static final int MAX_LINE = 1 << 20;
-
-    private static final long MAX_STREAM = 512L << 20;
     private static final int MAX_DIAGNOSTICS = 100;
     private static final int MAX_ADDRESS = 1024;
 
     /** In an error that only announces the errors that follow it. */
     private static final String PREAMBLE = "encountered problems during initiali";
-
-    private static final ObjectReader JSON = new ObjectMapper().reader();
 
     private final Set<String> started = new LinkedHashSet<>();
     private final Set<String> failed = new LinkedHashSet<>();
@@ -56,7 +44,7 @@ final class EngineEvents {
 
     static EngineReport read(InputStream stream, Engine.Context context) throws IOException {
         EngineEvents events = new EngineEvents(context);
-        boolean whole = events.lines(new BufferedInputStream(stream, 1 << 16));
+        boolean whole = EventStream.read(stream, events::event);
         Set<String> replaced = new LinkedHashSet<>(events.deleted);
         replaced.retainAll(events.created);
         return new EngineReport(
@@ -79,41 +67,7 @@ final class EngineEvents {
                 .toList();
     }
 
-    private boolean lines(InputStream in) throws IOException {
-        ByteArrayOutputStream line = new ByteArrayOutputStream();
-        long total = 0;
-        boolean tooLong = false;
-        for (int c = in.read(); c >= 0; c = in.read()) {
-            if (++total > MAX_STREAM) {
-                return false;
-            }
-            if (c != '\n') {
-                tooLong |= line.size() >= MAX_LINE;
-                if (!tooLong) {
-                    line.write(c);
-                }
-                continue;
-            }
-            if (!tooLong) {
-                line(line.toByteArray());
-            }
-            line.reset();
-            tooLong = false;
-        }
-        line(line.toByteArray());
-        return true;
-    }
-
-    private void line(byte[] line) throws IOException {
-        if (line.length == 0 || line[0] != '{') {
-            return;
-        }
-        JsonNode event;
-        try {
-            event = JSON.readTree(line);
-        } catch (JsonProcessingException cutOffOrNoEvent) {
-            return;
-        }
+    private void event(JsonNode event) {
         JsonNode hook = event.path("hook");
         switch (event.path("type").asText()) {
             case "planned_change" -> planned(event.path("change"));
@@ -169,24 +123,13 @@ final class EngineEvents {
 
     private void diagnostic(JsonNode said) {
         String severity = said.path("severity").asText().equals(EngineReport.ERROR) ? EngineReport.ERROR : "warning";
-        JsonNode range = said.path("range");
         String summary = said.path("summary").asText();
         misconfigured |= severity.equals(EngineReport.ERROR) && isOfTheLanguage(said);
         unsaved |= severity.equals(EngineReport.ERROR) && EngineReport.SAVE_FAILED.contains(summary);
         if (diagnostics.size() == MAX_DIAGNOSTICS || summary.contains(PREAMBLE)) {
             return;
         }
-        List<String> values = new ArrayList<>();
-        said.path("snippet")
-                .path("values")
-                .forEach(value -> values.add(value.path("statement").asText()));
-        diagnostics.add(redaction.redact(new Diagnostics.Raw(
-                severity,
-                summary,
-                said.path("detail").asText(),
-                range.path("filename").asText(),
-                range.path("start").path("line").asInt(),
-                values)));
+        diagnostics.add(redaction.redact(said));
     }
 
     /**

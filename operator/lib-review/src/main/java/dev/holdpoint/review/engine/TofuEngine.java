@@ -2,6 +2,7 @@ package dev.holdpoint.review.engine;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.holdpoint.core.apply.ApplyProgress;
 import dev.holdpoint.core.plan.ProviderLock;
 import dev.holdpoint.core.plan.StateReading;
 import dev.holdpoint.ports.Engine;
@@ -82,8 +83,10 @@ public final class TofuEngine implements Engine {
 
         List<String> init = new ArrayList<>(variables);
         init.addFirst(isAtLeast(assignment, 9, 7) ? "-json" : "-no-color");
+        List<String> plan = new ArrayList<>(variables);
+        assignment.inputs().replace().forEach(address -> plan.add("-replace=" + address));
         // Engines with ephemeral variables need those again at apply; older ones refuse variables with a saved plan.
-        return new Options(init, variables, isAtLeast(assignment, 10, 11) ? variables : List.of());
+        return new Options(init, plan, isAtLeast(assignment, 10, 11) ? variables : List.of());
     }
 
     /** Whether the engine is version 1.x or later, with each engine's own x. */
@@ -135,6 +138,11 @@ public final class TofuEngine implements Engine {
     @Override
     public EngineReport read(InputStream events, Context context) throws IOException {
         return EngineEvents.read(events, context);
+    }
+
+    @Override
+    public ApplyProgress progress(InputStream events, Context context, boolean ended) throws IOException {
+        return ProgressEvents.read(events, context, ended);
     }
 
     @Override

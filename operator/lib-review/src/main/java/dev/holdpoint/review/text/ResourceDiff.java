@@ -35,7 +35,7 @@ record ResourceDiff(String shown, String collapsed) {
     static ResourceDiff of(ClassifiedChange one, boolean flagged, ReviewModel model) {
         Selection attributes = new Selection(one, flagged, model);
         attributes.select();
-        String header = header(one, model.redactor());
+        String header = header(one, model);
         String opening = opening(one.action());
         String end = one.action().effect() == Effect.CREATE
                 ? "+ }\n"
@@ -48,13 +48,17 @@ record ResourceDiff(String shown, String collapsed) {
                                 + DiffLine.print(flat(attributes.collapsed)) + end);
     }
 
-    private static String header(ClassifiedChange one, Redactor redactor) {
+    private static String header(ClassifiedChange one, ReviewModel model) {
+        Redactor redactor = model.redactor();
         PlannedAction action = one.action();
+        boolean requested =
+                model.seen().intent().filter(intent -> intent.requests(action)).isPresent();
         String what = switch (action.effect()) {
             case CREATE -> "will be created";
             case UPDATE -> "will be updated in-place";
             case REPLACE_DESTROY_FIRST, REPLACE_CREATE_FIRST ->
-                one.renewed() ? "must be replaced (by a new version)" : "must be replaced";
+                (requested ? "will be replaced, as requested" : "must be replaced")
+                        + (one.renewed() ? " (by a new version)" : "");
             case DELETE -> "will be destroyed";
             case DEPOSED_DELETE -> "(deposed object) will be destroyed";
             case FORGET -> "will be removed from the state, but will not be destroyed";

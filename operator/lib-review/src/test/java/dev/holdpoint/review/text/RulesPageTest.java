@@ -39,6 +39,7 @@ class RulesPageTest {
     /** What sources call a finding that is none of the verdict's. */
     private static Set<String> namesInCode() throws IOException {
         Pattern name = Pattern.compile("\"((?:base-rewritten|base-branch-unknown|configuration-wrong|not-this-stack|"
+                + "replace-address|"
                 + "(?:author|edit|requester|tree|vote|voter|key|round|scan|source|tier)(?:-[a-z]+)+)(?=\")"
                 + "|[a-z]+(?:-[a-z]+)+(?=: ))");
         Set<String> found = new TreeSet<>();

@@ -9,6 +9,7 @@ import dev.holdpoint.api.StateSource;
 import dev.holdpoint.api.StateVersion;
 import dev.holdpoint.core.apply.ApplyOrder;
 import dev.holdpoint.core.apply.ApplyOutcome;
+import dev.holdpoint.core.apply.ApplyProgress;
 import dev.holdpoint.ports.RunApi;
 import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.ports.StateHead;
@@ -47,6 +48,7 @@ final class OrderGate implements ApplyGate {
     private final RunApi.Assignment assignment;
     private final OrderObservation observation;
     private final GateWaits waits;
+    private final ProgressSummary progress = new ProgressSummary(this::reviewRedactor);
     private boolean resumed;
     // Written by the request that opens the gate, which may take minutes and so holds no lock; read by the engine's
     // requests.
@@ -217,7 +219,13 @@ final class OrderGate implements ApplyGate {
     }
 
     @Override
-    public synchronized boolean finish(ApplyOutcome outcome) {
+    public void report(ApplyProgress running) {
+        parts.outcomes()
+                .progress(subject, progress.running(running, ports.clock().instant()));
+    }
+
+    @Override
+    public synchronized boolean finish(ApplyOutcome outcome, Optional<ApplyProgress> last) {
         if (held == null) {
             return isConcluded();
         }
@@ -227,7 +235,16 @@ final class OrderGate implements ApplyGate {
         if (imported) {
             parts.outcomes().imported(subject, serialAfter);
         } else {
-            parts.outcomes().ended(subject, scrubbed(outcome), serialBefore, serialAfter);
+            // After a restart the sidecar knows neither plan nor state, so it cannot tell what is secret in a message.
+            UnaryOperator<String> scrub = resumed ? words -> WITHHELD : scrub();
+            parts.outcomes()
+                    .ended(
+                            subject,
+                            Scrubbed.of(outcome, scrub, resumed ? UnaryOperator.identity() : scrub),
+                            last.flatMap(it ->
+                                    progress.ended(it, scrub, ports.clock().instant())),
+                            serialBefore,
+                            serialAfter);
         }
         // What stands in the status counts: it may have been written by this pod's companion before it was killed.
         ports.stateStore().release(held, subject.podUid(), observation.change().getStatus().phase == Phase.Applied);
@@ -249,9 +266,10 @@ final class OrderGate implements ApplyGate {
                 .isPresent();
     }
 
-    /** Started again, the companion knows neither plan nor state any more, so it cannot tell what is secret in words. */
-    private ApplyOutcome scrubbed(ApplyOutcome outcome) {
-        return resumed ? Scrubbed.of(outcome, words -> WITHHELD, address -> address) : Scrubbed.of(outcome, scrub());
+    private Optional<UnaryOperator<String>> reviewRedactor() {
+        return rendered.map(plan -> ports.rounds()
+                .scrub(new KnownSecrets(
+                        assignment.state().stream().toList(), Optional.of(plan), observation.secrets())));
     }
 
     /** The engine's words are published by this identity, which knows the states and the plan that they are about. */

@@ -6,6 +6,7 @@ import dev.holdpoint.api.OrderStatus;
 import dev.holdpoint.api.OutcomeResult;
 import dev.holdpoint.api.OutcomeStatus;
 import dev.holdpoint.api.Phase;
+import dev.holdpoint.api.ProgressStatus;
 import dev.holdpoint.core.apply.ApplyOutcome;
 import dev.holdpoint.core.flow.Actor;
 import dev.holdpoint.core.text.Excerpt;
@@ -22,6 +23,8 @@ import java.util.function.Consumer;
 final class OutcomeReporter {
     /** The other roles write messages at any time; a lost race is read again and written again. */
     private static final int TRIES = 20;
+
+    private static final int PROGRESS_TRIES = 2;
 
     /** As the kind allows. */
     private static final int MAX_ORPHANS = 64;
@@ -44,14 +47,46 @@ final class OutcomeReporter {
         });
     }
 
-    /** Writes how it ended; harmless when it was written before. */
-    void ended(GateSubject subject, ApplyOutcome outcome, long serialBefore, long serialAfter) {
+    /**
+     * Writes the progress while this pod is applying. The write is conditional on the version that was read, so it cannot follow
+     * the outcome, and it gives up early, so that the outcome wins every race.
+     */
+    void progress(GateSubject subject, ProgressStatus progress) {
+        for (int left = PROGRESS_TRIES; ; left--) {
+            try {
+                changes.find(subject.namespace(), subject.name())
+                        .filter(change -> isApplying(subject, change))
+                        .ifPresent(change -> reporter.amend(change, status -> status.progress = progress));
+                return;
+            } catch (KubernetesClientException e) {
+                if (e.getCode() != HttpURLConnection.HTTP_CONFLICT || left == 1) {
+                    throw new Unavailable("the progress cannot be written: " + e.getMessage(), e);
+                }
+            }
+        }
+    }
+
+    private static boolean isApplying(GateSubject subject, InfrastructureChange change) {
+        ChangeStatus status = change.getStatus();
+        return change.getMetadata().getUid().equals(subject.uid())
+                && status.phase == Phase.Applying
+                && subject.podUid().equals(status.order.podUid);
+    }
+
+    /** Writes how it ended, with the final progress in the same write; harmless when it was written before. */
+    void ended(
+            GateSubject subject,
+            ApplyOutcome outcome,
+            Optional<ProgressStatus> progress,
+            long serialBefore,
+            long serialAfter) {
         OutcomeStatus status = new OutcomeStatus();
         status.serialBefore = serialBefore;
         status.serialAfter = serialAfter;
         Phase phase = fill(status, outcome);
         write(subject, Phase.Applying, next(phase), status.message, s -> {
             s.phase = phase;
+            progress.ifPresent(last -> s.progress = last);
             s.outcome = status;
         });
     }

@@ -77,13 +77,18 @@ final class Wire {
     }
 
     private static void write(RunInputs inputs, FrameWriter frame) throws IOException {
-        frame.number(inputs.varFiles().size());
-        for (String file : inputs.varFiles()) {
-            frame.text(file);
-        }
+        writeWords(inputs.varFiles(), frame);
         write(inputs.variables(), frame);
         write(inputs.secrets().variables(), frame);
         write(inputs.secrets().environment(), frame);
+        writeWords(inputs.replace(), frame);
+    }
+
+    private static void writeWords(List<String> words, FrameWriter frame) throws IOException {
+        frame.number(words.size());
+        for (String word : words) {
+            frame.text(word);
+        }
     }
 
     private static void write(Map<String, String> variables, FrameWriter frame) throws IOException {
@@ -132,17 +137,22 @@ final class Wire {
                 inputs);
     }
 
-    private static RunInputs inputs(FrameReader frame) throws IOException {
-        List<String> varFiles = new ArrayList<>();
+    private static List<String> words(FrameReader frame) throws IOException {
+        List<String> words = new ArrayList<>();
         for (int left = frame.upTo(MAX_INPUTS); left > 0; left--) {
-            varFiles.add(frame.text(MAX_WORD));
+            words.add(frame.text(MAX_WORD));
         }
+        return words;
+    }
+
+    private static RunInputs inputs(FrameReader frame) throws IOException {
         return new RunInputs(
-                varFiles,
+                words(frame),
                 variables(frame, MAX_INPUTS, SecretValues.MAX_BYTES),
                 new SecretValues(
                         variables(frame, MAX_INPUTS, SecretValues.MAX_BYTES),
-                        variables(frame, MAX_INPUTS, SecretValues.MAX_BYTES)));
+                        variables(frame, MAX_INPUTS, SecretValues.MAX_BYTES)),
+                words(frame));
     }
 
     private static Map<String, String> variables(FrameReader frame, int most, int longest) throws IOException {

@@ -40,7 +40,8 @@ class WireTest {
             new RunInputs(
                     List.of("b.tfvars", "a.tfvars"),
                     Map.of("size", "3"),
-                    new SecretValues(Map.of("password", "one"), Map.of("TOKEN", "two\nlines"))));
+                    new SecretValues(Map.of("password", "one"), Map.of("TOKEN", "two\nlines")),
+                    List.of("terraform_data.web[\"a b\"]", "terraform_data.db")));
 
     @Test
     void an_assignment_arrives_as_it_was_sent() throws IOException {

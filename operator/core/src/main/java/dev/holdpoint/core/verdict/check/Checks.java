@@ -42,6 +42,7 @@ public final class Checks {
             new LooksRenamed(),
             new Cascade(),
             new Adopts(),
+            new ReplaceRequested(),
             new UndeclaredEffect(),
             new CodeRuns(),
             new Drift(),

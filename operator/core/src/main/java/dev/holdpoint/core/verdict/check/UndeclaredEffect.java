@@ -70,6 +70,10 @@ final class UndeclaredEffect implements Check {
     }
 
     private static boolean covered(ClassifiedChange one, Intent.Kind kind, Intent intent, Map<String, Integer> left) {
+        // The replacement of a versioned type counts as an update.
+        if (intent.requests(one.action()) && (kind == Intent.Kind.REPLACE || kind == Intent.Kind.UPDATE)) {
+            return true;
+        }
         if (intent.allowances().isEmpty()) {
             return switch (kind) {
                 case CREATE, UPDATE, IMPORT, MOVE -> true;

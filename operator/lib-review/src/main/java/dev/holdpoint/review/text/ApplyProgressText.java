@@ -1,0 +1,156 @@
+package dev.holdpoint.review.text;
+
+import dev.holdpoint.api.ChangeSource;
+import dev.holdpoint.api.ChangeStatus;
+import dev.holdpoint.api.EffectName;
+import dev.holdpoint.api.InfrastructureChange;
+import dev.holdpoint.api.OutcomeResult;
+import dev.holdpoint.api.Phase;
+import dev.holdpoint.api.ProgressStatus;
+import dev.holdpoint.api.ResourceProgress;
+import dev.holdpoint.api.ResourceState;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.time.format.DateTimeParseException;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
+
+/** The part of a pull request's comment that shows {@code status.progress}, and how to continue after a failed apply. */
+final class ApplyProgressText {
+    /** Characters of all lists together; the rest of the comment's limit is for the review. */
+    private static final int MAX_LISTS = 24_000;
+
+    /** Longer lists of finished or waiting resources are collapsed. */
+    private static final int MAX_OPEN = 10;
+
+    private static final DateTimeFormatter TIME =
+            DateTimeFormatter.ofPattern("HH:mm:ss 'UTC'", Locale.ROOT).withZone(ZoneOffset.UTC);
+
+    private ApplyProgressText() {}
+
+    /** Empty before an apply; otherwise starts with an empty line. */
+    static String of(InfrastructureChange change) {
+        ChangeStatus status = change.getStatus();
+        String progress = status.progress == null ? "" : progress(status.progress, status.phase);
+        boolean applyFailed = status.phase == Phase.Failed && status.order != null;
+        return progress + (applyFailed ? "\n" + nextStep(change) + "\n" : "");
+    }
+
+    private static String progress(ProgressStatus progress, Phase phase) {
+        if (phase == Phase.Applied && !progress.ended) {
+            return "";
+        }
+        List<ResourceState> states = Stream.of(ResourceState.values())
+                .filter(state -> count(progress, state) > 0)
+                .toList();
+        long total = states.stream().mapToLong(state -> count(progress, state)).sum();
+        StringBuilder out =
+                new StringBuilder("\n" + progress.done + " of " + total + (total == 1 ? " resource" : " resources")
+                        + " applied" + (progress.ended ? "" : asOf(progress)) + ".");
+        if (phase == Phase.Failed && !progress.ended) {
+            out.append(" This was the last report; the apply may have gone further.");
+        }
+        out.append('\n');
+        for (ResourceState state : states) {
+            out.append(group(progress, state, MAX_LISTS / states.size()));
+        }
+        return out.toString();
+    }
+
+    private static String asOf(ProgressStatus progress) {
+        try {
+            return " as of " + TIME.format(Instant.parse(progress.reportedAt));
+        } catch (DateTimeParseException e) {
+            return " as of " + MarkdownText.code(progress.reportedAt);
+        }
+    }
+
+    private static String group(ProgressStatus progress, ResourceState state, int room) {
+        StringBuilder list = new StringBuilder();
+        int count = count(progress, state);
+        int shown = 0;
+        for (ResourceProgress resource : progress.resources) {
+            String item = resource.state == state ? item(resource) : "";
+            if (!item.isEmpty() && list.length() + item.length() <= room) {
+                list.append(item);
+                shown++;
+            }
+        }
+        if (count > shown) {
+            list.append("- and ").append(count - shown).append(" more\n");
+        }
+        String title = title(state) + " (" + count + ")";
+        boolean collapsed = count > MAX_OPEN && state.compareTo(ResourceState.Done) >= 0;
+        return collapsed
+                ? "\n<details><summary>" + title + "</summary>\n\n" + list + "\n</details>\n"
+                : "\n**" + title + "**\n\n" + list;
+    }
+
+    private static String item(ResourceProgress resource) {
+        String action = resource.action == EffectName.Delete
+                ? "destroy"
+                : resource.action.name().toLowerCase(Locale.ROOT);
+        String half = resource.completedStep == null
+                ? ""
+                : resource.completedStep == EffectName.Delete
+                        ? "; **the old object is destroyed**"
+                        : "; the new object is created";
+        return "- " + MarkdownText.code(resource.address) + ": " + action
+                + (resource.elapsedSeconds == null ? "" : ", " + elapsed(resource.elapsedSeconds)) + half + "\n"
+                + (resource.error == null ? "" : MarkdownText.fenced(resource.error));
+    }
+
+    /** As the engines print it: {@code 1h2m3s}. */
+    private static String elapsed(long seconds) {
+        return Duration.ofSeconds(seconds).toString().substring("PT".length()).toLowerCase(Locale.ROOT);
+    }
+
+    private static int count(ProgressStatus progress, ResourceState state) {
+        return switch (state) {
+            case Failed -> progress.failed;
+            case Incomplete -> progress.incomplete;
+            case InProgress -> progress.inProgress;
+            case Done -> progress.done;
+            case Pending -> progress.pending;
+            case NotStarted -> progress.notStarted;
+        };
+    }
+
+    private static String title(ResourceState state) {
+        return switch (state) {
+            case Failed -> "Failed";
+            case Incomplete -> "Started, not finished";
+            case InProgress -> "In progress";
+            case Done -> "Applied";
+            case Pending -> "Pending";
+            case NotStarted -> "Not started";
+        };
+    }
+
+    private static String nextStep(InfrastructureChange change) {
+        ChangeStatus status = change.getStatus();
+        ChangeSource source = change.getSpec().source;
+        boolean untracked = status.outcome != null
+                && (status.outcome.result == OutcomeResult.Unknown || status.outcome.orphans != null);
+        boolean byComment = source.pullRequest != null || source.unapplied != null;
+        String repair = untracked ? "First import or delete any resource that exists without being in the state. " : "";
+        String retry = (byComment ? "Comment `/holdpoint plan` to plan again" : "Open the change again to plan")
+                + " from the state as it is now. The new plan needs its own approval.";
+        String tainted = mayHaveTainted(status.progress)
+                ? " A resource that failed while it was being created may be tainted; to declare its replacement, "
+                        + (byComment ? "add `-replace=ADDRESS`." : "list it in `spec.replace`.")
+                : "";
+        return repair + retry + tainted;
+    }
+
+    private static boolean mayHaveTainted(ProgressStatus progress) {
+        return progress != null
+                && progress.resources.stream()
+                        .filter(resource -> resource.state == ResourceState.Failed)
+                        .anyMatch(resource ->
+                                resource.action == EffectName.Create || resource.action == EffectName.Replace);
+    }
+}
