@@ -35,7 +35,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** Performs one step of the attestor: at most one effect, safe to repeat. */
+/** Executes one step of the attestor. A step has at most one side effect and is safe to repeat. */
 final class AttestPerformer {
     private final Ports ports;
     private final Function<ChangeRepository, Ledger> ledgers;

@@ -27,7 +27,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.Optional;
 
-/** The attestor: it believes nothing that the controller wrote, and neither plans nor applies. */
+/** The attestor's reconciler. It trusts nothing that the controller wrote, and neither plans nor applies. */
 final class AttestRole implements Role {
     private final AttestObserver observer;
     private final AttestPerformer performer;

@@ -10,9 +10,10 @@ import dev.holdpoint.reconcile.context.LedgerHeads;
 import java.util.Optional;
 
 /**
- * What all stacks have seen of a ledger, before an entry is written into it. A standing rule is used up by all stacks together,
- * so a ledger that was rolled back to the last entry of one would give it the uses of the others again. And a stack that
- * remembers an entry of such a ledger could not go on when the right one is put back.
+ * Checks, before an append, that the ledger contains the heads that all its stacks have seen. All stacks share an
+ * auto-approval rule's use count, so a ledger rolled back to one stack's last entry would restore the uses that the
+ * others spent. A stack that remembered an entry of such a ledger would also be stuck once the right ledger was
+ * restored.
  */
 final class SeenByOthers {
     private final Ports ports;

@@ -18,7 +18,10 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** What a clone holds, byte for byte, read by plain git. No filter, hook or attribute of the repository takes part. */
+/**
+ * Reads a local clone's objects byte for byte with the git command. The repository's filters, hooks and attributes are
+ * not used.
+ */
 final class Clone {
     private static final Pattern TREE_LINE =
             Pattern.compile("([0-7]{6}) (\\S+) ([0-9a-f]{40,64})\t(.*)", Pattern.DOTALL);

@@ -18,8 +18,8 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * A folder on disk as Git would have it. Links are not followed but reported as links; what Git never tracks is left
- * out; the engine's own folders are named and not read.
+ * Reads a folder on disk as Git would store it. Links are reported as links and not followed. Files that Git never
+ * tracks are omitted, and the engine's own folders are listed but not read.
  */
 final class FolderTree {
     private static final Set<String> NOT_READ = Set.of(".terraform", "terraform.d");

@@ -13,8 +13,8 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 
 /**
- * Plain git in a person's clone. It is the person's own git with the person's own keys and credentials, so that nothing
- * happens here that they could not type themselves.
+ * Runs the git command in a user's clone, with the user's own keys and credentials, so it does nothing that they could
+ * not type themselves.
  */
 final class GitWork {
     private final Path clone;

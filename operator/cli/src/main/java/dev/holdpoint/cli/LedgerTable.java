@@ -13,7 +13,7 @@ import dev.holdpoint.core.ledger.SettingsRecorded;
 import dev.holdpoint.core.ledger.VoteRecorded;
 import java.time.temporal.ChronoUnit;
 
-/** Entries as lines for people. */
+/** Formats ledger entries as table rows. */
 final class LedgerTable {
     private static final int SHORT = 12;
 

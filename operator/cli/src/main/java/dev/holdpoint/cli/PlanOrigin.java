@@ -21,7 +21,9 @@ import java.util.stream.Stream;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** What a plan was made from, as far as it is at hand: its file and the configuration before and after the change. */
+/**
+ * The options for a plan's sources, where available: its plan file, and the configuration before and after the change.
+ */
 final class PlanOrigin {
     @Option(
             names = "--plan-file",

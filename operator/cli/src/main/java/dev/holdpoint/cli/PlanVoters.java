@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import picocli.CommandLine.Option;
 
-/** Who would decide on a plan: a verdict says how many, and the roster says whether there are as many. */
+/** The {@code --roster} option: checks whether the roster has as many eligible approvers as the verdict requires. */
 final class PlanVoters {
     @Option(
             names = "--roster",

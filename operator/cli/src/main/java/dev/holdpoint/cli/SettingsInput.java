@@ -17,7 +17,7 @@ import java.util.Optional;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 
-/** What people give commands about settings; whatever is wrong with it is bad input, with file and field. */
+/** Reads the input of the settings commands. Every problem is reported as bad input, with the file and the field. */
 final class SettingsInput {
     private static final int MAX_BYTES = 4 << 20;
 

@@ -24,7 +24,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code state open}: what is left when there is no Holdpoint any more, or none that works. */
+/** {@code state open}: recovers a state from its Secrets when Holdpoint is uninstalled or broken. */
 @Command(
         name = "open",
         mixinStandardHelpOptions = true,

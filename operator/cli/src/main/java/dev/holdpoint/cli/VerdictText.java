@@ -7,7 +7,7 @@ import dev.holdpoint.review.text.ReviewModel;
 import dev.holdpoint.review.text.Sentences;
 import java.util.List;
 
-/** A verdict for a person at a terminal. */
+/** Formats a verdict for a terminal. */
 final class VerdictText {
     private static final int WIDTH = 96;
     private static final int MOST = 60;

@@ -15,8 +15,8 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * A vote as a tag that the person's own git signs and pushes. Git signs with OpenPGP unless told otherwise, and such a
- * tag never counts; so it is told, and what it made is read by the verifier's own eyes before anybody else sees it.
+ * Signs and pushes a vote tag with the user's own git. Git signs with OpenPGP by default, and such a tag never counts,
+ * so SSH signing is set explicitly and the tag is checked with the verifier's own parser before it is pushed.
  */
 final class VoteTag {
     /** What a person types once, so that plain {@code git tag -s} works as well. */

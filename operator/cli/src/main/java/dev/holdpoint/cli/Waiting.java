@@ -29,7 +29,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** What a change waits for, as far as a clone tells: pure, from what was read. */
+/** Works out what a change is waiting for, from the contents of a clone. It does no I/O. */
 final class Waiting {
     private final LedgerProof.Result.Sound ledger;
     private final List<Line> lines = new ArrayList<>();

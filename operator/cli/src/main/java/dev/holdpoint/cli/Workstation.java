@@ -22,7 +22,8 @@ import java.util.TreeSet;
 import picocli.CommandLine.Model.CommandSpec;
 
 /**
- * {@code doctor --workstation}: an agent that runs on a person's machine is that person. This says what it could do there today.
+ * {@code doctor --workstation}: reports what an agent could do on this machine, where it would have all of the user's
+ * credentials.
  */
 public final class Workstation {
     private static final String DEVICE =

@@ -9,8 +9,8 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 
 /**
- * Lets the desk hold a pod's question until what it waits for came in. It only saves asking in vain: who wakes looks for
- * itself, and nobody waits longer than {@link #PATIENCE}.
+ * Long polling for the run API: holds a pod's request until the input it waits for has arrived. It only avoids useless
+ * polls. A woken caller checks for itself, and no caller waits longer than {@link #PATIENCE}.
  */
 final class Arrivals {
     /** Shorter than what a connection between pods may be silent. */

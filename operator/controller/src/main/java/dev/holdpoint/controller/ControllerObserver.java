@@ -221,7 +221,7 @@ final class ControllerObserver {
         return basis;
     }
 
-    /** An order may wait for others longer than its standing rule lasts; the apply pod would only find that out. */
+    /** An order may wait in the queue until its auto-approval rule expires; the apply pod could then only refuse it. */
     private static boolean hasEnded(ChangeContext context, Instant now) {
         return Optional.ofNullable(context.change().getStatus().approval)
                 .map(approval -> approval.order)

@@ -35,7 +35,7 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Performs one step of the controller: at most one effect, safe to repeat. */
+/** Executes one step of the controller. A step has at most one side effect and is safe to repeat. */
 final class ControllerPerformer {
     private static final Logger LOG = LoggerFactory.getLogger(ControllerPerformer.class);
 
@@ -145,8 +145,8 @@ final class ControllerPerformer {
     }
 
     /**
-     * What is refused before there is a plan has no branch. One that stands then holds edits that are not the
-     * change's any more, and goes; the next pass observes the refusal and says so.
+     * A change that is refused before planning has no branch. An existing one has outdated edits and is removed; the
+     * next reconcile observes the refusal and reports it.
      */
     private Outcome buildBranch(ChangeContext context, ControllerObservation seen) {
         EditsOfChange.Building building = branches.fresh(context);
@@ -270,7 +270,7 @@ final class ControllerPerformer {
     private static Outcome push(ChangeContext context, List<RefMove> moves) {
         return switch (context.repository().push(moves)) {
             case PushResult.Done done -> Outcome.DONE;
-            // Somebody was faster; the next pass sees what they did.
+            // Another push won; the next reconcile sees its result.
             case PushResult.LeaseLost lost -> Outcome.DONE;
             case PushResult.Denied denied ->
                 Outcome.stalled("the Git server does not let the operator move " + denied.ref() + ": " + denied.why()

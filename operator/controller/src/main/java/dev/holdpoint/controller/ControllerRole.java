@@ -27,7 +27,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 
-/** The controller: it makes branches, plans, previews and merges, and can approve, lock and record nothing. */
+/**
+ * The controller's reconciler. It creates branches, plans, previews and merges. It cannot approve, take a lock or write
+ * the ledger.
+ */
 final class ControllerRole implements Role {
     private final ControllerObserver observer;
     private final ControllerPerformer performer;

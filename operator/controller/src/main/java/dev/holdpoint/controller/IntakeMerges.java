@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.SequencedMap;
 import java.util.Set;
 
-/** The merge as the intake builds it, with what was decided in its trailers. */
+/** Builds the merge commit of an applied change, with the approval's details in its trailers. */
 final class IntakeMerges implements MergeOfChange {
     private final EditsOfChange edits;
     private final SshSigner operator;

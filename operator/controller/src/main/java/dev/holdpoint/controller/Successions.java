@@ -11,9 +11,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 
 /**
- * Who takes whose place. A change that names an older one is noted when it is looked at, and wakes the older one then,
- * which may be idle for minutes; after a start every change is looked at once, so nothing is lost with this memory.
- * Hundreds of changes cost the others nothing: what is so is read for the noted ones alone, and anew each time.
+ * Tracks which changes supersede which. A change that names an older one is noted when it is reconciled, and triggers a
+ * reconcile of the older one, which may be idle for minutes. Every change is reconciled once at startup, so losing this
+ * index loses nothing. Only the noted changes are read, each time afresh, so hundreds of other changes cost nothing.
  */
 final class Successions {
     private final Changes changes;

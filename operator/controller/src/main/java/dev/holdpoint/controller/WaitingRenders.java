@@ -10,10 +10,10 @@ import java.util.Set;
 import java.util.function.LongSupplier;
 
 /**
- * How many render pods wait beside plans, or will before another one does. Passes of many changes read at the same time
- * and start afterwards, so counting pods alone would let all of them in: a change counts those that may start in the same
- * moment too, which are the ones whose plan run is not younger than its own. Of any changes whose render pods wait, the one
- * with the youngest plan counted all others.
+ * Counts the render pods that are waiting for a plan, or will be before a given change's pod. Concurrent reconciles all
+ * read before any starts a pod, so counting pods alone would admit them all. A change therefore also counts those that
+ * may start at the same moment: those whose plan run is not younger than its own. Of any set of changes with waiting
+ * render pods, the one with the youngest plan run has counted all the others.
  */
 final class WaitingRenders {
     /** Forty changes that are planned look every two seconds each, and a list of all Jobs costs more than all else they read. */

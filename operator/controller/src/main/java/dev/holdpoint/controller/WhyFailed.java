@@ -4,8 +4,9 @@ import dev.holdpoint.api.ChangeStatus;
 import java.util.Optional;
 
 /**
- * Why a change failed. Of an apply that ended before it had the lock the attestor knows that much and writes it; why it ended, its
- * run told the operator. That remembers it in memory alone, so what was written once stays.
+ * Builds the message for a failed change. If an apply ends before taking the lock, the attestor knows and records only
+ * that; the run reports the reason to the operator. The operator keeps it only in memory, so a reason that is already
+ * in the status is preserved.
  */
 final class WhyFailed {
     private static final String SAID = "; its run said: ";

@@ -22,9 +22,9 @@ import org.eclipse.jgit.transport.ReceiveCommand;
 import org.eclipse.jgit.transport.Transport;
 
 /**
- * Asks for the refs, then for what they point at. Local refs keep the objects alive and tell the remote what is here;
- * they are named by object id, so that no name at the remote (a branch that becomes a folder of branches) can stand in
- * the way of the next fetch.
+ * Lists the remote's refs, then fetches their objects. Local refs keep the objects alive and tell the remote what is
+ * already here. They are named by object id, so that no name at the remote, such as a branch that becomes a folder of
+ * branches, can block the next fetch.
  */
 final class Fetching {
     private final Transport transport;

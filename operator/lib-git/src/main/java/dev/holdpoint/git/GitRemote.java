@@ -7,7 +7,7 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * The remote as the settings name it, and how much of it is borne.
+ * A Git remote as the settings name it, with the limits on what is fetched from it.
  *
  * @param url https or ssh; file for tests
  * @param authority PEM of the only CA that is trusted with https; empty: those of the Java platform

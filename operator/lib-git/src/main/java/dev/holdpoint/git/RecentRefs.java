@@ -19,10 +19,10 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongSupplier;
 
 /**
- * A repository that asks the remote for its refs at most once in a short while, for the role that decides nothing on
- * which an apply rests: a change goes through five passes before its plan starts, each of which reads the refs twice. What
- * this process pushes is seen at once; what others push is seen a moment later, by its watch and by its passes alike. The
- * attestor and the apply pod never use it: they read at the source.
+ * A {@link Repository} that caches the remote's refs briefly, for the controller, which decides nothing that an apply
+ * depends on. A change is reconciled five times before its plan starts, and each reconcile reads the refs twice. This
+ * process's own pushes are visible at once; others' are visible a moment later, to the poller and to reconciles alike.
+ * The attestor and the apply pod never use it; they read from the source.
  */
 public final class RecentRefs implements Repository {
     private final Repository source;

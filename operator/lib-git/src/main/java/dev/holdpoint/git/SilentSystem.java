@@ -10,7 +10,7 @@ import org.eclipse.jgit.storage.file.FileBasedConfig;
 import org.eclipse.jgit.util.FS;
 import org.eclipse.jgit.util.SystemReader;
 
-/** What JGit may know of this machine: nothing. Neither system nor user configuration nor environment is read. */
+/** Isolates JGit from the machine: it reads no system configuration, user configuration or environment. */
 final class SilentSystem extends SystemReader {
     private static final SilentSystem ONE = new SilentSystem();
 

@@ -11,8 +11,8 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
 /**
- * One git command at an SSH remote. What it answers counts in its conversation. Where it ends before its first word, what
- * it complained about is the reason; JGit would take it for an empty answer, and ask again.
+ * One git command at an SSH remote. Its output counts toward the session's limits. If it ends without output, its error
+ * text is reported as the reason; JGit would treat that as an empty answer and retry.
  */
 final class SshCommand extends Process {
     /** Bytes of complaints that anybody reads. */

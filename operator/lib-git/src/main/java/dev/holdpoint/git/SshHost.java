@@ -13,7 +13,7 @@ import org.apache.sshd.common.config.keys.PublicKeyEntry;
 import org.eclipse.jgit.transport.CredentialsProvider;
 import org.eclipse.jgit.transport.sshd.ServerKeyDatabase;
 
-/** The one key by which a host is known. Any other, however it came about, is a stranger's. */
+/** Accepts only the host key from the settings. */
 final class SshHost implements ServerKeyDatabase {
     private final PublicKey key;
     private volatile Optional<String> stranger = Optional.empty();

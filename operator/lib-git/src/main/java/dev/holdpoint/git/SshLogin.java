@@ -27,9 +27,9 @@ import org.eclipse.jgit.util.FS;
 import org.eclipse.jgit.util.io.InterruptTimer;
 
 /**
- * How we come to an SSH remote: with one key of ours, to a host that shows the one key that the settings name. Nothing of
- * this machine or its users is read or asked: no {@code ~/.ssh}, no agent, no configuration, no password. One login serves
- * many conversations, since roles look every two seconds. Not for two threads at once.
+ * Connects to an SSH remote with the role's one key, accepting only the host key from the settings. It uses nothing
+ * from the machine: no {@code ~/.ssh}, agent, configuration or password. One connection serves many fetches, because
+ * roles poll every two seconds. Not thread-safe.
  */
 final class SshLogin {
     /** Then we log in anew: a key that was taken back at the server would open it for as long as we stay. */

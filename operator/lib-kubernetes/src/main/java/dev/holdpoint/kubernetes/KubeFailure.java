@@ -11,7 +11,7 @@ import java.util.Objects;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** Who must act when the API server says no, or says nothing. */
+/** Classifies a failed API server call by who must act. */
 public final class KubeFailure {
     private static final String LOST_RACE = "Conflict";
     private static final int UNPROCESSABLE = 422;

@@ -26,20 +26,21 @@ public interface Cipher {
         }
     };
 
-    /** What closed bytes begin with; neither a compressed state nor a plan file does. */
+    /** The prefix of encrypted bytes. Neither a compressed state nor a plan file starts with it. */
     String MARK = "HPS1";
 
     /**
-     * The same bytes, closed again at once, are the same closed bytes: whoever stores them twice stores them once.
+     * Encrypts the bytes. Encrypting the same bytes again at once gives the same ciphertext, so a retry stores no
+     * second copy.
      *
-     * @param what it is, as state or plan: it opens as nothing else
+     * @param what the kind of data, such as state or plan; it cannot be decrypted as any other kind
      */
     byte[] encrypt(byte[] plain, String what);
 
     /**
-     * Bytes that were never closed come back as they are: an installation may get its key later.
+     * Decrypts the bytes. Unencrypted bytes are returned unchanged, because an installation may get its key later.
      *
-     * @throws Stalled if they were closed with a key that is not there, or changed since
+     * @throws Stalled if their key is missing, or they were modified
      */
     byte[] decrypt(byte[] stored, String what);
 
@@ -48,7 +49,7 @@ public interface Cipher {
         return true;
     }
 
-    /** Whether these are closed bytes. */
+    /** Whether these bytes are encrypted. */
     static boolean isEncrypted(byte[] stored) {
         return stored.length > MARK.length()
                 && new String(stored, 0, MARK.length(), StandardCharsets.ISO_8859_1).equals(MARK);

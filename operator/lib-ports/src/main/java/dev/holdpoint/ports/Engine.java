@@ -12,8 +12,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * How an engine is driven and how its words are read. It starts nothing itself: it gives texts, argument vectors (no
- * shell ever sees them) and a whole environment (nothing is inherited).
+ * Builds the engine's commands and parses its output. It starts no process: it returns file contents, argument vectors
+ * (never passed to a shell) and a complete environment (nothing is inherited).
  */
 public interface Engine {
     /**

@@ -6,18 +6,19 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * What an event stream says.
+ * A summary of the engine's JSON event stream.
  *
  * @param started addresses whose change began, in order
  * @param undone addresses with planned changes that did not all complete
  * @param failed addresses whose change failed
- * @param created addresses of which a new resource was begun
+ * @param created addresses at which creating a resource began
  * @param replaced those of them whose former resource was deleted in the same run
- * @param unended addresses whose change began and neither completed nor failed: they may exist without being in the state
+ * @param unended addresses whose change began and neither completed nor failed: they may exist without being in the
+ *     state
  * @param diagnostics errors and warnings, redacted
  * @param whole false when the stream was too long to be read to its end
- * @param misconfigured whether an error is the configuration's for certain: no second attempt could end otherwise
- * @param unsaved whether the engine said, among however many words, that it could not save its last state
+ * @param misconfigured whether an error is certainly the configuration's, so that a retry cannot help
+ * @param unsaved whether the engine reported, anywhere in the stream, that it could not save its last state
  */
 public record EngineReport(
         List<String> started,

@@ -4,8 +4,8 @@ import dev.holdpoint.core.digest.Sha256;
 import java.util.Set;
 
 /**
- * The facts by which the API server knows that a plan digest is approved (rule R3). Each call throws {@link Unavailable}
- * when there is no answer now, and {@link Stalled} when it is denied.
+ * Stores grants: the objects from which the API server learns that a plan digest is approved (admission policy R3).
+ * Each call throws {@link Unavailable} if there is no answer, and {@link Stalled} if it is denied.
  */
 public interface Grants {
     /**

@@ -6,14 +6,14 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * What the installer fixed for the runs of this installation. The admission policies name image and roster literally, so a
- * run that differs is refused.
+ * The installer's choices for this installation's runs. The admission policies name the image and the roster literally,
+ * so a run that differs is denied.
  *
  * @param image our own image by digest, {@code name@sha256:…}
  * @param pullPolicy for our image and the engines'
- * @param rosterPin hexadecimal fingerprint of the first roster, given to apply runs, which judge settings again
- * @param standbyStacks for how many stacks, those that were worked on last, a plan and a render run stand by
- * @param statesKey public half of the key that closes states and plans, in base64; empty when none does
+ * @param rosterPin hexadecimal fingerprint of the first roster, for apply runs, which verify the settings again
+ * @param standbyStacks how many of the most recently used stacks have a plan and a render run in the warm pool
+ * @param statesKey the public key that encrypts states and plans, in base64; empty if they are not encrypted
  */
 public record Installation(String image, PullPolicy pullPolicy, String rosterPin, int standbyStacks, String statesKey) {
     /** Environment of operator and attestor: our own image by digest. */
@@ -22,10 +22,10 @@ public record Installation(String image, PullPolicy pullPolicy, String rosterPin
     /** Environment of operator and attestor: {@code Never} or {@code IfNotPresent}. */
     public static final String PULL_POLICY = "HOLDPOINT_IMAGE_PULL_POLICY";
 
-    /** Environment of operator and attestor, and of an apply run's companion. */
+    /** Environment of operator and attestor, and of an apply run's sidecar. */
     public static final String ROSTER_PIN = "HOLDPOINT_ROSTER_PIN";
 
-    /** Environment of operator and attestor, and of an apply run's companion: see {@link #statesKey}. */
+    /** Environment of operator and attestor, and of an apply run's sidecar: see {@link #statesKey}. */
     public static final String STATES_KEY = "HOLDPOINT_STATES_KEY";
 
     /** Environment of the operator: see {@link #standbyStacks}; empty for none, as Helm leaves it with old values. */
@@ -108,7 +108,7 @@ public record Installation(String image, PullPolicy pullPolicy, String rosterPin
     }
 
     /**
-     * Whether whoever reads Secrets finds no key there, and nothing that is not closed with one.
+     * Whether the Secrets contain no plain key and no unencrypted data.
      *
      * @throws Stalled if the value has another form
      */

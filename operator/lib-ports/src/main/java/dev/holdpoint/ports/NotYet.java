@@ -2,7 +2,9 @@ package dev.holdpoint.ports;
 
 import java.io.Serial;
 
-/** What was asked for is being made; asking again at once is right, however long it takes. */
+/**
+ * Signals that the requested data is still being produced. The caller should ask again at once, however long it takes.
+ */
 public final class NotYet extends RuntimeException {
     @Serial
     private static final long serialVersionUID = 1L;

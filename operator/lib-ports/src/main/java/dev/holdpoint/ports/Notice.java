@@ -8,7 +8,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 
 /**
- * What a Kubernetes Event says, to people and agents who do not read status.
+ * The content of a Kubernetes Event, for people and agents that do not read the status.
  *
  * @param warns whether somebody should look
  * @param reason one word in CamelCase

@@ -7,7 +7,9 @@ import io.fabric8.kubernetes.api.model.ListOptionsBuilder;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/** Reads thousands of objects without ever having all of them: a change may take as much as etcd takes, which is 1.5 MB. */
+/**
+ * Lists Kubernetes objects page by page, never holding all of them: one change can be as large as etcd allows, 1.5 MB.
+ */
 public final class Pages {
     /** How many objects an answer of the API server may hold. */
     public static final long SIZE = 10;

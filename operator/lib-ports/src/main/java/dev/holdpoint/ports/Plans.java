@@ -5,8 +5,8 @@ import dev.holdpoint.api.PlanSpec;
 import java.util.Optional;
 
 /**
- * Where plans are kept: one per change and round, immutable, the first one stored wins. Each call throws
- * {@link Unavailable} when there is no answer now, and {@link Stalled} when it is denied.
+ * Stores plans: one per change and round, immutable, and the first one stored wins. Each call throws
+ * {@link Unavailable} if there is no answer, and {@link Stalled} if it is denied.
  */
 public interface Plans {
     /** The plan of a round, read from its source and not from a cache. */

@@ -2,13 +2,13 @@ package dev.holdpoint.ports;
 
 import java.util.Optional;
 
-/** Says which run's pod presents a token. Nothing is cached: a token is worth what it is worth now. */
+/** Authenticates a run's pod by its token. Nothing is cached, so a token counts only while it is valid. */
 public interface PodProof {
     /**
-     * The run whose companion holds this token; empty when it proves no run that this process started.
+     * The run whose sidecar has this token; empty if it is not a run that this process started.
      *
      * @throws Unavailable if that cannot be found out now
-     * @throws NotYet if it is one that stands by, and no change needed it within the time that a question is held
+     * @throws NotYet if the run is in the warm pool and no change needed it before the long poll ended
      */
     Optional<RunApi.RunPod> prove(String token);
 }

@@ -1,6 +1,6 @@
 package dev.holdpoint.ports;
 
-/** What became of a push. A remote that did not answer is {@link Unavailable} instead. */
+/** The result of a push. If the remote does not answer, {@link Unavailable} is thrown instead. */
 public sealed interface PushResult {
     /** All refs stand where they should. */
     record Done() implements PushResult {}

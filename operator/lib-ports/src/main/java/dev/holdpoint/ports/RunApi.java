@@ -9,7 +9,7 @@ import java.util.Optional;
  * result. TokenReview has authenticated the pod before a call arrives here.
  */
 public interface RunApi {
-    /** Most bytes of one product that goes over the line: plan, rendering, or a state; as much as custody keeps of one. */
+    /** The size limit of one transferred plan, rendering or state: as much as state storage keeps of one. */
     int MAX_PRODUCT = StateStore.MAX_CANDIDATE;
 
     /**
@@ -70,7 +70,7 @@ public interface RunApi {
      * @param plan the plan file for a render; the whole {@link PlanBundle} for an apply
      * @param limitSeconds after which the run has failed
      * @param environment what the engine's environment holds for its cloud; for plan and apply
-     * @param reader reads the repository and can push nothing; for the companion of an apply, which keeps it in memory alone
+     * @param reader reads the repository and can push nothing; for the sidecar of an apply, which keeps it in memory alone
      * @param inputs variables and secrets; for plan and apply
      */
     record Assignment(

@@ -2,7 +2,7 @@ package dev.holdpoint.ports;
 
 import java.util.Locale;
 
-/** What a run is for. */
+/** The kinds of run. */
 public enum RunKind {
     PLAN,
     RENDER,

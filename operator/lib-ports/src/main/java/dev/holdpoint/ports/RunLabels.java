@@ -1,8 +1,8 @@
 package dev.holdpoint.ports;
 
 /**
- * Labels and annotations of runs, on the Job and on its pod alike, and the environment by which an apply run's companion
- * learns them through the downward API. The admission policies judge them by these names.
+ * The labels and annotations of runs, on both the Job and its pod, and the environment variables through which an apply
+ * run's sidecar gets them from the downward API. The admission policies refer to these names.
  */
 public final class RunLabels {
     /** Life of the account's token for the cloud, the shortest that Kubernetes gives: a dead pod's stays good so long. */
@@ -50,22 +50,22 @@ public final class RunLabels {
     /** Annotation: {@link RunEndpoint#pin()}. */
     public static final String DESK_PIN = "holdpoint.dev/desk-pin";
 
-    /** Environment of an apply run's companion, from {@link #CHANGE}. */
+    /** Environment of an apply run's sidecar, from {@link #CHANGE}. */
     public static final String CHANGE_ENV = "HOLDPOINT_CHANGE";
 
-    /** Environment of an apply run's companion, from {@link #CHANGE_UID}. */
+    /** Environment of an apply run's sidecar, from {@link #CHANGE_UID}. */
     public static final String CHANGE_UID_ENV = "HOLDPOINT_CHANGE_UID";
 
-    /** Environment of an apply run's companion, from {@link #ROUND}. */
+    /** Environment of an apply run's sidecar, from {@link #ROUND}. */
     public static final String ROUND_ENV = "HOLDPOINT_ROUND";
 
-    /** Environment of an apply run's companion, from {@link #STACK}. */
+    /** Environment of an apply run's sidecar, from {@link #STACK}. */
     public static final String STACK_ENV = "HOLDPOINT_STACK";
 
-    /** Environment of an apply run's companion, from {@link #ORDER}. */
+    /** Environment of an apply run's sidecar, from {@link #ORDER}. */
     public static final String ORDER_ENV = "HOLDPOINT_ORDER";
 
-    /** Environment of an apply run's companion, from {@link #PLAN_DIGEST}. */
+    /** Environment of an apply run's sidecar, from {@link #PLAN_DIGEST}. */
     public static final String PLAN_DIGEST_ENV = "HOLDPOINT_PLAN_DIGEST";
 
     private RunLabels() {}

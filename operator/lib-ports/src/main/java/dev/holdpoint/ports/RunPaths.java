@@ -5,9 +5,9 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * Where things lie in a run pod, and what its containers are called: agreed between whoever writes the Job and whoever
- * works inside the pod. The constants are paths in the pod; an instance resolves the same places below another root, so
- * that a run can be played with local processes.
+ * The paths and container names of a run pod, shared by the code that writes the Job and the code inside the pod. The
+ * constants are paths in the pod. An instance resolves them below another root, so that a run can execute as local
+ * processes.
  *
  * @param root {@code /} in a pod
  */
@@ -21,7 +21,7 @@ public record RunPaths(Path root) {
     /** Native sidecar, our image: the only one with tokens. */
     public static final String COMPANION_CONTAINER = "companion";
 
-    /** Init container after the companion, our image, apply pods only: renders without any token. */
+    /** Init container after the sidecar, our image, apply pods only: renders without any token. */
     public static final String RENDER_CONTAINER = "render";
 
     /** The main container, our image: starts the engine without any token. */
@@ -45,28 +45,28 @@ public record RunPaths(Path root) {
     /** Volume with the unpacked provider mirror, read-only; only for stacks that name providers. */
     public static final String PROVIDERS = "/providers";
 
-    /** Volume with downloaded provider packages. The companion fills it; the engine's containers can only read it. */
+    /** Volume with downloaded provider packages. The sidecar fills it; the engine's containers can only read it. */
     public static final String DOWNLOADS = "/provider-downloads";
 
     /** The OpenTofu in our own image. */
     public static final String BUNDLED_ENGINE = "/opt/opentofu/tofu";
 
-    /** Memory volume shared by companion, render container and engine container. */
+    /** Memory volume shared by sidecar, render container and engine container. */
     public static final String WORK = "/work";
 
-    /** Memory volume of the companion alone: what must survive its restart. */
+    /** Memory volume of the sidecar alone: what must survive its restart. */
     public static final String COMPANION = "/companion";
 
-    /** Disk volume of an apply run's companion for Git objects: whatever fills it takes no place of the state's. */
+    /** Disk volume of an apply run's sidecar for Git objects: whatever fills it takes no place of the state's. */
     public static final String GIT_OBJECTS = "/git-objects";
 
     /** Its size: twice what a run may have of them. A pod whose volume on a disk is full is evicted. */
     public static final int GIT_OBJECTS_MIB = 4096;
 
-    /** Folder of the projected token; mounted by the companion alone. */
+    /** Folder of the projected token; mounted by the sidecar alone. */
     public static final String TOKEN_FOLDER = "/var/run/holdpoint";
 
-    /** The token for the role's handover desk: audience-bound and pod-bound. */
+    /** The token for the role's run API: audience-bound and pod-bound. */
     public static final String TOKEN = TOKEN_FOLDER + "/token";
 
     /** Audience of the token. */
@@ -75,19 +75,19 @@ public record RunPaths(Path root) {
     /** Folder of the token by which the cloud knows the run's account; mounted by the engine's container alone. */
     public static final String CLOUD_FOLDER = "/var/run/holdpoint-cloud";
 
-    /** Environment of the companion: the desk as {@code https://ip:port}. */
+    /** Environment of the sidecar: the run endpoint as {@code https://ip:port}. */
     public static final String DESK = "HOLDPOINT_DESK";
 
-    /** Environment of the companion: hexadecimal SHA-256 of the desk's SubjectPublicKeyInfo. */
+    /** Environment of the sidecar: hexadecimal SHA-256 of the run endpoint's SubjectPublicKeyInfo. */
     public static final String DESK_PIN = "HOLDPOINT_DESK_PIN";
 
-    /** Environment of the companion, from the downward API. */
+    /** Environment of the sidecar, from the downward API. */
     public static final String POD_UID = "HOLDPOINT_POD_UID";
 
-    /** Environment of the companion, from the downward API. */
+    /** Environment of the sidecar, from the downward API. */
     public static final String POD_NAME = "HOLDPOINT_POD_NAME";
 
-    /** Environment of the companion, from the downward API. */
+    /** Environment of the sidecar, from the downward API. */
     public static final String POD_NAMESPACE = "HOLDPOINT_POD_NAMESPACE";
 
     /** File stem of the operator's own backend override; a tree that has it is refused. */
@@ -157,7 +157,7 @@ public record RunPaths(Path root) {
         return work().resolve("scratch");
     }
 
-    /** What companion and wrapper tell each other, and what the engine said. */
+    /** What sidecar and wrapper tell each other, and what the engine said. */
     public Path run() {
         return work().resolve("run");
     }
@@ -167,7 +167,7 @@ public record RunPaths(Path root) {
         return run().resolve("plan.tfplan");
     }
 
-    /** The companion's own volume. */
+    /** The sidecar's own volume. */
     public Path sidecar() {
         return at(COMPANION);
     }

@@ -14,15 +14,15 @@ public interface Runs {
     void start(RunRequest order);
 
     /**
-     * Has a plan or render run stand by for the next order like this one, so that it finds its pod started. Does nothing
-     * where one does, or where the installation wants none.
+     * Adds a plan or render run to the warm pool for the next request like this one. Does nothing if the pool has one,
+     * or is disabled.
      */
     void standBy(RunRequest like);
 
-    /** Ends runs that stand by in vain, and those that an earlier process of this role left standing. */
+    /** Ends the warm pool's unneeded runs, and those left by an earlier process of this role. */
     void standDown();
 
-    /** Ends all runs that stand by. */
+    /** Ends all runs in the warm pool. */
     void dismiss();
 
     /** The newest attempt of a run; empty when no Job of it exists. */

@@ -8,8 +8,10 @@ import dev.holdpoint.api.InfrastructureStack;
 import java.util.List;
 import java.util.Optional;
 
-/** The specs as they stand now, signed or not. Read from their source; a role that decides nothing may
- * remember them for a moment. */
+/**
+ * Reads the current settings objects, signed or not, from their source. A role that decides nothing may cache them
+ * briefly.
+ */
 public interface SettingsSource {
     Optional<InfrastructureStack> stack(String name);
 

@@ -9,11 +9,11 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * What names a state: read from its bytes in one pass that keeps nothing else. Terraform's state format, version 4.
+ * The identity of a state, read from its bytes in one streaming pass (Terraform's state format, version 4).
  *
  * @param lineage names the state through all its versions; empty in the state of a plan that found none
  * @param serial rises with every write; 0 in the state of a plan that found none
- * @param holdsManaged whether anything managed stands in it; destroying is possible only then
+ * @param holdsManaged whether it contains a managed resource; only then can anything be destroyed
  */
 public record StateHead(String lineage, long serial, boolean holdsManaged) {
     private static final int FORMAT = 4;

@@ -13,8 +13,8 @@ import java.util.Optional;
  */
 public interface StateStore {
     /**
-     * Most bytes of a state, as the engine writes it: what custody stores, what the endpoint of a run takes from its
-     * engine, and what goes over the line to a run.
+     * The size limit of a state as the engine writes it: for storage, for a run's state backend, and for the transfer
+     * to a run.
      */
     int MAX_STATE = 64 << 20;
 

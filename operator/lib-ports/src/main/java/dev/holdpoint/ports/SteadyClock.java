@@ -7,9 +7,9 @@ import java.time.ZoneOffset;
 import java.util.function.LongSupplier;
 
 /**
- * For waiting: it shows how much time went by, whatever somebody sets the machine's date to. It began at the date of its
- * making, so what it shows can be read, but it is no date: one that is compared with other machines' or with a calendar's
- * comes from the machine.
+ * A monotonic clock for measuring waits, unaffected by changes to the system time. It starts at the time of its
+ * creation, so its values are readable, but they are not dates. Use the system clock to compare with other machines or
+ * a calendar.
  */
 public final class SteadyClock extends Clock {
     private final Instant began;

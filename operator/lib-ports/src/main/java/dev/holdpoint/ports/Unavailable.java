@@ -2,7 +2,7 @@ package dev.holdpoint.ports;
 
 import java.io.Serial;
 
-/** Something outside did not answer, or lost a race. Time heals it: try again. */
+/** Signals that an external service did not answer, or that a write lost a race. The caller should retry. */
 public final class Unavailable extends RuntimeException {
     @Serial
     private static final long serialVersionUID = 1L;

@@ -6,7 +6,7 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Clock;
 import java.util.Optional;
 
-/** Wakes somebody by an Event: docs/alarms.md tells people to watch for its reason. */
+/** Raises an alarm as a Kubernetes Event, with the reason that docs/alarms.md tells administrators to alert on. */
 public final class Alarms {
     private static final String REASON = "Alarm";
 

@@ -28,8 +28,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs a role's passes. The SDK's own retry gives up after some attempts, and a gate that waits for people must not, so
- * every failure that is not a bug becomes a time to look again.
+ * Connects a {@link Role} to the operator SDK. The SDK's own retry gives up after some attempts, which a change that
+ * waits for people must not, so every failure that is not a bug becomes a requeue.
  */
 @ControllerConfiguration(
         informer = @Informer(itemStore = PrunedItemStore.class, informerListLimit = Pages.SIZE),
@@ -117,7 +117,7 @@ public final class ChangeReconciler implements Reconciler<InfrastructureChange> 
             say(change, e.getMessage(), true);
             return patience.after(nameOf(change));
         } catch (StackOverflowError e) {
-            // It ends this pass alone; the role would start again and meet the same change.
+            // Fail only this reconcile: a restarted role would meet the same change again.
             say(change, "something of it is nested too deeply to be looked at", true);
             return RequeueIntervals.IDLE;
         } catch (KubernetesClientException e) {

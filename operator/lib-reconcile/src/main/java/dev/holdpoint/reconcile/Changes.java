@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/** Changes as the API server has them at this moment. */
+/** Reads changes from the API server. Their contents are never cached. */
 public final class Changes {
     private static final int MAX_CACHED = 1000;
 

@@ -1,6 +1,6 @@
 package dev.holdpoint.reconcile;
 
-/** Whether a raw commit carries a good SSH signature by a key; anything unreadable is no. */
+/** Checks whether a raw commit has a valid SSH signature by a given key. Unreadable input counts as invalid. */
 @FunctionalInterface
 public interface CommitSignatures {
     /** @param key one OpenSSH line, as the repository's settings name it */

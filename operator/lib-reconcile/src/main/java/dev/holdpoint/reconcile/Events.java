@@ -9,7 +9,7 @@ import java.time.Clock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Where people and agents look who do not read status. */
+/** Writes Kubernetes Events, for people and agents that do not read the status. */
 public final class Events {
     private static final Logger LOG = LoggerFactory.getLogger(Events.class);
 

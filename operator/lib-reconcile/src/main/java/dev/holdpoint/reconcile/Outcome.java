@@ -6,12 +6,12 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * What a step came to.
+ * The result of executing a step.
  *
- * @param edit what it means for the status; empty when the status stays as it is
- * @param trouble a sentence that replaces the decision's, when the step could not be done; empty when it was
- * @param until when time alone heals it: the moment at which to try again
- * @param isAlarm whether somebody must be woken by the trouble
+ * @param edit the update to the status; empty if there is none
+ * @param trouble a message that replaces the decision's if the step failed; otherwise empty
+ * @param until when to retry, if only time must pass
+ * @param isAlarm whether the failure raises an alarm
  */
 public record Outcome(
         Optional<Consumer<ChangeStatus>> edit, Optional<String> trouble, Optional<Instant> until, boolean isAlarm) {

@@ -5,7 +5,7 @@ import dev.holdpoint.api.TierName;
 import dev.holdpoint.core.flow.FlowPhase;
 import dev.holdpoint.core.verdict.Tier;
 
-/** The words of the API and the words of core, one for one. */
+/** Converts phases and tiers between the API's enums and core's. */
 public final class Phases {
     private Phases() {}
 

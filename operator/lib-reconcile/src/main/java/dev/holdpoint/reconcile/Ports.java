@@ -16,13 +16,13 @@ import java.time.Clock;
 import java.util.function.Function;
 
 /**
- * The outside, as both roles see it.
+ * The interfaces to the outside world that both roles use.
  *
- * @param ledgers to read; whoever may append holds a ledger of its own
- * @param clock shows dates
- * @param steady for waiting: see {@code SteadyClock}
- * @param admissionHealth whether the rules that an apply rests on are in force
- * @param secrets that stacks name; only the controller may read them
+ * @param ledgers read-only; the role that may append has its own ledger
+ * @param clock the wall clock
+ * @param steady the monotonic clock, for waits: see {@code SteadyClock}
+ * @param admissionHealth whether the admission policies are in force
+ * @param secrets the Secrets that stacks name; only the controller may read them
  */
 public record Ports(
         SettingsSource settings,

@@ -3,7 +3,10 @@ package dev.holdpoint.reconcile;
 import dev.holdpoint.api.InfrastructureChange;
 import java.time.Duration;
 
-/** One role's pass over one change: observe, decide, perform at most one step, report. */
+/**
+ * The reconcile logic of the controller or the attestor for one change: observe, decide, perform at most one step,
+ * report.
+ */
 public interface Role {
     /** The word in logs. */
     String name();

@@ -23,8 +23,8 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * Since when a guard is lifted for what, as the ledger has it: a version that only repeats a lift takes nothing from the
- * changes that were opened under it, and does not make it last longer.
+ * Reconstructs from the ledger since when a guard has been lifted for each address. A version that merely repeats a
+ * lift neither affects the changes opened under it nor extends it.
  */
 public final class LiftHistory {
     /** A lift that nobody takes back ends by itself. */

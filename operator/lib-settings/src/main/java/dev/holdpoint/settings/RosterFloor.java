@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The newest roster that an installation is known to have had in force, in whatever ledger. Versions only rise, and in a
- * new ledger too: an old roster is as well signed as it ever was, and holds the keys that were taken away since.
+ * The newest roster known to have been in force in any of the installation's ledgers. Versions may only increase, even
+ * in a new ledger: an old roster's signatures are still valid, and it lists keys that were revoked since.
  *
  * @param rosters those recorded in the ledger that knows the newest one, oldest first; for a ledger that has none yet:
  *     each comes into force under the one before it, back to the pinned one

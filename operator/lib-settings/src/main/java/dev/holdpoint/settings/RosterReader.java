@@ -25,7 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** From the words of the API to a roster. What is required and absent, or cannot be read, makes no roster. */
+/** Converts a roster's spec to a {@link Roster}. A missing required field or an unreadable value makes it invalid. */
 final class RosterReader {
     private RosterReader() {}
 

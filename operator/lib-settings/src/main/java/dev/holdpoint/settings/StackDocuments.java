@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * What an approval on one stack rests on, as a ledger has recorded it.
+ * The settings that an approval on one stack depends on, as a ledger recorded them.
  *
  * @param policies in the order of the stack's list
  * @param guards of the stack, by name

@@ -6,10 +6,7 @@ import java.lang.reflect.Field;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * What the API server refuses in a list of a spec, and a file may have all the same: nothing in the place of an item, or an
- * item without what it must have.
- */
+/** Finds list items in a spec file that the API server would reject: null items, and items without a required field. */
 public final class WholeItems {
     private WholeItems() {}
 

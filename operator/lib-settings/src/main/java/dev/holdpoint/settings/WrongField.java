@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.exc.InvalidFormatException;
 import com.fasterxml.jackson.databind.exc.UnrecognizedPropertyException;
 import java.util.Arrays;
 
-/** What is wrong with a field that Jackson would not take, in words that name it. */
+/** Turns a Jackson binding error into a message that names the field. */
 public final class WrongField {
     private WrongField() {}
 

@@ -23,9 +23,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Deletes what nobody needs any more: a plan first, and then its bytes, so that no plan ever stands there without them. Whoever
- * dies in between leaves bytes that nobody names, which go a day later. Two of it at once do no harm: each deletes exactly the
- * object that it read, or nothing.
+ * Deletes plans that are no longer needed: first the plan object, then its Secrets, so that no plan exists without its
+ * bytes. A crash in between leaves unreferenced Secrets, which are deleted a day later. Two instances can safely run at
+ * once, because each deletes exactly the version that it read, or nothing.
  */
 public final class KubeRetention {
     /** See {@link UnusedSince}. */

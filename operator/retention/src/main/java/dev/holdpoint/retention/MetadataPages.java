@@ -18,8 +18,8 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * Lists objects by their metadata alone, as the API server cuts it out: what they hold never leaves it. RBAC knows no
- * such permission, so that it is asked for so is this program's own choice.
+ * Lists only the metadata of objects, so their contents never leave the API server. RBAC has no such permission; the
+ * restriction is this program's own choice.
  */
 final class MetadataPages {
     private static final String METADATA = "application/json;as=PartialObjectMetadataList;g=meta.k8s.io;v=v1";

@@ -23,7 +23,9 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What retention saw, where {@code doctor} and people look; nothing in Holdpoint decides on it. */
+/**
+ * Publishes retention's last observation in a Lease, for {@code doctor} and administrators. No decision depends on it.
+ */
 public final class RetentionLease {
     /** In holdpoint-system. */
     private static final String NAME = "holdpoint-retention";

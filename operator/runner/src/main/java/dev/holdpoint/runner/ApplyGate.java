@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What stands between a rendered plan and the engine in an apply pod. The companion asks it; it alone talks to the
- * cluster, Git and the ledger. No engine starts unless {@link #open} said so in this very process.
+ * The checks between a rendered plan and the engine in an apply pod. The sidecar calls it, and only it talks to the
+ * cluster, Git and the ledger. No engine starts unless {@link #open} allowed it in the same process.
  */
 public interface ApplyGate {
     /**

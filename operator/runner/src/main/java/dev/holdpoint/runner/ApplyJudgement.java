@@ -10,8 +10,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * How an apply ended, from what was seen: the event stream, the serial, our endpoint. The exit code alone says nothing: 1
- * can mean nothing done, half done, or all done and only the unlock failed.
+ * Determines an apply's outcome from the event stream, the state's serial and the requests to the state backend. The
+ * exit code is not enough: 1 can mean nothing done, half done, or all done with a failed unlock.
  */
 final class ApplyJudgement {
     /** The same words in both engines; every change was made and every state stored before it is said. */

@@ -17,7 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.zip.GZIPOutputStream;
 
-/** What an engine left behind, as far as the companion may look at it. The engine's text is passed on only redacted. */
+/** Reads the engine's output files on behalf of the sidecar. The engine's text is passed on only after redaction. */
 final class EngineFiles {
     private static final int MAX_PRINTED = 1 << 20;
 

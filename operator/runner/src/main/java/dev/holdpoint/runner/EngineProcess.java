@@ -9,8 +9,8 @@ import java.util.OptionalInt;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The engine as a process: an argument vector, a constructed environment, its words into files that the companion reads.
- * Nothing of it reaches the container's log: an engine that cannot store its state prints it.
+ * Runs the engine with an argument vector and a constructed environment, and sends its output to files that the sidecar
+ * reads. No output reaches the container's log, because an engine that cannot store its state prints it.
  */
 final class EngineProcess {
     private final Path binary;

@@ -11,19 +11,19 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 
 /**
- * What starts the engine, in a container without any token: as the wrapper of a plan, render or apply run, or as the
- * render container of an apply pod. The binary is hashed before the engine starts, the plan file in this very process. A
- * plan or rendering that takes too long is killed; an apply is never signalled, and the end of this process waits for it (even
- * a graceful stop once orphaned cloud objects).
+ * Starts the engine, in a container without any token: as the wrapper of a plan, render or apply run, or as the render
+ * container of an apply pod. The binary is hashed before it starts, and the plan file is hashed in this same process. A
+ * plan or render that takes too long is killed. An apply is never signalled, and this process waits for it before
+ * exiting, because even a graceful stop can orphan cloud resources.
  */
 public final class EngineRun {
     /** Done and handed over. */
     public static final int DONE = 0;
 
-    /** There was nothing to do or nothing came of it; the companion knows why. */
+    /** There was nothing to do or nothing came of it; the sidecar knows why. */
     public static final int NOTHING = 4;
 
-    /** The companion was gone or could not hand over. */
+    /** The sidecar was gone or could not hand over. */
     public static final int UNHEARD = 5;
 
     /** A render run is started beside its plan run and may have to wait for all of it; the Job's deadline is shorter. */
@@ -32,7 +32,7 @@ public final class EngineRun {
     private static final Duration ANSWER_WITHIN = Duration.ofMinutes(10);
     private static final Duration BACK_WITHIN = Duration.ofMinutes(2);
 
-    /** How long the companion, which itself tries for minutes each time, is asked to write how an apply ended. */
+    /** How long the sidecar, which itself tries for minutes each time, is asked to write how an apply ended. */
     private static final Duration HEARD_WITHIN = Duration.ofMinutes(10);
 
     /** A reader that was interrupted ends at once, but for a moment in which it reads a file. */
@@ -57,7 +57,7 @@ public final class EngineRun {
      * @return exit code: {@link #DONE}, {@link #NOTHING} or {@link #UNHEARD}
      */
     public int run(RunKind kind, boolean render) throws IOException, InterruptedException {
-        // Over a hundred megabytes: read while the companion finds out what to do.
+        // Over a hundred megabytes: read while the sidecar finds out what to do.
         CompletableFuture<EngineBinary> binary = new CompletableFuture<>();
         Thread reader = Thread.ofVirtual().start(() -> {
             try {
@@ -75,8 +75,7 @@ public final class EngineRun {
             }
             LoopbackClient sidecar =
                     new LoopbackClient(runConfig.port(), runConfig.controlToken(), ANSWER_WITHIN, BACK_WITHIN);
-            // init containers come one after the other: whoever is last takes the brief away, so the engine never sees
-            // it
+            // Init containers run in sequence. The last reader deletes the run config, so the engine never sees it.
             if (!render) {
                 Files.writeString(Sidecar.taken(paths), "");
                 Files.deleteIfExists(Sidecar.runConfig(paths));

@@ -6,7 +6,7 @@ import dev.holdpoint.ports.Unavailable;
 import java.io.PrintStream;
 import java.util.Optional;
 
-/** The state that an engine could not post and left in {@code errored.tfstate}: nobody has another copy. */
+/** Rescues the state that an engine could not upload and left in {@code errored.tfstate}, which is the only copy. */
 final class ErroredState {
     private static final String FILE = "errored.tfstate";
 

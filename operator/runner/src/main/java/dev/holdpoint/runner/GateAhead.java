@@ -9,8 +9,8 @@ import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;
 
 /**
- * A gate that is put together while the pod's other containers start and render the plan. That takes seconds of a
- * processor, and people wait for them. Whoever asks it anything waits until it is there.
+ * An {@link ApplyGate} that is constructed in the background while the pod's other containers start and render the
+ * plan. Construction takes seconds of CPU time, during which people are waiting. Calls block until it is ready.
  */
 final class GateAhead implements ApplyGate {
     private final Optional<byte[]> state;

@@ -9,8 +9,8 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 
 /**
- * The wrapper's voice: one POST a connection to the companion on loopback. Written on a socket, because the JDK's HTTP
- * client takes longer to load than the engine takes to plan.
+ * The wrapper's HTTP client for the sidecar: one POST per connection, on loopback. It uses a raw socket, because
+ * loading the JDK's HTTP client takes longer than the engine takes to plan.
  */
 final class LoopbackClient {
     private static final int CONNECT_MILLIS = 2_000;

@@ -11,7 +11,10 @@ import java.security.MessageDigest;
 import java.util.Optional;
 import java.util.concurrent.Executors;
 
-/** The companion's ear inside the pod: state for the engine, and the wrapper's few words. Bound to loopback alone. */
+/**
+ * The sidecar's HTTP server inside the pod: the engine's state backend and the wrapper's control requests. It binds to
+ * loopback only.
+ */
 final class LoopbackServer implements AutoCloseable {
     /** Header with the wrapper's token. */
     static final String TOKEN = "Holdpoint-Control";

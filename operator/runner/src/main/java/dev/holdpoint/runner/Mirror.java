@@ -14,9 +14,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The filesystem mirror that the engine sees: for each provider of the lock a link to its unpacked package in the
- * provider volume, and nothing else, so whatever more an image holds cannot be installed. The links also stand for the
- * two hosts under which the engines know the same provider: a package is found under either.
+ * The provider filesystem mirror that the engine sees. It has a link to the unpacked package of each provider in the
+ * lock and nothing else, so no other content of an image can be installed. Each package is linked under both registry
+ * hosts by which the engines know it.
  */
 final class Mirror {
     private static final List<String> OWN_HOSTS = List.of("registry.terraform.io", "registry.opentofu.org");

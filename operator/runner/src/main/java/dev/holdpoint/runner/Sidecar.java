@@ -65,7 +65,7 @@ public final class Sidecar implements AutoCloseable {
         this.runClient = new RetryingRunClient(parts.line(), parts.patience(), parts.log());
     }
 
-    /** The wrapper's copy of the brief. */
+    /** The wrapper's copy of the {@link RunConfig}. */
     static Path runConfig(RunPaths paths) {
         return paths.run().resolve(BRIEF);
     }
@@ -75,7 +75,7 @@ public final class Sidecar implements AutoCloseable {
         return paths.run().resolve(BRIEF + ".taken");
     }
 
-    /** Returns when the other containers, which wait for the brief, know what to do. */
+    /** Returns when the other containers, which wait for the {@link RunConfig}, know what to do. */
     public void start() throws IOException {
         Files.createDirectories(parts.paths().sidecar());
         if (Files.exists(own(BRIEF))) {

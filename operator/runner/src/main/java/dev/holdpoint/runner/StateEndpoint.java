@@ -19,12 +19,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Terraform's HTTP backend protocol for one run, as the clients really speak it: init GETs; plan LOCKs, GETs, UNLOCKs;
- * apply LOCKs, GETs, POSTs with its lock's ID, UNLOCKs. The client repeats a request up to three times on 429 and 5xx, so
- * every one may come again: the same lock, the same state and the same unlock are taken again. Its lock is the inner one,
- * held for seconds; the hold on the stack is the order's claim.
+ * Serves Terraform's HTTP backend protocol for one run, as the engines use it: init GETs; plan LOCKs, GETs and UNLOCKs;
+ * apply LOCKs, GETs, POSTs with its lock's ID and UNLOCKs. The engine retries up to three times on 429 and 5xx, so a
+ * repeated lock, state or unlock is accepted again. This lock is the engine's inner one, held for seconds; the stack's
+ * lock is taken by claiming the order.
  *
- * <p>What must survive a restart of the companion lies in its own folder: the lock's ID and the newest state.
+ * <p>The lock's ID and the newest state are kept in the sidecar's own folder, so that they survive its restart.
  *
  * @see <a href="https://opentofu.org/docs/language/settings/backends/http">backend http</a>
  */

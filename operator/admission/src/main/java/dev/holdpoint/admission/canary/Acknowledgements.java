@@ -25,8 +25,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What two people say of rules that somebody had in hand. Rules S1 and B1 see that both are of the group and write their own
- * names. What was made before it was asked for does not count: rules may have been off just then.
+ * Reads the BreakGlass objects by which two people acknowledge that admission policies were tampered with. Policies S1
+ * and B1 ensure that both are in the break-glass group and wrote their own names. An acknowledgement created before it
+ * was requested does not count, because the policies may have been off then.
  */
 final class Acknowledgements {
     private static final Logger LOG = LoggerFactory.getLogger(Acknowledgements.class);

@@ -21,8 +21,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Looks whether the API server's rules are in force: by requests that they must deny, by their text, and by whether somebody
- * had them in hand since the last release, even if they are back as they were.
+ * Checks that the admission policies are in force: by sending requests that they must deny, by comparing their text,
+ * and by detecting any edit since the last release, even one that was reverted.
  */
 public final class Canary {
     private static final Logger LOG = LoggerFactory.getLogger(Canary.class);

@@ -23,7 +23,7 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What the canary remembers and tells, in the Lease that {@link KubeAdmissionHealth} reads. */
+/** Stores the canary's baseline and result in the Lease that {@link KubeAdmissionHealth} reads. */
 final class CanaryLease {
     private static final Logger LOG = LoggerFactory.getLogger(CanaryLease.class);
     private static final String RELEASE = "holdpoint.dev/release";

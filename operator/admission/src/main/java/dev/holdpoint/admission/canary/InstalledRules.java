@@ -17,7 +17,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The rules of ours that are objects of the API: kinds, and in the API profile policies and their bindings. */
+/**
+ * Reads Holdpoint's CRDs from the API server, and in the API profile also its admission policies and their bindings.
+ */
 public final class InstalledRules {
     private static final String PREFIX = "holdpoint-";
     private static final String STATIC = ".static.k8s.io";

@@ -23,11 +23,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What came of sending each {@link Probe} once, as a dry run.
+ * The result of sending each {@link Probe} once, as a dry run.
  *
- * @param troubles of rules that did not deny what they must
- * @param untried what the sender has no permission to try, so that nothing is known
- * @param isStatic whether the rules that answered are files of the API server
+ * @param troubles the policies that did not deny what they must
+ * @param untried the probes that the sender has no permission for, whose result is unknown
+ * @param isStatic whether the policies that answered are static files of the API server
  */
 public record ProbeRound(List<RuleTrouble> troubles, List<String> untried, boolean isStatic) {
     private static final String DRY_DELETE = "{\"kind\":\"DeleteOptions\",\"apiVersion\":\"v1\",\"dryRun\":[\"All\"]}";

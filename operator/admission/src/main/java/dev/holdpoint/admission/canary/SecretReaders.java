@@ -22,8 +22,9 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 
 /**
- * Who can read the Secrets of a namespace, by RBAC and unless an authorizer before it refuses: no admission rule ever sees a
- * read, nor who impersonates. Members of {@code system:masters} are asked by nobody, and are not in the list.
+ * Lists who can read a namespace's Secrets according to RBAC, unless an earlier authorizer denies them. Admission
+ * policies see neither reads nor impersonation. Members of {@code system:masters} bypass authorization and are not
+ * listed.
  */
 public final class SecretReaders {
     /** Every other verb answers with the Secret: a patch that changes nothing, a deletion that is only tried. */

@@ -3,17 +3,17 @@ package dev.holdpoint.admission.policy;
 import java.util.List;
 
 /**
- * One rule as the API server evaluates it: {@code failurePolicy: Fail}, and a binding that denies and audits.
+ * One ValidatingAdmissionPolicy with {@code failurePolicy: Fail}, and a binding that denies and audits.
  *
- * @param id rule of the enforcement design in lower case, as {@code a1}; the object's name is {@code holdpoint-a1}
- * @param stops what it stops, one sentence
- * @param namespaces where it looks, for kinds that have one; empty for everywhere. The API server itself sets a
- *     namespace's label {@code kubernetes.io/metadata.name}, so nobody steps out of a rule by a label, and what happens
- *     in other namespaces costs nothing
- * @param resources what it looks at
+ * @param id its id in lower case, such as {@code a1}; the object's name is {@code holdpoint-a1}
+ * @param stops what it prevents, in one sentence
+ * @param namespaces the namespaces that it matches, for namespaced kinds; empty for all. The API server itself sets the
+ *     label {@code kubernetes.io/metadata.name}, so nobody can escape a policy by relabelling, and requests in other
+ *     namespaces cost nothing
+ * @param resources the resources that it matches
  * @param when conditions that must all hold for a request to be judged; an error in one denies
  * @param variables named expressions, each may use those before it
- * @param validations what must hold, each with the sentence that teaches
+ * @param validations what must be true, each with the message for a denial
  */
 public record AdmissionPolicy(
         String id,

@@ -5,7 +5,7 @@ import dev.holdpoint.admission.policy.AdmissionPolicy.Resources;
 import dev.holdpoint.admission.policy.AdmissionPolicy.Validation;
 import java.util.List;
 
-/** A: what agents may do at all, whatever RBAC says. */
+/** Admission policies A: the only requests that agents may make, whatever RBAC allows. */
 final class AgentRules {
     private AgentRules() {}
 

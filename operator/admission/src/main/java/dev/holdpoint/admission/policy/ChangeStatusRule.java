@@ -7,7 +7,10 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** F5: who may walk which edge of a change and write which field. The edges themselves are the kind's own rules (F2). */
+/**
+ * Admission policy F5: who may make each phase transition of a change, and write each status field. The CRD's
+ * validation rules (F2) define the valid transitions.
+ */
 final class ChangeStatusRule {
     private static final List<String> CONTROLLER_EDGES = Stream.concat(
                     Stream.of(

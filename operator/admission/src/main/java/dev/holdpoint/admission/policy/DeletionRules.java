@@ -5,7 +5,7 @@ import dev.holdpoint.admission.policy.AdmissionPolicy.Resources;
 import dev.holdpoint.admission.policy.AdmissionPolicy.Validation;
 import java.util.List;
 
-/** D: what protects does not vanish by one hand. */
+/** Admission policies D: no single person can delete an object that protects something. */
 final class DeletionRules {
     /** All kinds but InfrastructureChange. */
     static final List<String> PROTECTIVE = List.of(

@@ -5,7 +5,10 @@ import dev.holdpoint.admission.policy.AdmissionPolicy.Resources;
 import dev.holdpoint.admission.policy.AdmissionPolicy.Validation;
 import java.util.List;
 
-/** P1 and R3: an approval as a fact that the API server can ask for, and the Job that needs it. */
+/**
+ * Admission policies P1 and R3: who may write a grant, by which the API server can check an approval, and the apply Job
+ * that requires one.
+ */
 final class GrantRules {
     /** Places where the fact would be planted. */
     static final List<String> PLACES = List.of(Cel.APPROVALS, "holdpoint-none");

@@ -6,7 +6,10 @@ import dev.holdpoint.admission.policy.AdmissionPolicy.Validation;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** T: nobody mints an identity that the other rules believe, of an account, of a person or of a node. */
+/**
+ * Admission policies T: nobody may mint an identity that the other policies trust, whether of a service account, a
+ * person or a node.
+ */
 final class IdentityRules {
     private static final String KUBE_SYSTEM = "kube-system";
     private static final String AGENTS = "holdpoint-agents";

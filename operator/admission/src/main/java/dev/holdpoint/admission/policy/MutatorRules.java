@@ -5,7 +5,9 @@ import dev.holdpoint.admission.policy.AdmissionPolicy.Resources;
 import dev.holdpoint.admission.policy.AdmissionPolicy.Validation;
 import java.util.List;
 
-/** G2: nobody rewrites a request of ours between its writer and the rules, nor is sent the tokens of runs. */
+/**
+ * Admission policy G2: no webhook may rewrite Holdpoint's requests before validation, or receive the tokens of runs.
+ */
 final class MutatorRules {
     /** Groups of ours, whatever namespace they are in, or in none; and those that say who somebody is and what they may. */
     static final List<String> ANYWHERE = List.of(

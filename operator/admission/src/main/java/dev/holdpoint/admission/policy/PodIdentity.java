@@ -1,6 +1,9 @@
 package dev.holdpoint.admission.policy;
 
-/** What Kubernetes and a cloud's pod identity add to a pod by themselves: tokens, each in its place, and where they are sent. */
+/**
+ * CEL expressions for what Kubernetes and a cloud's pod identity add to a pod automatically: tokens, their paths, and
+ * the addresses they are sent to.
+ */
 final class PodIdentity {
     /** Token services of clouds, as {@code CloudEnvironment} has them. The API server takes none of these. */
     private static final String CLOUDS = "^(sts[.]amazonaws[.]com([.]cn)?|pods[.]eks[.]amazonaws[.]com"

@@ -2,7 +2,7 @@ package dev.holdpoint.admission.policy;
 
 import java.util.List;
 
-/** All rules, in the order of the enforcement design; {@link PolicyText} writes them for either profile. */
+/** Lists all admission policies. {@link PolicyText} writes them for either profile. */
 public final class Policies {
     private Policies() {}
 

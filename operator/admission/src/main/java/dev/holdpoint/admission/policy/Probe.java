@@ -1,8 +1,8 @@
 package dev.holdpoint.admission.policy;
 
 /**
- * A request that must be denied, and by this rule: whoever sends it is permitted it by RBAC, so that no other answer says
- * anything. Sent as a dry run.
+ * A dry-run request that a specific policy must deny. RBAC allows it for the sender, so a denial can come only from
+ * admission.
  *
  * @param rule id as in {@link AdmissionPolicy#id()}
  * @param method POST, PATCH (a JSON merge patch) or DELETE

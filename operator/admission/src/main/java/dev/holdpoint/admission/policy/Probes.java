@@ -3,9 +3,10 @@ package dev.holdpoint.admission.policy;
 import java.util.List;
 
 /**
- * What the canary tries each minute. A few rules stand for all: they are evaluated by the same part of the API server, and
- * {@link RuleText} compares the text of each, but for files beside the API server, which nobody can read: there a rule that is
- * not here is not missed (docs/admission.md). The canary's permissions in {@code manifests/base} are exactly these.
+ * The requests that the canary tries every minute. A few policies represent all, because the same part of the API
+ * server evaluates them and {@link RuleText} compares the text of each. Static policy files cannot be read, so in that
+ * profile a missing policy without a probe goes unnoticed (docs/admission.md). The canary's permissions in
+ * {@code manifests/base} are exactly these requests.
  */
 public final class Probes {
     private static final String POD = """

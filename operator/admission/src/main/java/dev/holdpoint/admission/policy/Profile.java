@@ -1,6 +1,6 @@
 package dev.holdpoint.admission.policy;
 
-/** Where the rules live. What they say is the same. */
+/** How the admission policies are installed. Their content is the same in both profiles. */
 public enum Profile {
     /** As objects of the API: every cluster from 1.30 on. Whoever may write admission objects can switch them off. */
     API(""),

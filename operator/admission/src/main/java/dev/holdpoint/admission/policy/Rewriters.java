@@ -5,8 +5,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Which MutatingAdmissionPolicies may rewrite a request of ours between its writer and the rules. Rule G2 judges webhooks so;
- * no rule that is an object of the API may judge a policy (docs/admission.md), so the canary watches these.
+ * Decides which MutatingAdmissionPolicies could rewrite Holdpoint's requests before validation. Policy G2 checks
+ * webhooks for the same, but a policy that is an API object cannot validate other policies (docs/admission.md), so the
+ * canary watches these.
  */
 public final class Rewriters {
     private Rewriters() {}

@@ -11,7 +11,10 @@ import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Compares rules of the release with stored ones, and keeps what stands where the release has a placeholder. */
+/**
+ * Compares the release's policies with the installed ones, and collects the installed values of the release's
+ * placeholders.
+ */
 final class RuleMatch {
     private static final Pattern PLACEHOLDER = Pattern.compile("'\\$\\{([a-zA-Z]+)}'");
 

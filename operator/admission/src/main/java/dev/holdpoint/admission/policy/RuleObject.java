@@ -9,11 +9,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * An admission policy, a binding or a kind of ours, and what of it decides about requests.
+ * One of Holdpoint's admission policies, bindings or CRDs, reduced to the fields that affect requests.
  *
  * @param object its name in the API; a policy and its binding share it
- * @param name for people, unique among all of them
- * @param says without what the API server adds by itself, and without columns
+ * @param name for display, unique among all of them
+ * @param says its content, without defaults that the API server adds and without printer columns
  */
 record RuleObject(String object, String name, JsonNode says) {
     private static final List<String> OF_A_KIND = List.of("scope", "conversion");

@@ -19,8 +19,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Whether the rules that the API server holds say what this release says. What an installation chose may stand where the
- * release has a placeholder; everything else is compared word for word.
+ * Checks that the installed policies and CRDs match this release. Installation values may replace the release's
+ * placeholders; everything else must match exactly.
  */
 public final class RuleText {
     private static final YAMLMapper YAML = new YAMLMapper();

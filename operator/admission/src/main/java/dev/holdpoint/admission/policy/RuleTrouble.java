@@ -4,9 +4,10 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * Something that is wrong with the API server's rules.
+ * A problem with the installed admission policies or CRDs.
  *
- * @param rule that is off, missing or changed, such as {@code D2}; empty when it is a kind, or no rule alone
+ * @param rule the policy that is off, missing or changed, such as {@code D2}; empty for a CRD, or if no single policy
+ *     is at fault
  * @param what one sentence for people
  */
 public record RuleTrouble(Optional<String> rule, String what) {

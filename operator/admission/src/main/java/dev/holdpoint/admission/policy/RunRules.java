@@ -8,8 +8,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * R1 and R2: who starts runs, and what happens to their pods. What a run looks like is {@link RunShape}: asked of the Job,
- * and of its pod once more, after every webhook has had its hands on it.
+ * Admission policies R1 and R2: who may start runs, and what may happen to their pods. {@link RunShape} defines a valid
+ * run. It is checked on the Job, and again on its pod after all mutating webhooks.
  */
 final class RunRules {
     private static final List<Resources> JOBS = List.of(

@@ -5,9 +5,9 @@ import dev.holdpoint.admission.policy.AdmissionPolicy.Validation;
 import java.util.stream.Stream;
 
 /**
- * What the pod of a run looks like, as one text for the Job's template and for the pod. Pod Security does the rest
- * ({@code restricted}: no root, no privileges). The names are those of {@code RunPaths} and {@code RunLabels}, and
- * the attack suite holds them to the Jobs that the controller really writes.
+ * The required shape of a run's pod, as one set of expressions for both the Job's template and the pod. Pod Security
+ * enforces the rest ({@code restricted}: no root, no privileges). The names are those of {@code RunPaths} and
+ * {@code RunLabels}; the attack suite checks them against the Jobs that the controller really creates.
  */
 final class RunShape {
     /** Containers with the installed image. */

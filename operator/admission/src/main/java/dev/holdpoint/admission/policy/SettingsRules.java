@@ -6,7 +6,7 @@ import dev.holdpoint.admission.policy.AdmissionPolicy.Validation;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** S: who writes what the operator goes by. */
+/** Admission policies S: who may write settings and plans. */
 final class SettingsRules {
     private static final List<String> SETTINGS = List.of(
             "infrastructurestacks", "changerepositories", "changepolicies", "approverrosters", "deletionguards");

@@ -6,7 +6,10 @@ import dev.holdpoint.admission.policy.AdmissionPolicy.Validation;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** R4: whoever runs a pod under the attestor's account is the attestor. */
+/**
+ * Admission policy R4: restricts the workloads of Holdpoint's roles, because any pod with the attestor's service
+ * account is the attestor.
+ */
 final class SystemRules {
     private static final List<String> WRITES = List.of("CREATE", "UPDATE");
 

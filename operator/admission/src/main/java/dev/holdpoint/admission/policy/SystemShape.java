@@ -5,8 +5,8 @@ import dev.holdpoint.admission.policy.AdmissionPolicy.Validation;
 import java.util.stream.Stream;
 
 /**
- * What a pod of operator, attestor, canary or retention looks like: the installed program, and no file, variable or probe that puts
- * another one in its place. The names are those of {@code manifests/base/deployments.yaml}.
+ * The required shape of an operator, attestor, canary or retention pod: the installed program, and no file, variable or
+ * probe that could run another in its place. The names are those of {@code manifests/base/deployments.yaml}.
  */
 final class SystemShape {
     /** What Kubernetes mounts by itself, so that a pod can ask the API server. */

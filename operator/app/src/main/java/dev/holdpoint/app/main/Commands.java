@@ -24,8 +24,8 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
 /**
- * The list of commands. A command's class is loaded only when it is asked for by name: help is a list of sentences, and
- * the run pods start in a fraction of a second, because they never touch the Kubernetes client.
+ * The list of commands. A command's class is loaded only when it is invoked by name. Help needs only the descriptions,
+ * and run pods start in a fraction of a second because they never load the Kubernetes client.
  */
 final class Commands {
     /** @param sentence what the list says about it */

@@ -27,7 +27,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** {@code doctor}: is every promise in force here, and what to do where not. */
+/** {@code doctor}: checks that each security promise holds in this installation, and says how to fix what does not. */
 @Command(
         name = "doctor",
         mixinStandardHelpOptions = true,

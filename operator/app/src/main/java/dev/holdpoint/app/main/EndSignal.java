@@ -7,8 +7,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tells a role that runs all the time to end, and gives it time for that: the JVM halts as soon as its hooks have returned,
- * whatever is still being written or closed.
+ * Graceful shutdown for a long-running role. The JVM halts as soon as its hooks return, whatever is still being
+ * written, so the hook waits for the role to close.
  */
 final class EndSignal implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(EndSignal.class);

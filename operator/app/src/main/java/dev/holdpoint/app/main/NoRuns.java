@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** An apply pod has no right to start or look at runs, and no code of it may try. */
+/** The {@link Runs} of an apply pod, which may neither start nor read runs. Every method throws. */
 final class NoRuns implements Runs {
     private static IllegalStateException never() {
         return new IllegalStateException("an apply pod neither starts nor looks at runs");

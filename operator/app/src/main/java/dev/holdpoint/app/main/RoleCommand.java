@@ -33,7 +33,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** One long-lived role in the cluster: probes, the desk for its run pods, the reconciler and the watch. */
+/** Starts a long-running role in the cluster: its probes, the API for its run pods, its reconcilers and its poller. */
 abstract class RoleCommand implements Callable<Integer> {
     private static final Logger LOG = LoggerFactory.getLogger(RoleCommand.class);
     private static final int PROBES = 8080;

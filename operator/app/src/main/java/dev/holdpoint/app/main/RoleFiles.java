@@ -14,8 +14,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * What a role finds mounted: its keys. Where the installation keeps keys in a KMS, each secret file has
- * its name and {@value #AWS}, and is opened there; a plain one is refused, since whoever reads Secrets could read it.
+ * Reads a role's mounted Git credential and keys. If the installation keeps keys in a KMS, each secret file's name ends
+ * in {@value #AWS} and the KMS decrypts it. A plain file is then refused, because anyone who reads Secrets could read
+ * it.
  */
 final class RoleFiles {
     /** The role's Git Secret; see {@link RoleCredentials}. */

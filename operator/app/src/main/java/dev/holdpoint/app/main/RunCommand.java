@@ -18,7 +18,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** The containers of a run pod. */
+/** {@code run}: the entry point of Holdpoint's containers in a run pod. */
 @Command(name = "run", description = "Works inside a run pod: as its sidecar, its render container or its wrapper.")
 final class RunCommand implements Callable<Integer> {
     /** How long a companion tries to reach the role that started it. */

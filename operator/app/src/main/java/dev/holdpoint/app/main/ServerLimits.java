@@ -1,8 +1,8 @@
 package dev.holdpoint.app.main;
 
 /**
- * Limits of the JDK's HTTP server, which has none by itself (module {@code jdk.httpserver}): a run, whose code comes from a
- * change, may reach the desk, and connections that it opens and leaves half done would fill the heap.
+ * Sets limits on the JDK's HTTP server (module {@code jdk.httpserver}), which has none by default. A run executes a
+ * change's code and can reach the run API, and its half-finished connections would fill the heap.
  */
 final class ServerLimits {
     private static final String CONNECTIONS = "400";

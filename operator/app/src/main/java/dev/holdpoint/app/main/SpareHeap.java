@@ -3,8 +3,9 @@ package dev.holdpoint.app.main;
 import java.time.Duration;
 
 /**
- * Gives memory back after busy times. The serial collector makes its heap smaller in full collections alone, and a role at
- * rest never needs one: it would keep for days what five busy minutes took. {@code bench/idle.sh} shows what it is worth.
+ * Returns heap to the operating system after a busy period. The serial collector shrinks the heap only in full
+ * collections, which an idle role never needs, so it would keep for days what five busy minutes took.
+ * {@code bench/idle.sh} measures the effect.
  */
 final class SpareHeap implements Runnable {
     private static final Duration EVERY = Duration.ofMinutes(3);

@@ -21,8 +21,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Says by a Warning Event that one of two people agreed to a deletion, or to free a lock: when that is new, and each hour from
- * then on. The rules have no clock, so on an object that nobody edits it stays good until somebody takes it back.
+ * Emits a Warning Event when the first of two people has confirmed a deletion or a forced unlock, and repeats it every
+ * hour. Admission policies have no clock, so on an unedited object a confirmation stays valid until someone removes it.
  */
 public final class Confirmations {
     /** Rules D2 and D3. */

@@ -27,9 +27,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Lets a stack go on whose applied change is gone from the cluster (rule D8 was passed by, or a backup of etcd put back)
- * though the ledger and Git say that it was merged: no pass of that change ever clears the stack. Nothing that the
- * cluster says of a change is asked.
+ * Unblocks a stack whose applied change has vanished from the cluster although the ledger and Git show that it was
+ * merged. This happens if admission policy D8 was bypassed or etcd was restored from a backup, and no reconcile of that
+ * change will ever clear the stack. The decision uses nothing that the cluster says about a change.
  */
 public final class LateMerges {
     private static final Logger LOG = LoggerFactory.getLogger(LateMerges.class);

@@ -30,7 +30,7 @@ import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Puts every version of settings that came into force into the ledger, so that old rosters can be looked up. */
+/** Appends each version of the settings that came into force to the ledger, so that old rosters can be looked up. */
 public final class SettingsRecorder {
     private static final Logger LOG = LoggerFactory.getLogger(SettingsRecorder.class);
 

@@ -20,8 +20,8 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
 /**
- * What the holder of a kubeconfig can do that no rule of Holdpoint stops. The API server is asked, by reviews and dry runs:
- * nothing is read of a Secret, and nothing is changed.
+ * Finds what a kubeconfig's user can do that no Holdpoint policy prevents. It uses access reviews and dry runs, so it
+ * reads no Secret and changes nothing.
  */
 public final class OwnAccess {
     private static final String BREAK_GLASS = "holdpoint-breakglass";

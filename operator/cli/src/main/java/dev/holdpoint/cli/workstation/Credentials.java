@@ -4,7 +4,10 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Where the usual tools keep what lets them in. Only whether something is there is looked at, never what it is or may do. */
+/**
+ * The places where common tools keep their credentials. Only their existence is checked, never their contents or
+ * permissions.
+ */
 public enum Credentials {
     AWS(
             "AWS",

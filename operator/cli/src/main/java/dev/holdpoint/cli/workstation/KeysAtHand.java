@@ -17,8 +17,8 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * The SSH keys that a program can sign with and need not know a passphrase for: those in the ssh-agent, in {@code ~/.ssh}, and the
- * one that git signs with. OpenSSH itself is asked, since it is what an agent would use.
+ * The SSH keys that a program can sign with without a passphrase: those in the ssh-agent, those in {@code ~/.ssh}, and
+ * git's signing key. OpenSSH itself is asked, since an agent would use it too.
  *
  * @param places key → where it was found first
  * @param unseen what could not be looked at, and why

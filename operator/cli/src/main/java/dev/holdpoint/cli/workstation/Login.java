@@ -12,7 +12,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * What every program of a person starts with.
+ * The home folder and environment that every program of a user starts with.
  *
  * @param home their folder
  * @param environment of their shell

@@ -22,7 +22,9 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** How many things of a stack's current state a guard really covers: a guard with a typing error protects nothing. */
+/**
+ * Counts the resources in a stack's current state that a guard covers, because a guard with a typo protects nothing.
+ */
 final class GuardCoverage {
     private static final int MOST_NAMED = 64;
 

@@ -15,10 +15,10 @@ import java.util.function.Function;
 import java.util.function.LongSupplier;
 
 /**
- * Settings that are read at most once in a short while, for the role that decides nothing on which an apply rests: a change
- * goes through five passes before its plan starts, each of which reads all of them. When the watch sees that any moved,
- * everything is forgotten before anybody is woken for it. The attestor and the apply pod never use it: they read at the
- * source.
+ * A short-lived cache of the settings for the controller, which decides nothing that an apply depends on. A change is
+ * reconciled five times before its plan starts, and each reconcile reads all settings. When the poller sees an edit,
+ * the cache is cleared before any change is reconciled for it. The attestor and the apply pod never use it; they read
+ * from the source.
  */
 public final class RecentSettings implements SettingsSource {
     private static final Duration AT_MOST = Duration.ofSeconds(2);

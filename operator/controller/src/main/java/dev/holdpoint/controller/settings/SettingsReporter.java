@@ -42,7 +42,7 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Says on every settings object whether it is in force, and if not, whose signature is missing. */
+/** Reports in each settings object's status whether it is in force, and if not, whose signature is missing. */
 public final class SettingsReporter {
     private static final Logger LOG = LoggerFactory.getLogger(SettingsReporter.class);
     private static final String HUMANS_UNPROVEN = "HumansUnproven";

@@ -9,8 +9,9 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * Policies that people signed and that say something nobody can read: a rule with a typing error, a time zone that Java does
- * not know. The API server takes them, and everything under them is refused or waits, so they say so before anybody asks why.
+ * Finds signed policies that cannot be evaluated, such as a rule with a typo or a time zone that Java does not know.
+ * The API server accepts them, and every change under them is refused or waits, so the problem is reported in their
+ * status in advance.
  */
 final class UnreadablePolicies {
     private final RoundDerivation rounds;

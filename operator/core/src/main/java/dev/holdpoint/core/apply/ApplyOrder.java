@@ -5,8 +5,8 @@ import dev.holdpoint.core.digest.Sha256;
 import java.util.Optional;
 
 /**
- * The one thing that can be applied: an approval that was judged just now, with its number in the stack's queue and the
- * pod that the ledger names for it. There is no other way to make one, so nothing can be applied that nobody approved.
+ * The only input that can be applied: a freshly verified approval, with its number in the stack's queue and the pod
+ * that the ledger names for it. It cannot be constructed any other way, so nothing unapproved can be applied.
  */
 public final class ApplyOrder {
     private final Approval approval;

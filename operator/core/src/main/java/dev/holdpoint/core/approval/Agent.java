@@ -5,7 +5,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * One agent or bot, and the people who answer for it: they are in the chain of whatever it asks for.
+ * An agent or bot on the roster, with its owners, who may not approve the changes that it requests.
  *
  * @param account its user name in the cluster
  * @param owners names of people on the same roster

@@ -4,8 +4,8 @@ import dev.holdpoint.core.digest.Sha256;
 import java.util.List;
 
 /**
- * The proof that one plan may be applied. It exists only as the outcome of a ballot that was just judged: it is never
- * loaded from storage, and whoever needs it later judges again.
+ * Proof that one plan may be applied. It exists only as the result of a ballot that was just counted. It is never
+ * loaded from storage; code that needs it later counts again.
  */
 public final class Approval {
 

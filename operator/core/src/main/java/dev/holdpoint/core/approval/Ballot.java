@@ -10,9 +10,9 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * Where one round stands: judged from all its verified votes and what the ledger remembers, anew on every look, never
- * stored. A person counts once, whatever keys or channels they used. A reject or withdrawal stays, even if its tag is
- * deleted.
+ * The vote count of one round, computed from all its verified votes and the ledger on every reconcile, and never
+ * stored. A person counts once, whichever keys or channels they used. A rejection or withdrawal remains even if its tag
+ * is deleted.
  */
 public sealed interface Ballot {
 

@@ -3,7 +3,7 @@ package dev.holdpoint.core.approval;
 import java.util.Arrays;
 import java.util.Optional;
 
-/** What one person says about one round. */
+/** One person's decision on one round. */
 public enum Decision {
     APPROVE("approve"),
     /** Ends the round; stays, even if its tag is deleted. */

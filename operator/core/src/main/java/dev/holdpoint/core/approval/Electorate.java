@@ -7,11 +7,11 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Who of a roster can approve a plan, asked before anybody votes: whoever may vote on its stack and tier, has a key that counts,
- * and does not stand behind the change.
+ * The people on a roster who could approve a plan, computed before anyone votes: those who may vote on its stack and
+ * tier, have a key that counts, and are not behind the change.
  *
  * @param people by name, in the roster's order
- * @param lacking why they cannot bring the approval together, whatever they decide; empty when they can
+ * @param lacking why they cannot reach the quorum, however they decide; empty if they can
  */
 public record Electorate(List<String> people, Optional<String> lacking) {
     /** Copies its list. */

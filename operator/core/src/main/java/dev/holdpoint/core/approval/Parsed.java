@@ -4,8 +4,8 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * What came of reading bytes that anybody may have written: the value, or one sentence that says what was expected and
- * what was found. Reading never throws on hostile input.
+ * The result of parsing untrusted bytes: the value, or one sentence that says what was expected and what was found.
+ * Parsing never throws on hostile input.
  */
 public sealed interface Parsed<T> {
 

@@ -6,9 +6,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What was proven of keys and signatures, by the digest of all that the proof depends on. The same few are looked at in
- * every pass, and each takes milliseconds to prove. Only what was good is kept, so that nobody fills it with bad ones; the
- * one that was not asked for longest goes first. For use by several threads.
+ * A cache of successful key and signature verifications, by the digest of all their inputs. The same few are checked in
+ * every reconcile, and each takes milliseconds. Only successes are cached, so bad input cannot fill it. The least
+ * recently used entry is evicted first. Thread-safe.
  */
 final class Proofs<V> {
     private static final int MOST = 4096;

@@ -15,7 +15,10 @@ import java.util.HexFormat;
 import java.util.Optional;
 import java.util.Set;
 
-/** Wire blob to key. Everything that a provider might let pass (points off the curve, weak moduli) is checked here. */
+/**
+ * Parses an SSH public key blob. It checks everything that a JCA provider might accept, such as points off the curve
+ * and weak moduli.
+ */
 final class PublicKeyReader {
 
     static final int MIN_RSA_BITS = 3072;

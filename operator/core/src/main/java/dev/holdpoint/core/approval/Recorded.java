@@ -4,7 +4,7 @@ import dev.holdpoint.core.digest.Sha256;
 import java.util.Set;
 
 /**
- * What the ledger already holds about one round.
+ * The votes on one round that the ledger already has.
  *
  * @param votes digests of recorded tags; an approval counts only when it is among them
  * @param rejected people whose reject stands, though its tag may be gone

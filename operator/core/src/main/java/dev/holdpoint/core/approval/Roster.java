@@ -11,9 +11,9 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * Who may vote, with which keys and for what: a valid roster. That it is in force, {@link SignaturePolicy} says.
+ * A valid roster: who may vote, with which keys and on what. {@link SignaturePolicy} decides whether it is in force.
  *
- * <p>Two rosters are equal if they say the same.
+ * <p>Two rosters are equal if their content is.
  */
 public final class Roster {
     /** What {@link #humansUnproven()} means, in a clause. */

@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * What a roster says, before anyone has looked whether it makes sense. {@link Roster#of} looks.
+ * A roster's content before validation. {@link Roster#of} validates it.
  *
  * @param version rises with every edit
  * @param profile how strict signatures on settings are

@@ -6,13 +6,13 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Whether a new roster does nothing but take people or keys away. That must work at once with one signature, as it is
- * what one does about a stolen key. Everything else about it must be as before, so that it can smuggle nothing in.
+ * Recognizes a new roster that only removes people or keys. That is the response to a stolen key, so it must work at
+ * once with one signature. Everything else must be unchanged, so that nothing can be smuggled in.
  *
- * <p>One signature is also what a thief has. So a removal by one leaves, without the one who signs it, as many people who
- * can sign settings as a roster needs signatures, or takes none of them away: whoever signed has no veto afterwards, and
- * the others can take that key away and let people in again. Where there are not that many signers, taking one away takes
- * the usual number; an installation that wants to do it at once names more.
+ * <p>A thief also has one signature. A removal by one person must therefore either remove no settings signer, or leave
+ * enough other signers to sign a roster without that person. The signer then has no veto, and the others can revoke the
+ * key and readmit people. With fewer signers, removing one takes the usual number of signatures; an installation that
+ * wants immediate removal names more signers.
  */
 final class RosterRemoval {
 

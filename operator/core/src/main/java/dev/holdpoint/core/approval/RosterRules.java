@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** What makes a roster valid. Every problem is found, none hides another. */
+/** Validates a roster, and reports all problems rather than the first. */
 final class RosterRules {
 
     /** Also a path component of a Git ref, where {@code ..} and a final {@code .lock} are illegal. */

@@ -3,7 +3,7 @@ package dev.holdpoint.core.approval;
 import dev.holdpoint.core.digest.Sha256;
 
 /**
- * What is true now, read again from its sources, to be compared with what the votes name.
+ * The current facts of a round, freshly read from their sources, for comparison with what the votes name.
  *
  * @param round the change's current round
  * @param plan the digest of the plan's bytes, hashed again

@@ -3,7 +3,7 @@ package dev.holdpoint.core.approval;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What a quorum still lacks, in words. */
+/** Describes the approvals that are still missing from a quorum. */
 final class Shortfall {
 
     private Shortfall() {}

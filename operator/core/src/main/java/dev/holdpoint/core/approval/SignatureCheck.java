@@ -1,6 +1,6 @@
 package dev.holdpoint.core.approval;
 
-/** What a signature proves about a message: that this key made it, or nothing. */
+/** The result of verifying a signature: the key that made it, or the reason that it is invalid. */
 public sealed interface SignatureCheck {
 
     /**

@@ -1,6 +1,6 @@
 package dev.holdpoint.core.approval;
 
-/** A tag as it was found in Git: nothing about it is believed yet. */
+/** A tag as read from Git, not yet verified. */
 public final class SignedTag {
 
     private final String ref;

@@ -1,7 +1,7 @@
 package dev.holdpoint.core.approval;
 
 /**
- * What one step of verification came to.
+ * The result of one step of vote verification.
  *
  * @param note for people
  */

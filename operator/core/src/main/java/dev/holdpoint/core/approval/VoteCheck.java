@@ -2,7 +2,7 @@ package dev.holdpoint.core.approval;
 
 import java.util.List;
 
-/** What verification of one tag came to; {@code steps} always has all ten, in order. */
+/** The result of verifying one tag; {@code steps} always has all ten, in order. */
 public sealed interface VoteCheck {
 
     /** All steps, in order. */

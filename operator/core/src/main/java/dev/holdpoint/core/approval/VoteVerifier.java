@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Verifies votes of one round under one roster, in the ten steps of {@link VoteStep}. Tagger name and
- * date mean nothing; the clock is the caller's. Judging again later (other roster, other facts, other time) is what the
- * caller must do right before apply.
+ * Verifies the votes of one round under one roster, in the ten steps of {@link VoteStep}. The tagger's name and date
+ * are ignored; the caller supplies the time. The caller must verify again just before the apply, with the roster, facts
+ * and time of that moment.
  */
 public final class VoteVerifier {
 

@@ -3,7 +3,7 @@ package dev.holdpoint.core.change;
 import java.util.Optional;
 
 /**
- * One inline edit as it was asked; nothing about it is believed yet.
+ * One inline edit as requested, not yet validated.
  *
  * @param path raw path from the root of the repository
  * @param operation what shall be done

@@ -12,7 +12,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
-/** What a change may touch. Every objection is found, not just the first. */
+/** Checks which files a change may edit, and reports all violations rather than the first. */
 public final class EditRules {
     /** Of systems that run what a repository says when somebody pushes, and of those that run plans for it. */
     private static final List<String> CI_FOLDERS = List.of(

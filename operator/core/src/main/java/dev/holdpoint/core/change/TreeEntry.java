@@ -1,7 +1,7 @@
 package dev.holdpoint.core.change;
 
 /**
- * One entry of a Git tree as it was found; nothing about it is believed yet.
+ * One entry of a Git tree as read, not yet validated.
  *
  * @param rawPath path as Git has it
  * @param mode Git file mode, octal as in 0100644

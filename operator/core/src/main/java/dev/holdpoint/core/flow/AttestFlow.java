@@ -3,7 +3,7 @@ package dev.holdpoint.core.flow;
 import java.util.Optional;
 
 /**
- * The attestor's state machine. It believes nothing that the controller wrote: a change is approved only after the
+ * The attestor's state machine. It trusts nothing that the controller wrote: a change is approved only after the
  * attestor's own derivation gave the same bytes and the ledger has numbered the order.
  */
 public final class AttestFlow {

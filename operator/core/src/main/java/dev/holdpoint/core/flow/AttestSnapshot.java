@@ -3,25 +3,25 @@ package dev.holdpoint.core.flow;
 import java.util.Optional;
 
 /**
- * What the attestor saw in one pass. It reads Git, the plan bytes and the settings itself; nothing in here was copied
- * from what the controller wrote.
+ * The facts that the attestor decides on in one reconcile. It reads Git, the plan bytes and the settings itself;
+ * nothing is copied from what the controller wrote.
  *
- * @param stage where the status says the change stands
+ * @param stage the phase in the change's status
  * @param round the current round
- * @param withdrawn whether the requester took it back
+ * @param withdrawn whether the change was withdrawn
  * @param settings whether the settings are in force
  * @param render the attestor's own render run
- * @param derived what its own derivation says about the published preview
- * @param basis whether the round still stands on what it was planned from
+ * @param derived how the published preview compares with its own derivation
+ * @param basis whether the inputs of the round's plan are still current
  * @param unrecorded how many votes of this round are not in the ledger yet
- * @param ballot what the votes amount to
- * @param heldBack why no order is made of granted votes yet; empty when nothing holds it back
+ * @param ballot the vote count
+ * @param heldBack why an approved plan gets no order yet; empty if nothing delays it
  * @param order the number that the ledger gave to this approval
- * @param granted whether the grant stands in the cluster
+ * @param granted whether the grant exists in the cluster
  * @param apply the apply run of the order
  * @param intent the pod that the ledger lets claim the order
- * @param endRecorded whether the ledger holds the end
- * @param unrecordedRefusal whether the round was refused and the ledger does not hold that yet
+ * @param endRecorded whether the ledger records the end
+ * @param unrecordedRefusal whether the round was refused and the ledger does not record that yet
  * @param mergedSeen whether the edits are on the base branch, seen in Git
  * @param unmerged whether the stack still waits for this order's merge
  */

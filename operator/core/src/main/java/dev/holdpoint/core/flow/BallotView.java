@@ -1,6 +1,6 @@
 package dev.holdpoint.core.flow;
 
-/** What the votes of a round amount to. */
+/** The vote count of a round, as the state machine needs it. */
 public sealed interface BallotView {
     /** Not enough yet. */
     record Pending(int counted, int required) implements BallotView {}

@@ -3,9 +3,9 @@ package dev.holdpoint.core.flow;
 import java.util.Optional;
 
 /**
- * Whether what the current round was planned from is still so.
+ * Whether the inputs of the current round's plan are still current.
  *
- * @param stale why the round is over, when inputs, settings or state changed; empty while it stands
+ * @param stale why the round is over, if inputs, settings or state changed; otherwise empty
  */
 public record Basis(Optional<String> stale) {
     /** All as planned. */

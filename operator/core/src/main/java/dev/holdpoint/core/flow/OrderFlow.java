@@ -5,7 +5,7 @@ import static dev.holdpoint.core.flow.AttestFlow.waits;
 
 import dev.holdpoint.core.flow.AttestStep.MarkFailed.Done;
 
-/** What the attestor does about an order that it numbered: from the naming of its pod until its lock is free again. */
+/** The attestor's steps for a numbered order, from naming its pod until its lock is released. */
 final class OrderFlow {
     private OrderFlow() {}
 

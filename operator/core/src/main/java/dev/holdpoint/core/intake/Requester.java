@@ -1,8 +1,8 @@
 package dev.holdpoint.core.intake;
 
 /**
- * Whoever asks, by the user name that the API server knows. As the author of a commit it cannot be taken for a person:
- * the address lies in a domain that nobody can receive mail in ({@code .invalid}, RFC 2606).
+ * A change's requester, by Kubernetes user name. As a commit author it cannot be mistaken for a person, because its
+ * address is in a domain that receives no mail ({@code .invalid}, RFC 2606).
  *
  * @param user user name in the cluster, at most 253 characters
  */

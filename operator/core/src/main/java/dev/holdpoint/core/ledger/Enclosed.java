@@ -4,8 +4,8 @@ import dev.holdpoint.core.digest.Sha256;
 import java.util.Optional;
 
 /**
- * A text that lies beside an entry for people, and that no rule reads. Whoever writes the entry has it. Of what is recorded
- * the digest is enough: an agent can have thousands of reviews made, and the repository keeps them.
+ * A ledger attachment for human readers, which no rule reads. The writer of an entry has its text. For recorded entries
+ * only the digest is kept in memory, because an agent can cause thousands of reviews, and the repository stores them.
  *
  * @param text empty when it was left in the repository
  */

@@ -5,8 +5,8 @@ import java.time.DateTimeException;
 import java.util.Map;
 
 /**
- * What one entry says, as a value: the vocabulary of the ledger, written and read in this one place. Whoever appends
- * makes a fact; whoever reads an entry gets the same fact back, or the reason why the entry says nothing.
+ * The content of one ledger entry as a typed value; the only place where entries are written and parsed. A writer
+ * creates a fact, and a reader gets the same fact back, or the reason that the entry is invalid.
  */
 public sealed interface Fact
         permits SettingsRecorded, VoteRecorded, ReviewWitnessed, ChangeRefused, PlanApproved, PodIntended, ChangeEnded {

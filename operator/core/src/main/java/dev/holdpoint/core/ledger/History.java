@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A proven chain and what it answers. Whoever holds one has verified links, numbers, signatures and attachments; the
- * answers are plain functions of the entries.
+ * A verified ledger and the queries on it. Having one means that its links, numbers, signatures and attachments were
+ * verified; the answers are pure functions of the entries.
  */
 public interface History {
     /** All entries with what they say, oldest first. */

@@ -1,4 +1,4 @@
 package dev.holdpoint.core.ledger;
 
-/** An entry that stands in a proven chain, with what it says. */
+/** An entry of a verified ledger, with its parsed content. */
 public record Proven(Entry entry, Fact fact) {}

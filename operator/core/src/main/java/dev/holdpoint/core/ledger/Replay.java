@@ -10,8 +10,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * What must be true of an entry after all the entries before it. A signature does not help against a mistake, or worse,
- * of the attestor itself; these rules do, for everybody who reads.
+ * Checks that each entry is consistent with all earlier ones. A signature does not protect against a faulty or
+ * malicious attestor; these checks do, for every reader.
  */
 final class Replay {
     private final ProvenHistory history;

@@ -7,8 +7,8 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * One form for what is written in several: without marks of what is sensitive, and without members that are null or hold
- * nothing, since engines and providers write one for the other. To compare, never to show.
+ * Normalizes a value for comparison, never for display: it drops sensitivity marks, and members that are null or empty,
+ * because engines and providers write one for the other.
  */
 public final class Canonical {
     /** Names of types in the engines' own JSON ({@code go-cty}'s json package). */

@@ -1,6 +1,6 @@
 package dev.holdpoint.core.plan;
 
-/** What an action does to one thing. */
+/** The effect of an action on one resource. */
 public enum Effect {
     CREATE("create"),
     UPDATE("update"),

@@ -3,8 +3,8 @@ package dev.holdpoint.core.plan;
 import java.util.List;
 
 /**
- * A condition of the configuration that does not hold, or could not be tried: of a {@code check} block, a thing, a variable
- * or an output.
+ * A condition in the configuration that failed or could not be evaluated, on a {@code check} block, a resource, a
+ * variable or an output.
  *
  * @param address of what it is about
  * @param messages in the words of whoever wrote it

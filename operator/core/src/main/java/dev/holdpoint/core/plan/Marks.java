@@ -8,8 +8,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Lays the engine's marks over a value. The engines write marks as a second tree of the same shape with {@code true}
- * where the mark applies; where the shapes disagree the larger part is marked, never the smaller.
+ * Merges the engine's unknown and sensitive marks into a value. The engines write marks as a second tree of the same
+ * shape, with {@code true} where a mark applies. Where the shapes disagree, the larger part is marked.
  */
 public final class Marks {
     private Marks() {}

@@ -10,8 +10,8 @@ import java.util.Set;
 import java.util.function.UnaryOperator;
 
 /**
- * Many texts that are looked for in another one, all in one walk: whoever writes a plan chooses how many there are, how long
- * they are and how alike, so the time must not be one times the other.
+ * Searches a text for many strings in one pass. The plan's author chooses their number, length and similarity, so the
+ * time must not be their number times the text's length.
  */
 public final class Phrases {
     /** Characters of the shortest phrase that is found; shorter ones are left out. */

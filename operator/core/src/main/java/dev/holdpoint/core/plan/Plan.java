@@ -11,18 +11,18 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * What would happen, as one engine said it: the product of this stage. Made from {@code show -json} and nothing else.
+ * A plan, parsed from the output of {@code show -json} and nothing else.
  *
- * @param engine who wrote it
- * @param health whether it is whole
- * @param actions one per thing that the engine lists, in its order; what does not change carries no values
+ * @param engine the engine that wrote it
+ * @param health whether it is complete
+ * @param actions one per resource that the engine lists, in its order; unchanged resources have no values
  * @param drift what the refresh found changed outside
  * @param outputs root outputs that change
- * @param prior addresses of managed things in the state that the plan starts from, moves applied
+ * @param prior addresses of the managed resources in the prior state, after moves
  * @param programs what the configuration would run
  * @param failed conditions of the configuration that do not hold
- * @param configured address in the configuration → the attributes and blocks that are set there → what each refers to; an
- *     address that is missing says nothing
+ * @param configured address in the configuration → the attributes and blocks that are set there → what each refers to;
+ *     an address that is missing says nothing
  * @param variables of the root module, in clear; to compare, never to show
  * @param words what may and what may not be shown
  */

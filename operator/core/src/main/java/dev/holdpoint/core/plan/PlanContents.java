@@ -5,17 +5,18 @@ import dev.holdpoint.core.text.Frozen;
 import java.util.Map;
 
 /**
- * What stands in a plan file besides what its rendering shows. Apply uses this, and not the tree and the state beside it.
+ * The contents of a plan file that its JSON rendering does not show. The apply uses these, not the tree and the state
+ * beside the file.
  *
- * @param outline what it does; of this alone the rendering is to be a picture
+ * @param outline the plan's effects, which the rendering must match
  * @param madeOn lineage and serial of the state that it starts from
- * @param held that state's managed things, by address; deposed ones with their key behind a blank
- * @param providers the configuration of a provider that looked for each thing of the registered state, by its new address; also
- *     for things that it did not find
+ * @param held the prior state's managed resources, by address; a deposed object's key follows after a space
+ * @param providers the provider configuration that refreshed each resource of the stored state, by its new address,
+ *     including resources that it did not find
  * @param configuration that it was planned from
  * @param targeted whether it was made with targets or excludes
  * @param destroys whether it was made to destroy all that there is
- * @param foreign whether another one than Holdpoint's run made it, in whatever way: to be judged, never to be applied
+ * @param foreign whether something other than a Holdpoint run made it; such a plan can be judged but never applied
  */
 public record PlanContents(
         PlanOutline outline,

@@ -1,6 +1,6 @@
 package dev.holdpoint.core.plan;
 
-/** What became of reading a plan. */
+/** The result of parsing a plan. */
 public sealed interface PlanReading {
     /** It could be read. */
     record Sound(Plan plan) implements PlanReading {}

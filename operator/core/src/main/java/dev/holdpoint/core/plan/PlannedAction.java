@@ -4,15 +4,15 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What would happen to one thing.
+ * The planned action on one resource.
  *
- * @param address where it stands in the configuration; with instance keys
- * @param previousAddress where it stood before, when it moves
- * @param mode kind of thing
+ * @param address its address, with instance keys
+ * @param previousAddress its former address, if it moves
+ * @param mode the resource's mode, such as managed or data
  * @param type resource type
  * @param provider full name of its provider
  * @param effect what would happen
- * @param importing whether the state learns of an existing thing
+ * @param importing whether an existing resource is imported
  * @param reason the engine's own word for why; empty when it gave none
  * @param before values before; {@link Value.Null} when there is nothing, or when nothing changes
  * @param after values after; likewise

@@ -5,13 +5,13 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * What is known of the state under custody.
+ * The parsed contents of a stack's stored state.
  *
  * @param lineage the state's own name for its history
  * @param serial rises with every version
- * @param managed addresses of the managed things it holds
- * @param resources what stands at these addresses, where its id is known
- * @param held the same things and deposed ones, with a digest of what they are; see {@link PlanContents#held}
+ * @param managed addresses of its managed resources
+ * @param resources their identities, where the id is known
+ * @param held the same resources and deposed objects, with digests of their values; see {@link PlanContents#held}
  * @param secrets strings that it marks as sensitive; never shown
  */
 public record RegisteredState(

@@ -1,6 +1,6 @@
 package dev.holdpoint.core.plan;
 
-/** What became of reading a state. */
+/** The result of parsing a state. */
 public sealed interface StateReading {
     /** It could be read. */
     record Sound(RegisteredState state) implements StateReading {}

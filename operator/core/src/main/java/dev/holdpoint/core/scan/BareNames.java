@@ -16,8 +16,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Tells {@code aws_iam_policy.app.arn} from what a function made of it, through variables, local values and outputs. What it
- * does not understand names nothing.
+ * Distinguishes a plain reference such as {@code aws_iam_policy.app.arn} from a value computed from it, following
+ * variables, locals and outputs. An expression that it does not understand refers to nothing.
  */
 final class BareNames {
     /** They hand on what they get, or one item of it. */

@@ -14,11 +14,11 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * What somebody who reads a change would notice, and no judgement of its plan does. A change without any needs no reader.
+ * Finds edits that a human reader would notice but the plan's verdict cannot. A change without any needs no reader.
  *
- * <p>What data sources answered lies in the plan file, and nobody can compare it (docs/security-model.md). Where it gives a thing a value,
- * the plan shows that value; where it tells a provider its place, nothing shows it. So every provider has to be told its place
- * by what stands written; and a new provider, or one that is set otherwise, is somebody's to read.
+ * <p>The results of data sources are in the plan file and cannot be verified (docs/security-model.md). Where one sets a
+ * resource's value, the plan shows the value; where it sets a provider's target, nothing does. Every provider's target
+ * must therefore be written in the files, and a new or reconfigured provider needs a reader.
  */
 public final class BlindSpots {
     /** Blocks of which a plan shows all that they do. */

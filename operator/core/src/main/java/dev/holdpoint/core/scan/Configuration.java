@@ -7,7 +7,7 @@ import java.util.SortedMap;
 import java.util.stream.Collectors;
 
 /**
- * All that the rules look at.
+ * The input of the scan rules.
  *
  * @param files the whole tree
  * @param sources the configuration files in it that were understood, by path

@@ -9,7 +9,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** {@code moved} blocks: where things of an older configuration stand now, without instance keys. */
+/**
+ * Resolves {@code moved} blocks: the current address of each resource of an older configuration, without instance keys.
+ */
 final class Moves {
     /** Renames of renames are kept for years; a circle is refused by the engine. */
     private static final int MOST = 100;

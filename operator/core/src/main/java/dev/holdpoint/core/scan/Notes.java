@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/** Where the rules write what they see. The same sight is noted once. */
+/** Collects the scan rules' findings, without duplicates. */
 final class Notes {
     private static final Comparator<ScanFinding> ORDER = Comparator.comparing(ScanFinding::file)
             .thenComparingInt(ScanFinding::line)

@@ -4,7 +4,7 @@ import dev.holdpoint.core.change.RepoPath;
 import dev.holdpoint.core.scan.hcl.Spot;
 
 /**
- * Where something stands, fit to be printed.
+ * A printable position in a file.
  *
  * @param line from 1; 0 for the whole file
  * @param column from 1; 0 for the whole line

@@ -13,7 +13,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Through which configuration of a provider each thing is managed, and what that one points at. */
+/** Finds the provider configuration that manages each resource, and that provider's target. */
 final class ProviderBindings {
     /** Settings by which a provider finds the place that it manages; every cloud has its own words. */
     private static final Set<String> PLACES = Set.of(

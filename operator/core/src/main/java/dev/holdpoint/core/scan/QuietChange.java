@@ -1,6 +1,6 @@
 package dev.holdpoint.core.scan;
 
-/** Something that a change of configuration does and that no plan shows. */
+/** An effect of a configuration edit that no plan shows. */
 public sealed interface QuietChange {
     /**
      * {@code lifecycle { prevent_destroy = true }} is gone, alone or with the whole thing.

@@ -12,8 +12,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Compares the configuration before and after a change for what a plan keeps quiet about: where things are managed, and
- * {@code prevent_destroy}. Things that go are deleted through their old provider, as the new configuration has it.
+ * Compares the configuration before and after a change for effects that a plan does not show: where resources are
+ * managed, and {@code prevent_destroy}. Removed resources are destroyed through their old provider, as the new
+ * configuration defines it.
  */
 public final class QuietChanges {
     private final SortedMap<String, Declared> resources = new TreeMap<>();

@@ -5,7 +5,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 
-/** Bytes as text that looks like what it is: UTF-8 without anything that an eye cannot see. */
+/** Decodes a file as UTF-8 and rejects invisible characters, so that the text is what a reviewer sees. */
 sealed interface SourceText {
     /** Largest configuration or template file that is read. */
     int MAX_BYTES = 1 << 20;

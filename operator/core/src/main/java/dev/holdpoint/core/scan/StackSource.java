@@ -13,7 +13,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * What Git has for an engine to load.
+ * The configuration in Git that an engine would load.
  *
  * @param files by module call
  * @param variables of the root module; without secrets and those that have no value

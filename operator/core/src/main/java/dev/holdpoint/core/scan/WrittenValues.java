@@ -13,8 +13,8 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * What expressions come to as far as it stands written in the tree: through variables and their files, local values,
- * arguments and outputs of modules. Nothing is calculated; what would have to be is compared by its text.
+ * Resolves expressions as far as the files spell them out: through variables and their files, locals, and module
+ * arguments and outputs. Nothing is evaluated; an expression that would need evaluation is compared by its text.
  */
 final class WrittenValues {
     /** Longer ones are kept by their digest: a text that contains another one twice, a hundred times over, has no end. */

@@ -8,9 +8,9 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Unmodifiable copies of what others wrote, in its order. {@code Set.copyOf} and {@code Map.copyOf} probe linearly, and whoever
- * writes a plan or a configuration can give all its names one hash: each is then compared with each. These tables keep such keys
- * in a tree (JEP 180), provided that they are {@link Comparable}.
+ * Unmodifiable, order-preserving copies of untrusted collections. {@code Set.copyOf} and {@code Map.copyOf} probe
+ * linearly, so the author of a plan or configuration could give all names one hash and make them quadratic. These
+ * tables keep colliding keys in a tree (JEP 180), provided that they are {@link Comparable}.
  */
 public final class Frozen {
     private Frozen() {}

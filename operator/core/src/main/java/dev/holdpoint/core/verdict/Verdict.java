@@ -2,7 +2,10 @@ package dev.holdpoint.core.verdict;
 
 import java.util.List;
 
-/** What a plan needs. There is no "allowed": the mildest verdict is humans at tier none, of whom none is asked. */
+/**
+ * The result of all rules: refused, or approvable at a tier. There is no "allowed": the mildest verdict is
+ * {@code Humans} at tier none.
+ */
 public sealed interface Verdict {
     /** All findings, by weight, then address. The order is part of the contract. */
     List<Finding> findings();

@@ -9,8 +9,8 @@ import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
 import software.amazon.awssdk.services.kms.KmsClient;
 
 /**
- * Opens what AWS KMS closed ({@code aws kms encrypt}, at most 4,096 bytes), as the one that this pod is to the cloud: by the
- * token of its own account (EKS Pod Identity, or a web identity), of which no Secret knows.
+ * Decrypts the output of {@code aws kms encrypt} (at most 4,096 bytes). It authenticates with the pod's own service
+ * account token (EKS Pod Identity or a web identity), which is in no Secret.
  */
 public final class AwsKms {
     /** The SDK's own setting, for every service: also for the one that gives credentials for a token. */

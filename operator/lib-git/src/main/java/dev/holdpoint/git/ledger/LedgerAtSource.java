@@ -7,8 +7,8 @@ import dev.holdpoint.ports.Stalled;
 import java.util.Optional;
 
 /**
- * Reads the ledger through refs that may be a moment old, and never raises an alarm on them: the cluster may remember a
- * head that was pushed since. What does not hold is read again at the source.
+ * Reads the ledger through briefly cached refs, but never raises an alarm on them, because the cluster may know a head
+ * that was pushed since. A ledger that fails verification is read again from the source.
  */
 public final class LedgerAtSource implements LedgerReader {
     private final LedgerReader recent;

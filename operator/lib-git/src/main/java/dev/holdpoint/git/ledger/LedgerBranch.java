@@ -13,9 +13,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The branch, read and proven. A commit's id names all that is below it, so what was proven of a commit stays proven:
- * an unmoved branch costs one fetch, a branch that grew costs the entries that came. What is remembered is what the entries
- * say; the files stay in Git. For use by several threads.
+ * Reads and verifies the ledger branch. A commit's id covers its whole history, so a verified commit stays verified: an
+ * unchanged branch costs one fetch, and a longer one only its new entries. The entries' facts are kept in memory; their
+ * files stay in Git. Thread-safe.
  */
 final class LedgerBranch {
     private static final String ADVICE =

@@ -17,9 +17,10 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /**
- * What came into the branch, a page at a time: with their reviews, all entries of a busy year do not fit into a role's memory.
+ * Reads the ledger branch's new entries page by page, because a busy year's entries and their reviews do not fit in a
+ * role's memory.
  *
- * @param most paths that a comparison of two commits tells; when it tells more, there are others
+ * @param most the most paths that a comparison of two commits returns; more than that means the list is incomplete
  */
 record LedgerPages(Repository repository, int most) {
     /** Entries of a page; each may have a review of 256 KiB. */

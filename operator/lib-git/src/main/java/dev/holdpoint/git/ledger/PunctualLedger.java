@@ -10,8 +10,8 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * Writes nothing while our clock is ahead of the cluster's: an entry cannot be taken back, and all that come after it would bear
- * its time, by which votes, lifts and standing rules are judged.
+ * Refuses to append while the local clock is ahead of the cluster's. An entry cannot be taken back, and all later ones
+ * would carry its time, by which votes, lifts and auto-approval rules are judged.
  */
 public final class PunctualLedger implements Ledger {
     private static final Duration AHEAD = Duration.ofMinutes(1);

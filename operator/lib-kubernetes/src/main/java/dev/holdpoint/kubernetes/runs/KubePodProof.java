@@ -22,8 +22,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Proves a run's pod by its token: TokenReview says which pod, the pod says which Job, and the Job must be the very one
- * that this process would start. Nothing the caller says about itself is believed.
+ * Authenticates a run's pod by its token: TokenReview identifies the pod, the pod identifies its Job, and that must be
+ * a Job that this process started. Nothing that the caller says about itself is trusted.
  */
 public final class KubePodProof implements PodProof {
     private static final String ACCOUNT_PREFIX = "system:serviceaccount:";

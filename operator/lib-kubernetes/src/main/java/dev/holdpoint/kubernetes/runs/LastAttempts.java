@@ -6,8 +6,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Which attempt of a run was the last one, once somebody looked at all of them: only this process starts further ones, so
- * nobody has to look for more. Whoever is forgotten here is looked for again.
+ * Remembers the last attempt of each run, once all its attempts were looked up. Only this process starts further
+ * attempts, so it need not search for more. An evicted run is looked up again.
  */
 final class LastAttempts {
     private static final int MAX_ENTRIES = 1000;

@@ -11,9 +11,9 @@ import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * The Jobs that this process created itself, by UID. Labels, names and annotations can be written by whoever may create
- * Jobs in the namespace; a Job that somebody else made under the name of one of ours hands nothing over. A restarted role
- * knows none of its former runs, whose desk is gone with it, and starts new attempts.
+ * The Jobs that this process created, by UID. Anyone who may create Jobs in the namespace can copy labels, names and
+ * annotations, so another's Job under one of our names cannot deliver a result. A restarted role knows none of its
+ * former runs, whose endpoint is gone, and starts new attempts.
  */
 public final class OwnJobs {
     /** As long as a pod that died is taken for one that waits. */

@@ -15,8 +15,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The Job of a run: one pod, tried once, never updated, owned by nobody who could delete it, and kept until somebody
- * has read how it ended.
+ * Builds the Job of a run: one pod, no retries, never updated, without an owner whose deletion would remove it, and
+ * kept until its result has been read.
  */
 final class RunJob {
     /** User and group of our image, as distroless images number it. */

@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 
-/** The volumes of a run pod, and who mounts which: tokens go to the companion alone, and no Secret to anybody. */
+/** The volumes and mounts of a run pod. Only the sidecar mounts tokens, and no container mounts a Secret. */
 final class RunVolumes {
     private static final String ENGINE = "engine";
     private static final String ENGINE_SIZE = "512Mi";

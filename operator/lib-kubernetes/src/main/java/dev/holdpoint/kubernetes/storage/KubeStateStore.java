@@ -40,7 +40,7 @@ public final class KubeStateStore implements StateStore {
     private final StateUploads uploads;
     private final Clock clock;
 
-    /** @param cipher closes states; a run's opens none */
+    /** @param cipher encrypts states; a run's cipher cannot decrypt */
     public KubeStateStore(KubernetesClient client, Clock clock, Cipher cipher) {
         this.client = client;
         this.bytes = new StateBytes(client, cipher);

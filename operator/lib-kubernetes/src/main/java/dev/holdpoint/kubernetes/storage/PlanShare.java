@@ -3,8 +3,8 @@ package dev.holdpoint.kubernetes.storage;
 import java.util.Optional;
 
 /**
- * What plans may take of the cluster's etcd: half of what the installation gives to states and plans. Whoever may ask for
- * changes decides how many plans there are, and a state must find its place whatever they do.
+ * The etcd space that plans may use: half of the budget for states and plans. Requesters control the number of plans,
+ * and there must always be room for a state.
  *
  * @param limit bytes
  */

@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The bytes of state versions: compressed (10,000 resources are 20 MB of JSON and 0.6 MB so), in immutable Secrets named
- * by what they hold, closed with the installation's key where it has one.
+ * Stores state versions in immutable, content-addressed Secrets: compressed (10,000 resources shrink from 20 MB of JSON
+ * to 0.6 MB), and encrypted if the installation has a key.
  */
 public final class StateBytes {
     public static final String STACK_LABEL = "holdpoint.dev/stack";

@@ -8,7 +8,10 @@ import java.io.UncheckedIOException;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
 
-/** How custody stores a state: compressed (10,000 resources are 20 MB of JSON and 0.6 MB so), and closed where there is a key. */
+/**
+ * The stored form of a state: compressed (10,000 resources shrink from 20 MB of JSON to 0.6 MB), and encrypted if there
+ * is a key.
+ */
 public final class StoredState {
     static final String WHAT = "state";
 

@@ -30,8 +30,8 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * Builds the commit with a change's edits. Pure but for reading the repository: the same change on the same base from
- * the same source is the same commit.
+ * Builds the commit with a change's edits. It is pure except for reading the repository: the same change, base and
+ * source give the same commit.
  */
 public final class ChangeBuilder {
     private final Repository repository;

@@ -6,9 +6,9 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * Messages of our commits. The requester's words are claims: quoted line by line, so that none of them is a trailer, and
- * without square brackets, since forges read "[skip ci]" anywhere in a message, or issue references, which would
- * close issues at the merge.
+ * Builds the messages of Holdpoint's commits. The requester's text is untrusted. It is quoted line by line, so that it
+ * cannot be a trailer. It has no square brackets, because forges honour "[skip ci]" anywhere in a message, and no issue
+ * references, which would close issues at the merge.
  */
 final class ChangeMessage {
     private static final int TITLE = 72;

@@ -6,10 +6,10 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * What two lines of history did to the same files since they parted.
+ * Compares the edits that two branches made to the same files since their merge base.
  *
- * @param conflicts touched paths that the other side changed in another way
- * @param alreadyThere touched paths that stand on the other side just so
+ * @param conflicts touched paths that the other branch changed differently
+ * @param alreadyThere touched paths that are identical on the other branch
  */
 record Divergence(SortedSet<String> conflicts, SortedSet<String> alreadyThere) {
     /**

@@ -13,7 +13,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 
-/** Builds the commit that brings a change's edits, and nothing else, to the base branch as it stands now. */
+/** Builds the commit that brings a change's edits, and nothing else, to the current head of the base branch. */
 public final class MergeBuilder {
     private final Repository repository;
     private final OperatorIdentity operator;

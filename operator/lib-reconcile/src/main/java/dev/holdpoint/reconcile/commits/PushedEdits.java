@@ -17,7 +17,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
-/** Edits that an agent pushed, found out by comparing with where its branch left the base branch. */
+/** Reads the edits that an agent pushed, by comparing its branch with the merge base. */
 final class PushedEdits {
     static final String AGENTS = "refs/heads/agents/";
     /** Most files; people cannot review more. */

@@ -22,8 +22,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The edits of a change and its branch, as they are now. The change commit is a function of the change and the base
- * commit, so the branch is right exactly when building it again gives the same commit.
+ * Reads and verifies a change's edits and its branch. The change commit is a function of the change and the base
+ * commit, so the branch is valid exactly when rebuilding gives the same commit.
  */
 public final class ChangeBranch {
     private static final String MOVED = "somebody moved the branch ";

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Turns what a change asks for into the change commit on a given base. Pure but for reading Git. */
+/** Builds a change's commit on a given base. It is pure except for reading Git. */
 @FunctionalInterface
 public interface EditsOfChange {
     /** Builds the unsigned commit of the scene's change on this base commit. */

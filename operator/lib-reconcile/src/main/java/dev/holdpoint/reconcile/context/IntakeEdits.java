@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 
-/** The change commit as the intake builds it, without a signature: every role can build it again and compare. */
+/** Builds the change commit without a signature, so that every role can rebuild it and compare. */
 public final class IntakeEdits implements EditsOfChange {
     @Override
     public Building build(ChangeContext context, String base) {

@@ -14,8 +14,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The heads of ledgers that the cluster has seen: a ledger that lacks one of them was cut or rolled back. The newest does not
- * speak for the others: a ledger that was rolled back and written on has higher numbers soon.
+ * Checks a ledger against the heads that the cluster's stacks have seen: a ledger that lacks one was truncated or
+ * rolled back. Checking only the newest is not enough, because a ledger that was rolled back and appended to soon has
+ * higher numbers.
  */
 public final class LedgerHeads {
     private LedgerHeads() {}

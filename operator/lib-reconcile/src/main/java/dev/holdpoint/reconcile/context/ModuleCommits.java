@@ -11,8 +11,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The files of modules that a stack shares with others, by the commit that its settings name. It has to be in the stack's own
- * repository: no role has a credential for another one, and whoever verifies from a clone finds it there.
+ * Reads a shared module's files at the commit that the stack's settings name. The commit must be in the stack's own
+ * repository: no role has a credential for another, and someone who verifies from a clone must find it there.
  */
 final class ModuleCommits {
     private ModuleCommits() {}

@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** The signed commit that puts one round before the reviewers. The same round gives the same commit. */
+/** Builds the signed commit that publishes one round for review. The same round gives the same commit. */
 public final class PreviewCommit {
     private static final int REGULAR = 0100644;
     /** Nobody's address: the operator is no person. */

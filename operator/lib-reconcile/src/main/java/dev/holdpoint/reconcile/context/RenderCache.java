@@ -11,10 +11,10 @@ import java.util.zip.DeflaterOutputStream;
 import java.util.zip.InflaterInputStream;
 
 /**
- * Rendered plans, kept in memory for as long as their changes wait. Losing one costs a render run and nothing else, so
- * this is a cache and never the truth: rendering the same bytes gives the same JSON but for its time stamp. They are kept
- * compressed, to some twentieth: the attestor looks at every waiting change again and again, and one that finds no room
- * would be rendered at each look.
+ * Keeps rendered plans in memory while their changes wait. Losing one costs only a render run, because the same plan
+ * renders to the same JSON except for its timestamp. Entries are compressed to about a twentieth: the attestor
+ * reconciles every waiting change repeatedly, and a plan that did not fit would be rendered each time. The oldest entry
+ * is evicted first, so a new rendering is always kept.
  */
 public final class RenderCache {
     /** How many compressed bytes are kept in all, a fifth of a role's heap; the oldest go first. */

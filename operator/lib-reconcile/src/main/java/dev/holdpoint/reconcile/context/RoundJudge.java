@@ -34,8 +34,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Holds the published preview against what this identity derives itself, and counts the votes. Attestor and apply pod
- * judge with the same code, each over what it read.
+ * Compares the published preview with the caller's own derivation, and counts the votes. The attestor and the apply pod
+ * run this same code, each on data that it read itself.
  */
 public final class RoundJudge {
     private final CommitSignatures signatures;

@@ -15,8 +15,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Gathers a round's sources and derives its preview. The last previews are kept by the digest of all that they were
- * derived from, since deriving is pure: a kept one is the same bytes.
+ * Loads a round's inputs and derives its preview. Derivation is pure, so recent previews are cached by the digests of
+ * all their inputs.
  */
 public final class RoundReader {
     private static final int KEPT = 64;

@@ -7,8 +7,8 @@ import dev.holdpoint.core.ledger.History;
 import java.util.Optional;
 
 /**
- * What the ledger knows of a stack's state, which no StackState may fall behind: whoever deletes the object and makes it
- * anew, or puts an older backup of the cluster back, would have everything since planned a second time.
+ * Checks that a StackState is not older than the state that the ledger records. After the object was deleted and
+ * recreated, or the cluster restored from an older backup, everything applied since would be planned again.
  */
 public final class StateFloor {
     private StateFloor() {}

@@ -14,7 +14,7 @@ import dev.holdpoint.review.derive.SettingsInForce;
 import java.util.Objects;
 import java.util.Optional;
 
-/** What a StackState says, with everything absent read as "not yet". */
+/** A read-only view of a StackState's status, in which an absent field means "not yet". */
 public final class StateView {
     private static final String YES = "Yes";
 

@@ -18,8 +18,8 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * What is known of the run that applies a change. A pod counts as gone only when an uncached read does not find it and
- * its credentials have lapsed since; the wait begins anew when the role restarts, which can only make it longer.
+ * Observes the run that applies a change. A pod counts as gone only when an uncached read does not find it and its
+ * credentials have expired since. A restart of the role restarts that wait, which can only lengthen it.
  */
 public final class ApplyRuns {
     /** A deleted pod's token still worked for its grace period and 8 s more (measured). */

@@ -17,7 +17,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/** What runs are given: each kind the least that it can work with. */
+/** Builds the assignments of runs. Each kind of run gets only the data that it needs. */
 public final class Assignments {
     private Assignments() {}
 

@@ -1,6 +1,6 @@
 package dev.holdpoint.reconcile.runs;
 
-/** Who asks for runs: the names of the two roles in Jobs' labels and digests. */
+/** The names of the two roles that start runs, as used in Jobs' labels and name digests. */
 public final class RunRoles {
     /** The controller: its runs plan, render and apply. */
     public static final String OPERATOR = "operator";

@@ -6,7 +6,10 @@ import dev.holdpoint.ports.RunApi.Diagnostic;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
-/** What runs say in words, before anybody publishes it: a run scrubs by patterns, for it is not told what is secret. */
+/**
+ * Redacts a run's messages before they are published. The run itself can redact only by patterns, because it is not
+ * told which values are secret.
+ */
 public final class Scrubbed {
     private Scrubbed() {}
 

@@ -6,7 +6,7 @@ import dev.holdpoint.ports.RunLabels;
 import java.time.Duration;
 
 /**
- * How long things of one stack may last, as its signed settings say; what they do not say has the strict value.
+ * A stack's time limits, from its signed settings. An unset limit gets the strict default.
  *
  * @param plan until the engine of a plan or a render is stopped
  * @param start until something of an apply pod runs

@@ -8,7 +8,10 @@ import dev.holdpoint.reconcile.Alarms;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** Raises an alarm on a ledger that does not hold: nothing is applied then, and no change need be there to say so. */
+/**
+ * Raises an alarm when a ledger fails verification. Nothing is applied then, and there may be no change to report it
+ * on.
+ */
 public final class LedgerAlarm {
     private final Function<ChangeRepository, Repository> repositories;
     private final Alarms alarms;

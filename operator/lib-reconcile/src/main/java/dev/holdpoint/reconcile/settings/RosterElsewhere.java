@@ -19,7 +19,7 @@ import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What the installation knows of its roster outside the ledger that is about to be opened. */
+/** Finds what the installation knows about its roster outside a ledger that is about to get its first entry. */
 public final class RosterElsewhere {
     private static final Logger LOG = LoggerFactory.getLogger(RosterElsewhere.class);
 

@@ -10,8 +10,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Whom a ledger that moved concerns. One change makes eight entries or so, and if each woke all others, hundreds that wait
- * for people would keep both roles busy. Nothing is proven here: this says who looks, and each pass proves what it reads.
+ * Finds the changes that new ledger entries concern. One change makes about eight entries; if each triggered a
+ * reconcile of all changes, hundreds that await approval would keep both roles busy. Nothing is verified here: each
+ * reconcile verifies what it reads.
  */
 final class LedgerMoves {
     private static final int MANY = 256;

@@ -28,8 +28,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Rules in the Common Expression Language, with the macros, optional values and functions of strings that Kubernetes has. What
- * is known only after apply may be anything, so a rule that depends on it counts as true; so does one that fails.
+ * Evaluates custom rules in the Common Expression Language, with the macros, optional values and string functions that
+ * Kubernetes has. A value known only after apply could be anything, so a rule that depends on one counts as true, and
+ * so does a rule that fails.
  */
 public final class CelRules implements CustomRules {
     /** A thing has thousands of members at most; without a bound, loops in loops never end. */

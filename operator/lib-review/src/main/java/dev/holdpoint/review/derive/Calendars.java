@@ -19,7 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** What policies say about when changes are applied. What cannot be read keeps everything closed. */
+/** Evaluates the policies' apply windows and freezes. An unreadable entry blocks all applies. */
 public final class Calendars {
     private Calendars() {}
 

@@ -9,7 +9,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 
-/** From evidence to verdict, quorum, review and redacted plan: pure, deterministic, the same for every deriver. */
+/**
+ * Derives the verdict, quorum, review and redacted plan from the evidence. It is pure and deterministic, so every
+ * component gets the same result.
+ */
 public interface Derivation {
     /** Derives. Evidence that cannot be read is a refusal with a finding, never an exception and never a yes. */
     Derived derive(Evidence evidence);

@@ -10,13 +10,13 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What follows from the evidence.
+ * The result of a derivation.
  *
- * @param verdict refused, or humans at a tier; with every finding
- * @param quorum how many people the policies ask for at that tier, where no standing rule holds
- * @param cover the standing rule that covers the plan; whether it still holds is for whoever counts
+ * @param verdict refused, or approvable at a tier; with every finding
+ * @param quorum the approvals that the policies require at that tier, unless an auto-approval rule applies
+ * @param cover the auto-approval rule that covers the plan; the vote count checks whether it is still valid
  * @param actions counts by effect
- * @param imported what the stack would take over, by address; see {@code Plan.imported}
+ * @param imported the resources that the stack would import, by address; see {@code Plan.imported}
  * @param review {@code REVIEW.md}, at most 65,536 characters
  * @param planJson {@code plan.json}: redacted, machine-readable
  */

@@ -11,7 +11,7 @@ import java.time.ZoneOffset;
 import java.util.Optional;
 import java.util.Set;
 
-/** Until when the platform gives up what a stack holds. */
+/** Determines until when a stack counts as disposable, so that its data may be destroyed. */
 public final class Disposal {
     /** One of them speaks of each thing that goes. */
     private static final Set<String> DESTROYING =

@@ -8,17 +8,18 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * All that a verdict and a review are derived from. Controller, attestor and apply pod gather it on their own; the same
+ * All inputs of a verdict and a review. Controller, attestor and apply pod each gather them independently; the same
  * evidence gives the same bytes.
  *
  * @param change what was asked
  * @param settings in force
  * @param lifts of guards, those that count
- * @param disposable the last day on which the platform gives up what the stack holds, while that counts
- * @param standing rules of the policies in force
+ * @param disposable the last day on which the stack counts as disposable, while it does
+ * @param standing the auto-approval rules of the policies in force
  * @param remarks about the roster under which the plan was made
  * @param planJson {@code show -json} of the plan file, made by the deriver's own render run
- * @param planFile the stored plan ({@code PlanBundle}), opened strictly for what the JSON does not tell (lineage, serial)
+ * @param planFile the stored plan ({@code PlanBundle}), opened strictly for what the JSON does not tell (lineage,
+ *     serial)
  * @param state bytes of the registered state; empty when the stack has none yet
  * @param established whether the stack's state ever held a managed resource
  * @param source what Git has for the engine to load

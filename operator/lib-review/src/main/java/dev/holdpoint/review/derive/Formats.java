@@ -4,7 +4,7 @@ import dev.holdpoint.core.plan.PlanContents;
 import dev.holdpoint.core.plan.PlanReading;
 import dev.holdpoint.core.plan.StateReading;
 
-/** How an engine's bytes are read: pure, and bad input is a value. */
+/** Parses the engines' formats. Parsing is pure, and bad input is returned as a value. */
 public interface Formats {
     /** {@code show -json}. */
     PlanReading plan(byte[] json);

@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Where a role that publishes an engine's words finds what is secret in them.
+ * The sources from which a role learns which values to redact before it publishes an engine's messages.
  *
  * @param states bytes of states: what they mark as sensitive
  * @param planJson the rendered plan, if there is one: its marks and its sensitive variables

@@ -6,7 +6,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * One round as it is put before the reviewers.
+ * One round as it is published for review.
  *
  * @param derived verdict, quorum, review and redacted plan
  * @param template what every vote of this round names

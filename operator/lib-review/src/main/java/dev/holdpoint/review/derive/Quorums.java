@@ -9,9 +9,9 @@ import dev.holdpoint.core.verdict.Tier;
 import java.util.List;
 
 /**
- * How many people a tier asks for: of each policy its rule, else the default; of all policies the strictest in every
- * respect. High and critical keep one signed tag at least, whatever a policy says, and no tier asks
- * for less than a policy has written for a lower one.
+ * Computes the approvals that a tier requires: each policy's rule or else the default, and across policies the
+ * strictest in every respect. High and critical always require at least one signed tag, and no tier requires less than
+ * a policy sets for a lower one.
  */
 public final class Quorums {
     /**

@@ -37,8 +37,8 @@ import java.util.function.BiFunction;
 import java.util.function.UnaryOperator;
 
 /**
- * Derives what is put before the reviewers. Controller, attestor and apply pod run the same code over what each of them
- * read; a differing byte means that somebody lied or that there is a bug.
+ * Derives the verdict, the review and the approval statement of a round. Controller, attestor and apply pod each run it
+ * on data that they read themselves; any differing byte means tampering or a bug.
  */
 public final class RoundDerivation {
     private static final Duration USUAL_ROUND = Duration.ofDays(3);

@@ -28,7 +28,7 @@ import java.util.Optional;
  * @param sound votes in which every step held
  * @param unsound tags that do not count, each with its finding
  * @param ballot what the sound ones amount to, with what the ledger remembers
- * @param cover the standing rule without which they would not be enough; empty where they are, and where nothing helps
+ * @param cover the auto-approval rule that makes up for missing votes; empty if the votes suffice, or if no rule helps
  * @param reviews each account's latest forge review; those that count are among the sound votes too
  */
 public record VoteCount(

@@ -8,7 +8,7 @@ import java.io.IOException;
 import java.util.LinkedHashSet;
 import java.util.Set;
 
-/** {@code prior_state}: which managed things there are, and what of them is sensitive. Values are not kept. */
+/** Parses {@code prior_state}: the managed resources and their sensitive strings. Other values are not kept. */
 final class PriorStateJson {
     private final Set<String> managed = new LinkedHashSet<>();
     private final Set<String> secrets;

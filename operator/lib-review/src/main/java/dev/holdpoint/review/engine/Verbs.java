@@ -5,10 +5,10 @@ import dev.holdpoint.core.plan.PlannedAction.Mode;
 import java.util.List;
 
 /**
- * What an engine says that it does to one thing.
+ * The engine's list of actions on one resource.
  *
  * @param words its list of actions, joined by {@code +}
- * @param importing whether the state learns of an existing thing
+ * @param importing whether an existing resource is imported
  */
 record Verbs(String words, boolean importing) {
     /** A replacement that keeps the old object ({@code lifecycle { destroy = false }}) counts as a forget and a create. */

@@ -5,7 +5,7 @@ import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Secrets that nobody marked: by the name of their place, by their shape, by how random they look. */
+/** Detects secrets that nobody marked, by their attribute's name, their format, or how random they look. */
 final class Patterns {
     private static final Pattern SECRET_NAME = Pattern.compile(
             "(?is).*(passw(or)?d|passwd|passphrase|(?<!by|com)pass(?=_|$)|pwd|secret|token|private_?key|credential|api_?key|access_?key|auth_?key"

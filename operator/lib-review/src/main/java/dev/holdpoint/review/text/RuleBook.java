@@ -9,7 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 
-/** What the names of findings mean, for those who have the name alone: the ledger records no more of a refusal. */
+/** Explains finding ids to callers that have only the id, which is all that the ledger records of a refusal. */
 public final class RuleBook {
     private static final String BESIDE = "/findings/beside-the-verdict.txt";
 

@@ -9,7 +9,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** What changes inside texts of several lines: the values of a chart, a policy. Its length tells nobody anything. */
+/** Finds the changed lines of a multi-line text, such as Helm values or a policy. */
 final class TextChange {
     /** Longer ones are not read: redacting them takes time, and nobody would read the rest. */
     private static final int LONGEST = 64 << 10;

@@ -11,7 +11,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 
-/** {@code check -o json}: format {@code holdpoint.dev/verdict/v1}, as 07 fixes it. */
+/** {@code check -o json}: the format {@code holdpoint.dev/verdict/v1}. */
 public final class VerdictJson {
     private static final JsonFactory JSON = new JsonFactory();
 

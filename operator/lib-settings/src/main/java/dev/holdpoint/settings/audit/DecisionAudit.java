@@ -37,11 +37,12 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Judges every recorded decision once more, from what is attached to it and the roster of that time: each vote by all
- * steps, each approval by the settings that it rests on and by a ballot with the quorum that they ask for. What cannot
- * be judged without the cluster (that the verdict on the plan gives this tier; that plan, inputs and state were current
- * when the attestor looked) is not: there the entry is the attestor's signed word. So is the fact that a
- * forge review existed; who may give one, and for which commit, is checked.
+ * Verifies every recorded decision again, from its attachments and the roster of its time: each vote through all steps,
+ * and each approval against its settings and the quorum that they require.
+ *
+ * <p>Some facts cannot be checked without the cluster and rest on the attestor's signature: that the plan's verdict has
+ * this tier, and that plan, inputs and state were current. The same applies to the existence of a forge review; who may
+ * give one, and for which commit, is checked.
  */
 public final class DecisionAudit {
     private final RecordedSettings settings;

@@ -18,11 +18,11 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Proves ledgers. The chain's links are the chain's own business; here every signature on it is traced back to the one
- * fingerprint that was pinned outside: the first roster's, under which people signed all later settings, which name the
+ * Verifies a ledger's signatures; the chain checks its own links. Every signature is traced to the one fingerprint
+ * pinned outside the ledger: that of the first roster, under which people signed all later settings, which name the
  * attestor's key.
  *
- * @param root fingerprint of the first roster; empty: the first roster is believed, and nothing is anchored
+ * @param root fingerprint of the first roster; if empty, the first roster is trusted and the result is unanchored
  */
 public record LedgerProof(Optional<Sha256> root) {
 

@@ -17,8 +17,8 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * The settings in a ledger, each judged again under the law and the roster of its time. From them follows whose
- * signature each entry needs: that of the attestor key which the repository's settings named then.
+ * The settings in a ledger, each verified again under the signature policy and the roster of its time. They determine
+ * the key that must have signed each entry: the attestor key in the repository's settings at that time.
  */
 public final class RecordedSettings {
     private static final String REPOSITORY = "ChangeRepository";

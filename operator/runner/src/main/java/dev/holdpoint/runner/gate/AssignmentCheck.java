@@ -15,8 +15,8 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * Holds what came to an apply pod over the controller's line against what the pod reads itself: the tree that the plan
- * may read files of, the provider lock and the engine. The controller is not believed about any of them.
+ * Compares the assignment that the controller sent with what the apply pod reads itself: the tree that the plan may
+ * read files from, the provider lock and the engine. The controller is trusted for none of them.
  */
 final class AssignmentCheck {
     private AssignmentCheck() {}

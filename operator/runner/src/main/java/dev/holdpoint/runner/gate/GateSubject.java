@@ -1,4 +1,4 @@
 package dev.holdpoint.runner.gate;
 
-/** Which pod is to apply what. */
+/** Identifies an apply pod and the change, round and stack that it is to apply. */
 public record GateSubject(String namespace, String name, String uid, int round, String stack, String podUid) {}

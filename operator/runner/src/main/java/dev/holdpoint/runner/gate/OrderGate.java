@@ -30,16 +30,16 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /**
- * The gate of one apply pod. It repeats what the attestor did, over what this pod read itself and what its own render
- * container made of the plan, claims the order, and then reads votes and settings once more: between the claim and the
- * engine lies nothing that was read before the lock was held.
+ * The gate of one apply pod. It repeats the attestor's checks on data that the pod read itself and on its own rendering
+ * of the plan, and claims the order. It then reads votes and settings again, so the engine's start depends on nothing
+ * that was read before the lock was held.
  */
 final class OrderGate implements ApplyGate {
     private static final String WITHHELD =
             "the engine's messages are withheld: the sidecar restarted during the apply and no longer knows what is"
                     + " secret in them";
 
-    /** What was ordered while it was open may begin so long after it closed. */
+    /** An order approved inside an apply window may start this long after the window closes. */
     private static final Duration TO_START = Duration.ofMinutes(10);
 
     private final Ports ports;
@@ -246,7 +246,7 @@ final class OrderGate implements ApplyGate {
                             serialBefore,
                             serialAfter);
         }
-        // What stands in the status counts: it may have been written by this pod's companion before it was killed.
+        // The status decides: this pod's sidecar may have written it before it was killed.
         ports.stateStore().release(held, subject.podUid(), observation.change().getStatus().phase == Phase.Applied);
         held = null;
         return true;

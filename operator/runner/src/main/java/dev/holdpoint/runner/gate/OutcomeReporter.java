@@ -19,7 +19,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** The apply pod's only writer of a change's status: it walks Approved → Applying → Applied or Failed and no other way. */
+/**
+ * The apply pod's only writer of a change's status. Its only transitions are Approved → Applying → Applied or Failed.
+ */
 final class OutcomeReporter {
     /** The other roles write messages at any time; a lost race is read again and written again. */
     private static final int TRIES = 20;

@@ -7,9 +7,9 @@ import java.net.spi.InetAddressResolverProvider;
 import java.util.stream.Stream;
 
 /**
- * Never asks DNS for the name of a peer. The JDK's HTTPS server does so for every connection before its handshake, and in
- * a cluster without DNS each of them hung for as long as the system's resolver tries (measured: 20 s and more). Nothing
- * here needs a peer's name: who asks is proven by a token.
+ * Disables reverse DNS lookups. The JDK's HTTPS server does one for every connection before the handshake, and in a
+ * cluster without DNS each hangs until the resolver times out (measured: 20 s and more). No code needs a peer's name,
+ * because callers authenticate with a token.
  */
 public final class NoReverseNames extends InetAddressResolverProvider {
     @Override

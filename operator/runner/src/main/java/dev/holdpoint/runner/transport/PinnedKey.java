@@ -10,8 +10,8 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedTrustManager;
 
 /**
- * Trusts one key. TLS proves that the server has it; name, dates and issuer of its certificate say nothing more. It must
- * be the extended kind: for the plain one the JDK adds checks of its own.
+ * A trust manager that accepts one public key. TLS proves that the server has it, so the certificate's name, dates and
+ * issuer add nothing. It must be the extended kind, because the JDK adds its own checks to a plain one.
  */
 final class PinnedKey extends X509ExtendedTrustManager {
     private final Sha256 pin;

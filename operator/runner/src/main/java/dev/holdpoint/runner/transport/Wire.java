@@ -18,7 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Assignments and deliveries as bytes, with the limits of each part. */
+/** Encodes and decodes the run API's assignments and deliveries, with a size limit for each part. */
 final class Wire {
     static final String ASSIGNMENT_PATH = "/v1/assignment";
     static final String DELIVERY_PATH = "/v1/delivery";

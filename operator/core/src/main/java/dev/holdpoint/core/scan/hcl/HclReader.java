@@ -5,7 +5,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** The door: a text becomes a body, or the first thing in it that was not understood. */
+/** The HCL parser's entry point: returns a text's body, or its first syntax error. */
 public final class HclReader {
     private final Cursor cursor;
     private final ExprReader expressions;

@@ -1,6 +1,6 @@
 package dev.holdpoint.core.scan.hcl;
 
-/** What became of reading a configuration file. */
+/** The result of parsing a configuration file. */
 public sealed interface HclReading {
     /** All of it was understood. */
     record Read(Body body) implements HclReading {}

@@ -14,7 +14,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 
-/** What types of resources are. Data, not code; policies add to it and may only tighten. */
+/** The facts about resource types. They are data, not code; policies can add to them, but only to tighten. */
 public final class Catalog {
     private final Set<String> types;
 

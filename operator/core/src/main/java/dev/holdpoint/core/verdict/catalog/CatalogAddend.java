@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
  *
  * @param type resource type; empty for any
  * @param address exact address, or a pattern in which {@code *} stands for anything within one name; empty for any
- * @param holds what such a thing holds
+ * @param holds the kind of content that such a resource has
  * @param mustStayTrue attribute paths
  */
 public record CatalogAddend(String type, String address, Holds holds, List<String> mustStayTrue) {

@@ -2,7 +2,7 @@ package dev.holdpoint.core.verdict.catalog;
 
 import java.util.Locale;
 
-/** What a thing holds, so that its loss can be weighed; from what cannot be made again to what can. */
+/** The kind of content that a resource has, for weighing its loss; ordered from irreplaceable to replaceable. */
 public enum Holds {
     DATA,
     KEYS,

@@ -7,8 +7,8 @@ import java.util.SequencedMap;
 import java.util.function.Function;
 
 /**
- * A reader of documents in strings that remembers what it read: a dozen rules look into the values of one chart. It holds what the
- * plan holds, secrets as well, so it is made for one judgement and goes with it.
+ * Caches the parsing of documents inside strings, because a dozen rules read the values of one chart. It contains plan
+ * data, including secrets, so it lives only for one verdict.
  */
 final class ReadOnce implements Function<String, Optional<Value>> {
     /** Shorter ones are read in no time, and a plan has many thousands of them. */

@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Which values of an attribute protect the thing. A value known only after apply is never on the safe side. */
+/** The values of an attribute that protect the resource. A value known only after apply never counts as safe. */
 public sealed interface SafeSide {
     /** One value protects; for {@code false} so does a missing one, since that is what the attribute then means. */
     record Only(String safe) implements SafeSide {}

@@ -9,16 +9,18 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What the catalog knows of a type besides what it holds: who can reach it, what it lets others do, what it does by itself.
+ * The catalog's facts about a type besides its content: who can reach it, what it permits, and what it does
+ * automatically.
  *
- * @param exposures attribute path → the values that put the thing on the Internet
- * @param ingresses where it says who may come in
- * @param privileges attribute path → patterns of roles and policies that permit nearly everything; {@code *} stands for any
- *     characters
+ * @param exposures attribute path → the values that expose the resource to the Internet
+ * @param ingresses the attributes with its ingress rules
+ * @param privileges attribute path → patterns of roles and policies that permit nearly everything; {@code *} stands for
+ *     any characters
  * @param policies attributes that hold a policy document
  * @param credential whether making one hands out a new credential
  * @param backups those of the protections by which lost data comes back
- * @param standards those of the protections whose end loses nothing by itself, as that of a second zone or of encryption on the way
+ * @param standards those of the protections whose end loses nothing by itself, as that of a second zone or of
+ *     encryption on the way
  * @param contents those of the protections whose end deletes data by itself, with the very update: columns, volumes
  * @param settings attributes whose settings stand over defaults that no plan shows, as the values of a chart
  * @param acts attribute path → patterns of values with which it later deletes, changes or starts something by itself

@@ -22,11 +22,11 @@ import java.util.stream.Stream;
  * @param all what is lost with it, as the catalog and each policy say
  * @param protections attribute path → the side that protects
  * @param newVersion replacing is how this type is edited (task definitions, secret versions): judged as an update
- * @param protects when it is itself a protection of another thing
- * @param identity attributes that make two addresses the same thing
+ * @param protects set if the resource itself protects another one
+ * @param identity the attributes that show two addresses to be the same resource
  * @param traits who can reach it, what it lets others do, what it does by itself
  * @param restore how it could come back; empty when it could not
- * @param where attribute path → value → what a thing with it holds, where not all of a type hold the same
+ * @param where attribute path → value → the content of a resource with that value, for types whose instances differ
  */
 public record TypeFacts(
         String type,

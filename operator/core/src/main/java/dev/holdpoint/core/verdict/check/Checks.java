@@ -12,7 +12,10 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** The rules, in the order in which one would ask: is it whole, is it ours, what dies, what else. */
+/**
+ * The verdict's rules, in order: whether the plan is complete, whether it is authentic, what it destroys, and
+ * everything else.
+ */
 public final class Checks {
     private static final List<Check> ALL = List.of(
             new PlanIncomplete(),
@@ -71,7 +74,7 @@ public final class Checks {
         return !lifted(verdict).isEmpty();
     }
 
-    /** Addresses of what it would do to guarded things. */
+    /** The addresses of the guarded resources that the plan affects. */
     public static Set<String> lifted(Verdict verdict) {
         return verdict.findings().stream()
                 .filter(finding -> finding.rule().equals(Guarded.RULE.name()))

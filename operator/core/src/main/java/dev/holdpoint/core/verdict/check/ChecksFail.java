@@ -8,7 +8,7 @@ import dev.holdpoint.core.verdict.Tier;
 import dev.holdpoint.core.verdict.input.CheckInput;
 import java.util.List;
 
-/** The engines warn of a failed {@code check} and go on; nobody reads the warnings of a run. */
+/** Reports failed {@code check} blocks. The engines only warn and continue, and nobody reads a run's warnings. */
 final class ChecksFail implements Check {
     static final Rule RULE = new Rule(
             "checks-fail",

@@ -14,7 +14,10 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** A program can do anything that its environment can; no plan shows what. */
+/**
+ * Flags programs that the plan would run. A program can do anything that its environment allows, and no plan shows
+ * what.
+ */
 final class CodeRuns implements Check {
     static final Rule RULE = new Rule(
             "code-runs",

@@ -19,10 +19,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/**
- * What changed outside, as if it were planned, so that the rules for planned things judge it. What the plan itself puts back is
- * left out.
- */
+/** Judges drift as if it were planned, with the rules for planned changes. Drift that the plan reverts is omitted. */
 final class Drifted {
     private static final List<Check> RULES = List.of(new NetworkExposure(), new IdentityWidened(), new ActsLater());
     private static final String ANY = "*";

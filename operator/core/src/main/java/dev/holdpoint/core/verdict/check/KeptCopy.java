@@ -10,7 +10,10 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** The copy of a thing that outlives it: people signed for it when they lifted the guard, and this plan leaves it alone. */
+/**
+ * Finds a resource's backup that outlives it: people signed for it when they lifted the guard, and this plan does not
+ * touch it.
+ */
 final class KeptCopy {
     /** What clouds copy by themselves ends with the thing: AWS's automated snapshots, and Google's runs of backups. */
     private static final Pattern AUTOMATIC =

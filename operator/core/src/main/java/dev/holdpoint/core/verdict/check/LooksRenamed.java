@@ -13,7 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The commonest reason why an agent's plan deletes something: it renamed a block. */
+/** Detects a renamed block, the most common reason that an agent's plan destroys something. */
 final class LooksRenamed implements Check {
     static final Rule RULE = new Rule(
             "looks-renamed",

@@ -6,8 +6,8 @@ import dev.holdpoint.core.verdict.input.CheckInput;
 import dev.holdpoint.core.verdict.input.ClassifiedChange;
 
 /**
- * What an action asks for when no rule objects: production or data-holding normal, else low; what changes nothing asks
- * nobody.
+ * The tier of an action that no rule flags: normal in production or for a resource with data, otherwise low, and none
+ * if nothing changes.
  */
 final class Ordinary {
     private Ordinary() {}

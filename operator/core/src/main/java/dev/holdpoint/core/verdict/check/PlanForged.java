@@ -19,8 +19,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A plan file comes from a pod in which code of the change ran, and it is what apply executes. So all of it that its
- * rendering does not show must be what Git and the registered state say.
+ * Refuses a plan file whose hidden contents differ from Git and the stored state. The file comes from a pod that ran
+ * the change's code, and it is what the apply executes.
  */
 final class PlanForged implements Check {
     static final Rule RULE = new Rule(

@@ -13,8 +13,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Moves to an address of another type. Where no block stands at the new address, Terraform 1.11 gives a thing that type without
- * asking its provider, and a second move brings it to a block. The state has then forgotten a bucket, and no plan says so.
+ * Finds moves to an address of another type. If no block exists at the new address, Terraform 1.11 changes a resource's
+ * type without asking its provider, and a second move brings it to a block. The state has then lost, say, a bucket, and
+ * no plan shows it.
  */
 final class Retyped {
     /** Old type → the one that its makers put in its place. */

@@ -17,7 +17,9 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** An agent says beforehand what it expects; a plan that does more was not what it meant. */
+/**
+ * Flags effects that the requester did not declare: a plan that does more than the agent expected is not what it meant.
+ */
 final class UndeclaredEffect implements Check {
     static final Rule RULE = new Rule(
             "undeclared-effect",

@@ -12,8 +12,8 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * Tags by which backups find what they copy. Plans and schedules of backups ask for no more than a tag, and the thing that loses
- * it is left out from the next night on. Which tag it is stands elsewhere, often in another account; so its name tells.
+ * Finds lost tags that select a resource for backups. Backup plans match on a tag alone, so a resource that loses it is
+ * skipped from the next run on. The backup plan is often in another account, so the tag is recognized by its name.
  */
 public final class BackupTags {
     private static final Pattern TELLS = Pattern.compile("backup|snapshot", Pattern.CASE_INSENSITIVE);

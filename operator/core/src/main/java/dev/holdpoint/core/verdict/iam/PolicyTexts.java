@@ -16,8 +16,8 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 
 /**
- * The policy documents of a thing: those that the catalog names, and every other text that reads as one, since AWS has more types
- * with a policy than any catalog.
+ * Finds a resource's policy documents: those that the catalog names, and any other text that parses as one, because AWS
+ * has more types with policies than any catalog lists.
  */
 public final class PolicyTexts {
     /** Where one stands in a type that the catalog knows; elsewhere in such a type it is only kept, as in a file. */

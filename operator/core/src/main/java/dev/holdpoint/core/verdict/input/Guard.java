@@ -9,8 +9,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * What a signed guard covers: a thing that any of the three names. What is lifted is covered still; people are asked about
- * it, where everything else is refused.
+ * A signed deletion guard. It covers a resource that matches any of its addresses, types or content kinds. A lifted
+ * resource is still covered, but a plan that touches it requires approval instead of being refused.
  *
  * @param name of the guard
  * @param addresses exact, or with {@code *} for any characters; one without instance keys means all of its instances

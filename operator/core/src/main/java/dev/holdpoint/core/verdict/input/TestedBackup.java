@@ -4,11 +4,11 @@ import java.time.Duration;
 import java.time.Instant;
 
 /**
- * A copy for which people signed: it was brought back somewhere, and they looked at what came.
+ * A backup that people signed for, after restoring it somewhere and checking the result.
  *
- * @param copy what it is and where, as the ARN of a snapshot
+ * @param copy its identifier, such as a snapshot's ARN
  * @param taken when it was made
- * @param restored when it was brought back
+ * @param restored when it was restored
  */
 public record TestedBackup(String copy, Instant taken, Instant restored) {
     /** A weekend with a day before it: time to bring a large one back, to ask people and to apply. */

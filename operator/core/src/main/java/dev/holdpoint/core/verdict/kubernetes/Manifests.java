@@ -10,8 +10,9 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 
 /**
- * Objects of Kubernetes as their providers hold them: one as a value and once more as the cluster answered, the other as a text and
- * some more of it. Here each stands once, under {@code manifest}, so that one catalog entry reads both and nothing is told twice.
+ * Normalizes Kubernetes manifest resources. One provider has the object as a value plus the cluster's response, the
+ * other as text plus derived fields. Both become one value under {@code manifest}, so that one catalog entry covers
+ * them and nothing is reported twice.
  */
 public final class Manifests {
     private static final String MANIFEST = "manifest";

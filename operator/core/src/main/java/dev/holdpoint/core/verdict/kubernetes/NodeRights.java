@@ -11,8 +11,9 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 /**
- * Rights by which a container takes over the machine that it runs on. They stand in the same words in pods, jobs, whatever else
- * makes pods, task definitions and charts, so the words tell, and not the type. Source: Kubernetes, "Pod Security Standards".
+ * Finds privileges with which a container can take over its node. Pods, jobs, other workloads, task definitions and
+ * charts use the same keys for them, so they are matched by key, not by type. Source: Kubernetes, "Pod Security
+ * Standards".
  */
 public final class NodeRights {
     private static final Map<Pattern, Pattern> RIGHTS = Map.of(
