@@ -32,7 +32,7 @@ abstract class OnTriggeredStack extends OnForge {
     static final String FILE = "shop/more.tf";
 
     /** A forge reports a push or a comment a moment after it has accepted it. */
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration PATIENCE = Duration.ofSeconds(30);
 
     private final Set<String> known = new HashSet<>();
 

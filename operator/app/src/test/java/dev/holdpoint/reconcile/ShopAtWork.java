@@ -368,7 +368,7 @@ public final class ShopAtWork {
                 "a-namespace",
                 "a-pod",
                 "a-pod-uid",
-                kind.word() + (round == 1 ? "" : "-r" + round) + "-1",
+                (name.startsWith("pr-") ? name + "-" : "") + kind.word() + (round == 1 ? "" : "-r" + round) + "-1",
                 change().getMetadata().getUid(),
                 round);
     }
@@ -376,7 +376,9 @@ public final class ShopAtWork {
     /** As often as a role wants to look again at once. */
     private void passes(ChangeReconciler role) {
         long again;
+        int reconciles = 0;
         do {
+            assertThat(reconciles++).as("reconciles in a row").isLessThan(200);
             again = role.reconcile(change(), null).getScheduleDelay().orElseThrow();
         } while (again == RequeueIntervals.AT_ONCE.toMillis());
     }

@@ -283,7 +283,7 @@ final class ApplyHandler implements RunHandler {
         } catch (FileAlreadyExistsException e) {
             return false;
         } catch (IOException e) {
-            throw new UncheckedIOException("cannot write the companion's own volume", e);
+            throw new UncheckedIOException("cannot write the sidecar's own volume", e);
         }
     }
 
@@ -291,7 +291,7 @@ final class ApplyHandler implements RunHandler {
         try {
             return Files.readString(mark);
         } catch (IOException e) {
-            throw new UncheckedIOException("cannot read the companion's own volume", e);
+            throw new UncheckedIOException("cannot read the sidecar's own volume", e);
         }
     }
 }

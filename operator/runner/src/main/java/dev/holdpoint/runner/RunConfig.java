@@ -116,7 +116,7 @@ record RunConfig(
         long end = System.nanoTime() + within.toNanos();
         while (!Files.exists(file)) {
             if (System.nanoTime() > end) {
-                throw new NoSuchFileException(file.toString(), null, "the companion did not say what to do");
+                throw new NoSuchFileException(file.toString(), null, "the sidecar did not say what to do");
             }
             Thread.sleep(PAUSE_MILLIS);
         }

@@ -116,7 +116,7 @@ abstract class RoleCommand implements Callable<Integer> {
             Thread memory = Thread.ofVirtual().name("memory").start(new SpareHeap());
             ForgeTasks forges = new ForgeTasks(asker, parts, credentials, working.pollSoon());
             trouble.set("");
-            LOG.info("role={} desk={} ready", asker, desk.address());
+            LOG.info("role={} endpoint={} ready", asker, desk.address());
             end.await();
             forges.close();
             watch.interrupt();

@@ -93,7 +93,7 @@ record CommentCommand(long id, long author, Request request) {
                 decommission = true;
             } else if (COMMIT.matcher(argument).matches() && commit.isEmpty()) {
                 commit = Optional.of(argument);
-            } else if (!argument.isEmpty()) { // A bare "--" is accepted: Atlantis puts it before the engine's flags.
+            } else if (!typed.equals("--")) { // A bare "--" is accepted: Atlantis puts it before the engine's flags.
                 return new Invalid(Problem.UNKNOWN, typed);
             }
         }

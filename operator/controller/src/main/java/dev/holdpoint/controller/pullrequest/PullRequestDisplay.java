@@ -71,7 +71,11 @@ final class PullRequestDisplay {
         InfrastructureChange change = context.change();
         ChangeStatus status = change.getStatus();
         boolean ordinary = change.getSpec().source.pullRequest != null;
+        // The list of resources already names the command for these sources.
+        boolean named = status.progress != null
+                && (SourcePullRequests.showsPlan(change) || change.getSpec().source.unapplied != null);
         if (status.phase == Phase.Failed
+                && !named
                 && (ordinary
                         || change.getSpec().source.unapplied != null
                         || (FailedChanges.canContinue(change)

@@ -8,12 +8,12 @@ import dev.holdpoint.api.GuardStatus;
 import dev.holdpoint.api.InfrastructureStack;
 import dev.holdpoint.api.RepositoryStatus;
 import dev.holdpoint.api.SettingsStatus;
+import dev.holdpoint.controller.settings.SettingsStatusWriter.Word;
 import dev.holdpoint.core.approval.Roster;
 import dev.holdpoint.core.approval.SettingsDocument;
 import dev.holdpoint.core.approval.SignaturePolicy;
 import dev.holdpoint.core.approval.Standing;
 import dev.holdpoint.core.ledger.History;
-import dev.holdpoint.core.text.Excerpt;
 import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.ports.Unavailable;
 import dev.holdpoint.reconcile.ChangeConditions;
@@ -24,11 +24,8 @@ import dev.holdpoint.settings.ApplyPreconditions;
 import dev.holdpoint.settings.LiftHistory;
 import dev.holdpoint.settings.RosterFloor;
 import dev.holdpoint.settings.SettingsVerifier;
-import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.HasMetadata;
-import io.fabric8.kubernetes.client.CustomResource;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -36,9 +33,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Predicate;
-import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -46,12 +40,12 @@ import org.slf4j.LoggerFactory;
 public final class SettingsReporter {
     private static final Logger LOG = LoggerFactory.getLogger(SettingsReporter.class);
     private static final String HUMANS_UNPROVEN = "HumansUnproven";
-    private static final int MAX_MESSAGE = 2000;
 
     private final KubernetesClient client;
     private final Ports ports;
     private final GuardCoverage coverage;
     private final UnreadablePolicies unreadable;
+    private final SettingsStatusWriter writer;
     private final RepositoryTasks<ChangeRepository> reads;
 
     /** By UID, each ledger as it was last read. */
@@ -62,6 +56,7 @@ public final class SettingsReporter {
         this.ports = ports;
         this.coverage = new GuardCoverage(ports);
         this.unreadable = new UnreadablePolicies(ports.rounds());
+        this.writer = new SettingsStatusWriter(client, ports.clock());
         this.reads = new RepositoryTasks<>("settings", SettingsReporter::uid, ports.steady());
     }
 
@@ -74,7 +69,7 @@ public final class SettingsReporter {
         // Before any ledger is read: Git may be away while a rule is off, and whoever looks at a stack must see that.
         stacks.forEach(stack -> preconditions
                 .problem(policies(stack))
-                .ifPresent(why -> write(
+                .ifPresent(why -> writer.write(
                         stack,
                         SettingsStatus::new,
                         Word.notInForce(inForce(stack), "nothing is applied: " + why)
@@ -93,7 +88,7 @@ public final class SettingsReporter {
                     judge(ledger.getKey(), stacks, new Ground(judges, ledger.getValue(), stateStore, preconditions));
                 case SettingsVerifier.Finding.Missing<Roster>(var why)
                 when isUnopened(ledger.getValue()) ->
-                    write(
+                    writer.write(
                             ledger.getKey(),
                             RepositoryStatus::new,
                             Word.notInForce(Optional.empty(), "its ledger is not opened: " + why));
@@ -132,7 +127,10 @@ public final class SettingsReporter {
             if (e instanceof Stalled) {
                 Optional<Long> version =
                         Optional.ofNullable(repository.getStatus()).map(status -> status.inForce);
-                write(repository, RepositoryStatus::new, Word.notInForce(version, "cannot be read: " + e.getMessage()));
+                writer.write(
+                        repository,
+                        RepositoryStatus::new,
+                        Word.notInForce(version, "cannot be read: " + e.getMessage()));
             }
         }
     }
@@ -167,12 +165,12 @@ public final class SettingsReporter {
     private void write(ApproverRoster object, SettingsVerifier.Finding<Roster> finding, RosterFloor floor) {
         switch (finding) {
             case SettingsVerifier.Finding.Missing<Roster>(var why) ->
-                write(
+                writer.write(
                         object,
                         SettingsStatus::new,
                         Word.notInForce(Optional.of(floor.version()).filter(version -> version > 0), why));
             case SettingsVerifier.Finding.InForce<Roster>(var roster) ->
-                write(
+                writer.write(
                         object,
                         SettingsStatus::new,
                         new Word(true, Optional.of(roster.version()), remarks(roster), humansUnproven(roster)));
@@ -271,43 +269,13 @@ public final class SettingsReporter {
         };
     }
 
-    /**
-     * What is said of one object.
-     *
-     * @param inForce whether what is written there now counts
-     * @param version the one that counts, if any ever did
-     */
-    private record Word(boolean inForce, Optional<Long> version, String message, List<ChangeConditions.Said> besides) {
-        private static Word notInForce(Optional<Long> version, String message) {
-            return new Word(false, version, message, List.of());
-        }
-
-        private Word and(ChangeConditions.Said more) {
-            return new Word(
-                    inForce,
-                    version,
-                    message,
-                    Stream.concat(besides.stream(), Stream.of(more)).toList());
-        }
-
-        private List<ChangeConditions.Said> conditions(String message) {
-            String reason = inForce ? "InForce" : "NotInForce";
-            return Stream.concat(
-                            besides.stream(),
-                            Stream.of(
-                                    new ChangeConditions.Said("Ready", inForce ? "True" : "False", reason, message),
-                                    new ChangeConditions.Said("Stalled", inForce ? "False" : "True", reason, message)))
-                    .toList();
-        }
-    }
-
     private void write(HasMetadata object, Word word, Ground ground) {
         switch (object) {
-            case ChangeRepository repository -> write(repository, RepositoryStatus::new, word);
-            case InfrastructureStack stack -> write(stack, SettingsStatus::new, word.and(ground.stateStore()));
-            case ChangePolicy policy -> write(policy, SettingsStatus::new, word);
+            case ChangeRepository repository -> writer.write(repository, RepositoryStatus::new, word);
+            case InfrastructureStack stack -> writer.write(stack, SettingsStatus::new, word.and(ground.stateStore()));
+            case ChangePolicy policy -> writer.write(policy, SettingsStatus::new, word);
             case DeletionGuard guard ->
-                write(guard, GuardStatus::new, word, status -> covers(guard, status, ground.history()));
+                writer.write(guard, GuardStatus::new, word, status -> covers(guard, status, ground.history()));
             case HasMetadata other -> throw new IllegalArgumentException(other.getKind() + " is no kind of settings");
         }
     }
@@ -325,53 +293,5 @@ public final class SettingsReporter {
         status.lifted = cover.get().lifted();
         status.missing = cover.get().missing();
         return true;
-    }
-
-    private <S extends SettingsStatus> void write(CustomResource<?, S> object, Supplier<S> none, Word word) {
-        write(object, none, word, status -> false);
-    }
-
-    /**
-     * What cannot be said of one object keeps back nothing that is said of the others, and is tried again in the next round.
-     *
-     * @param more says what only this kind says; true when that is news
-     */
-    private <S extends SettingsStatus> void write(
-            CustomResource<?, S> object, Supplier<S> none, Word word, Predicate<S> more) {
-        try {
-            writeNews(object, none, word, more);
-        } catch (Unavailable | Stalled | KubernetesClientException e) {
-            LOG.warn(
-                    "settings {}={} status not written: {}",
-                    object.getKind(),
-                    object.getMetadata().getName(),
-                    e.getMessage());
-        }
-    }
-
-    /** Only what differs, so that a look at what stands as it stood costs nothing. */
-    private <S extends SettingsStatus> void writeNews(
-            CustomResource<?, S> object, Supplier<S> none, Word word, Predicate<S> more) {
-        S status = object.getStatus() == null ? none.get() : object.getStatus();
-        Long generation = object.getMetadata().getGeneration();
-        String message = Excerpt.of(word.message(), MAX_MESSAGE);
-        List<Condition> before = Optional.ofNullable(status.conditions).orElseGet(List::of);
-        List<Condition> after = word.conditions(message).stream()
-                .map(said -> said.after(before, generation, ports.clock().instant()))
-                .toList();
-        Long version = word.version().orElse(null);
-        boolean news = more.test(status);
-        if (!news
-                && after.equals(before)
-                && Objects.equals(status.inForce, version)
-                && message.equals(status.message)) {
-            return;
-        }
-        status.inForce = version;
-        status.message = message;
-        status.observedGeneration = generation;
-        status.conditions = after;
-        object.setStatus(status);
-        client.resource(object).updateStatus();
     }
 }

@@ -104,8 +104,11 @@ public final class PullRequestText {
      * @param limit the most characters
      */
     public String comment(String note, Optional<String> review, String fullReview, int limit) {
-        String head =
-                marker() + state() + (note.isEmpty() ? "" : "\n" + note + "\n") + (review.isEmpty() ? findings() : "");
+        String head = marker()
+                + state()
+                + ApplyProgressText.of(change)
+                + (note.isEmpty() ? "" : "\n" + note + "\n")
+                + (review.isEmpty() ? findings() : "");
         if (review.isEmpty()) {
             return MarkdownCut.fit(head, limit, "More findings are in the change's status.");
         }
@@ -170,6 +173,10 @@ public final class PullRequestText {
     }
 
     private String approvers() {
+        if (status.phase == Phase.AwaitingApproval && status.approvals != null && status.approvals.startsWith("0/")) {
+            // Any votes in the status are the previous round's.
+            return "";
+        }
         boolean current = status.approval != null && status.round.equals(status.approval.round);
         List<String> names = current
                 ? status.approval.approvers

@@ -1,0 +1,8 @@
+package dev.holdpoint.e2e.forge;
+
+/** Ordinary pull requests on the fake GitHub. */
+class GitHubIntakeTest extends IntakeContract {
+    GitHubIntakeTest() {
+        super(GitHubRepository::withApps);
+    }
+}

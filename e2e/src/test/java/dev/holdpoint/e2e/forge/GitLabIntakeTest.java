@@ -1,0 +1,8 @@
+package dev.holdpoint.e2e.forge;
+
+/** Ordinary pull requests on the fake GitLab. */
+class GitLabIntakeTest extends IntakeContract {
+    GitLabIntakeTest() {
+        super(GitLabRepository::hostedFree);
+    }
+}
