@@ -368,7 +368,7 @@ public final class ShopAtWork {
                 "a-namespace",
                 "a-pod",
                 "a-pod-uid",
-                (name.startsWith("pr-") ? name + "-" : "") + kind.word() + (round == 1 ? "" : "-r" + round) + "-1",
+                kind.word() + (round == 1 ? "" : "-r" + round) + "-1",
                 change().getMetadata().getUid(),
                 round);
     }
