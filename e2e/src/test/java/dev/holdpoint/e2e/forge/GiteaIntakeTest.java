@@ -180,4 +180,18 @@ class GiteaIntakeTest extends IntakeContract {
 
         assertThat(shop.status().message).contains("the pull request was closed");
     }
+
+    @Test
+    void a_pull_request_that_hides_another_changes_commit_does_not_turn_green() throws IOException {
+        install();
+        shop.published();
+        WorkingCopy dora = cloneAs("dora").commit("other/README", "hello\n");
+        dora.git("merge", "-q", "-s", "ours", "-m", "Merge", shop.status().branch.changeCommit);
+        String head = dora.push(BRANCH);
+        hosted.open("dora", BRANCH, "Docs", "");
+
+        takeInUntil("a status", () -> hosted.status(head).isPresent());
+
+        assertThat(hosted.status(head)).contains(State.FAILURE);
+    }
 }

@@ -159,7 +159,7 @@ final class LargeRepositoryBenchTest {
                 from.hosted.folder().resolve("objects") + "\n");
         String history = from.git("rev-parse", "archive");
         into.git("read-tree", "main");
-        into.git("read-tree", "--prefix=assets/", history + ":assets");
+        into.git("read-tree", "-i", "--prefix=assets/", history + ":assets");
         String merge = into.git("commit-tree", into.git("write-tree"), "-p", history, "-p", "main", "-m", "Merge");
         into.git("update-ref", "refs/heads/main", merge);
     }

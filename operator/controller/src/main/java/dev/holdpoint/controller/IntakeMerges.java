@@ -8,6 +8,7 @@ import dev.holdpoint.ports.CommitDraft;
 import dev.holdpoint.ports.Repository;
 import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.ports.UntrustedRef;
+import dev.holdpoint.reconcile.commits.CommitText;
 import dev.holdpoint.reconcile.commits.MergeBuilder;
 import dev.holdpoint.reconcile.commits.OperatorIdentity;
 import dev.holdpoint.reconcile.commits.PullRequestCommits;
@@ -83,6 +84,12 @@ final class IntakeMerges implements MergeOfChange {
                 || commits.pending(source.commit, base)
                         .filter(merged::containsAll)
                         .isEmpty()) {
+            return merge;
+        }
+        // A retry has the failed change's commit alone, and all its edits are merged.
+        boolean alone = CommitText.parents(repository.commit(source.commit)).stream()
+                .allMatch(parent -> repository.contains(base, parent));
+        if (!alone && commits.hasChangeCommit(source.commit, base)) {
             return merge;
         }
         return new CommitDraft(

@@ -158,6 +158,20 @@ final class BaseBranchWatcherTest extends OnBaseBranch {
     }
 
     @Test
+    void a_discarding_merge_is_still_named_when_an_edit_follows_it() {
+        shop.git("ben", "branch", "old");
+        shop.push("ada", MAIN_TF, locals(1));
+        String applied = shop.recordApply();
+        shop.git("ben", "checkout", "-q", "old");
+        shop.commit("ben", "other/README", "meanwhile\n", "Unrelated");
+        shop.git("ben", "merge", "-q", "-s", "ours", "-m", "Keep mine", applied);
+        shop.commit("ada", "shop/more.tf", "locals { more = 1 }\n", "More");
+        shop.push();
+
+        assertThat(shop.opened().getSpec().reasoning).contains("More", "Keep mine", "ben@");
+    }
+
+    @Test
     void no_request_reaches_the_cluster_while_the_base_branch_stands_still_or_moves_elsewhere() {
         shop.recordApply();
         for (int i = 0; i < 300; i++) {

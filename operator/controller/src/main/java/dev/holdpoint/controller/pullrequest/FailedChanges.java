@@ -1,5 +1,6 @@
 package dev.holdpoint.controller.pullrequest;
 
+import dev.holdpoint.api.ApprovalStatus;
 import dev.holdpoint.api.ChangeSource;
 import dev.holdpoint.api.ChangeSpec;
 import dev.holdpoint.api.InfrastructureChange;
@@ -13,7 +14,11 @@ final class FailedChanges {
     /** Whether the change's own pull request can continue as an ordinary one, where the stack plans those. */
     static boolean canContinue(InfrastructureChange change) {
         ChangeSource source = change.getSpec().source;
+        ApprovalStatus approval = change.getStatus().approval;
+        // The ledger names the authors of a pushed branch only with a vote. Without one they could approve the retry.
+        boolean authorsKnown = source.git == null || (approval != null && !approval.approvers.isEmpty());
         return change.getStatus().phase == Phase.Failed
+                && authorsKnown
                 && source.pullRequest == null
                 && source.state == null
                 && source.unapplied == null;

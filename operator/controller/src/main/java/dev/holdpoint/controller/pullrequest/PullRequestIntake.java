@@ -289,7 +289,9 @@ final class PullRequestIntake {
         Repository repository = subject.context().repository();
         Forge.PullRequest pull = subject.pull();
         String fork = repository.mergeBase(pull.headCommit(), baseHead).orElseThrow();
-        if (repository.touched(fork, pull.headCommit()).entrySet().stream()
+        if (new PullRequestCommits(repository).hasChangeCommit(subject.source(), baseHead)) {
+            status(subject, State.FAILURE, "Has a commit of a Holdpoint change; squash or close this branch");
+        } else if (repository.touched(fork, pull.headCommit()).entrySet().stream()
                 .noneMatch(file -> file.getValue() != 0 && PullRequestCommits.isPreviewFile(file.getKey()))) {
             status(
                     subject,

@@ -1,6 +1,7 @@
 package dev.holdpoint.reconcile.commits;
 
 import dev.holdpoint.core.change.RepoPath;
+import dev.holdpoint.core.intake.Requester;
 import dev.holdpoint.ports.CommitDraft;
 import dev.holdpoint.ports.Repository;
 import java.time.Instant;
@@ -21,6 +22,9 @@ import java.util.TreeSet;
 public record PullRequestCommits(Repository repository) {
     /** A longer run of preview commits means that something keeps undoing them. */
     public static final int MAX_PREVIEWS = 50;
+
+    /** As many as a repository reads. */
+    private static final int MAX_AUTHORS = 1000;
 
     private static final String FOLDER = ".holdpoint";
 
@@ -70,6 +74,15 @@ public record PullRequestCommits(Repository repository) {
                     Divergence.of(repository, fork, baseHead, source, touched).alreadyThere());
             return Optional.of(pending);
         });
+    }
+
+    /**
+     * Whether the source's own history has the commit of a change. Merging that history would make the change count as merged,
+     * whatever became of its edits.
+     */
+    public boolean hasChangeCommit(String source, String baseHead) {
+        Set<String> authors = repository.emails(baseHead, source);
+        return authors.size() >= MAX_AUTHORS || authors.stream().anyMatch(email -> email.endsWith(Requester.DOMAIN));
     }
 
     /** Whether a commit has exactly the source's files and the preview's preview files, which is what a reviewer of it has seen. */

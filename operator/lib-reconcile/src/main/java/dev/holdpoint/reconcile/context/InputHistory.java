@@ -53,13 +53,19 @@ public final class InputHistory {
         }
         Walk walk = new Walk(applied);
         boolean finished = walk.run();
-        List<String> ids = walk.listed.isEmpty() ? List.of(walk.discardingMerge()) : walk.listed;
+        List<String> ids = walk.listed.isEmpty()
+                ? List.of(walk.discardingMerge())
+                : Stream.concat(walk.listed.stream(), walk.discarding.stream()).toList();
         Set<String> emails = emails(ids, ledger);
         return new UnappliedCommits(
                 applied,
                 ids.stream().map(this::describe).toList(),
                 emails,
-                finished && applied.isPresent() && !walk.listed.isEmpty() && emails.size() < MAX_EMAILS);
+                finished
+                        && applied.isPresent()
+                        && !walk.listed.isEmpty()
+                        && walk.discarding.isEmpty()
+                        && emails.size() < MAX_EMAILS);
     }
 
     private final class Walk {
@@ -68,6 +74,9 @@ public final class InputHistory {
         private final Set<String> visited = new HashSet<>();
         private final List<String> listed = new ArrayList<>();
         private final List<String> skippedMerges = new ArrayList<>();
+
+        /** Skipped merges that threw away a parent's edits. */
+        private final List<String> discarding = new ArrayList<>();
 
         Walk(Optional<String> applied) {
             this.applied = applied;
@@ -94,10 +103,24 @@ public final class InputHistory {
                 if (parents.size() > 1) {
                     skippedMerges.add(commit);
                 }
+                if (discarding.size() < MAX_LISTED
+                        && parents.stream().anyMatch(parent -> discards(commit, same.get(), parent))) {
+                    discarding.add(commit);
+                }
             } else if (applied.filter(it -> repository.contains(it, commit)).isEmpty()) {
                 listed.add(commit);
                 parents.stream().filter(parent -> !isAsApplied(parent)).forEach(queue::add);
             }
+        }
+
+        private boolean discards(String merge, String kept, String other) {
+            return !other.equals(kept)
+                    && differ(other, merge)
+                    && repository
+                            .mergeBase(kept, other)
+                            .filter(fork -> differ(fork, other))
+                            .isPresent()
+                    && applied.filter(it -> repository.contains(it, merge)).isEmpty();
         }
 
         private boolean isAsApplied(String commit) {

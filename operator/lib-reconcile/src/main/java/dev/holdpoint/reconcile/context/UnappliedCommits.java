@@ -105,7 +105,7 @@ public record UnappliedCommits(Optional<String> applied, List<Commit> commits, S
         // The roster at the time of the plan, so that a later one does not change a published review.
         Roster roster = RosterHistory.at(context.history(), plan.getSpec().ledger)
                 .orElse(context.settings().roster());
-        return commits.stream()
+        List<ScanFinding> ofAuthors = commits.stream()
                 .filter(commit ->
                         !roster.answersFor(commit.author()) && !commit.author().equals(PreviewCommit.OPERATOR.email()))
                 .limit(1)
@@ -115,6 +115,24 @@ public record UnappliedCommits(Optional<String> applied, List<Commit> commits, S
                                         + "` of the unapplied commit `" + commit.shortId()
                                         + "`, so an approver may have written it.",
                                 "Check who wrote the commit. If that person is on the roster, add the address to their `emails`."))
+                .toList();
+        return ofAuthors.isEmpty() ? unknownCoAuthor(roster) : ofAuthors;
+    }
+
+    /** An address whose local part is {@code noreply} belongs to a forge or a tool, not to a person. */
+    private List<ScanFinding> unknownCoAuthor(Roster roster) {
+        return emails.stream()
+                .sorted()
+                .filter(email -> email.contains("@")
+                        && !email.startsWith("noreply@")
+                        && !email.equals(PreviewCommit.OPERATOR.email())
+                        && !roster.answersFor(email))
+                .limit(1)
+                .map(email -> unknownAuthor(
+                        "nobody on the roster has the address `"
+                                + Excerpt.marked(EditRules.printable(email).replace('`', '\''), LONGEST_ADDRESS)
+                                + "` of a co-author or committer, so an approver may have written these commits.",
+                        "If that person is on the roster, add the address to their `emails`."))
                 .toList();
     }
 
