@@ -3,8 +3,8 @@ package dev.holdpoint.e2e.forge;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import dev.holdpoint.e2e.cluster.Command;
-import dev.holdpoint.e2e.forge.LoopbackServer.Request;
-import dev.holdpoint.e2e.forge.LoopbackServer.Response;
+import dev.holdpoint.e2e.forge.ForgeHttpsServer.Request;
+import dev.holdpoint.e2e.forge.ForgeHttpsServer.Response;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.holdpoint.e2e.cluster.Authority;
 import dev.holdpoint.e2e.cluster.TextFile;
-import dev.holdpoint.e2e.forge.LoopbackServer.Request;
-import dev.holdpoint.e2e.forge.LoopbackServer.Response;
+import dev.holdpoint.e2e.forge.ForgeHttpsServer.Request;
+import dev.holdpoint.e2e.forge.ForgeHttpsServer.Response;
 import dev.holdpoint.git.Trust;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -40,7 +40,7 @@ final class FakeForgeServer implements AutoCloseable {
 
     private final Path folder;
     private final Authority authority;
-    private final LoopbackServer https;
+    private final ForgeHttpsServer https;
     private final BiFunction<Request, Optional<Token>, Response> api;
     private final Map<String, Account> accounts = new ConcurrentHashMap<>();
     private final Map<String, Token> tokens = new ConcurrentHashMap<>();
@@ -87,7 +87,7 @@ final class FakeForgeServer implements AutoCloseable {
         this.now = start;
         this.api = api;
         authority = new Authority(folder.resolve("tls"));
-        https = new LoopbackServer(
+        https = new ForgeHttpsServer(
                 authority.server("forge", List.of("127.0.0.1")).tls(), this::answer);
     }
 

@@ -2,8 +2,8 @@ package dev.holdpoint.e2e.forge;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.holdpoint.e2e.forge.FakeForgeServer.Account;
-import dev.holdpoint.e2e.forge.LoopbackServer.Request;
-import dev.holdpoint.e2e.forge.LoopbackServer.Response;
+import dev.holdpoint.e2e.forge.ForgeHttpsServer.Request;
+import dev.holdpoint.e2e.forge.ForgeHttpsServer.Response;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.holdpoint.e2e.forge;
 
-import dev.holdpoint.e2e.forge.LoopbackServer.Response;
+import dev.holdpoint.e2e.forge.ForgeHttpsServer.Response;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;

@@ -9,7 +9,7 @@ import dev.holdpoint.e2e.forge.FakeForgeServer.Account;
 import dev.holdpoint.e2e.forge.FakeGitHubCall.Route;
 import dev.holdpoint.e2e.forge.FakeGitHubState.Comment;
 import dev.holdpoint.e2e.forge.FakeGitHubState.Pull;
-import dev.holdpoint.e2e.forge.LoopbackServer.Response;
+import dev.holdpoint.e2e.forge.ForgeHttpsServer.Response;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;

@@ -10,7 +10,7 @@ import dev.holdpoint.e2e.forge.FakeForgeServer.Account;
 import dev.holdpoint.e2e.forge.FakeGitHubCall.Route;
 import dev.holdpoint.e2e.forge.FakeGitHubState.CheckRun;
 import dev.holdpoint.e2e.forge.FakeGitHubState.Ruleset;
-import dev.holdpoint.e2e.forge.LoopbackServer.Response;
+import dev.holdpoint.e2e.forge.ForgeHttpsServer.Response;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -7,7 +7,7 @@ import static dev.holdpoint.e2e.forge.FakeGitLabJson.user;
 import static dev.holdpoint.e2e.forge.FakeGitLabJson.with;
 
 import dev.holdpoint.e2e.forge.FakeGitLab.Call;
-import dev.holdpoint.e2e.forge.LoopbackServer.Response;
+import dev.holdpoint.e2e.forge.ForgeHttpsServer.Response;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;

@@ -6,7 +6,7 @@ import static dev.holdpoint.e2e.forge.FakeGitLabJson.object;
 
 import dev.holdpoint.e2e.forge.FakeForgeServer.Account;
 import dev.holdpoint.e2e.forge.FakeGitLab.Call;
-import dev.holdpoint.e2e.forge.LoopbackServer.Response;
+import dev.holdpoint.e2e.forge.ForgeHttpsServer.Response;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -10,7 +10,7 @@ import static dev.holdpoint.e2e.forge.FakeGitLabJson.with;
 
 import dev.holdpoint.e2e.forge.FakeForgeServer.Account;
 import dev.holdpoint.e2e.forge.FakeGitLab.Call;
-import dev.holdpoint.e2e.forge.LoopbackServer.Response;
+import dev.holdpoint.e2e.forge.ForgeHttpsServer.Response;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;

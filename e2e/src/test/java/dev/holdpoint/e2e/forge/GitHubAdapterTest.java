@@ -9,7 +9,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.holdpoint.api.PullRequestState;
 import dev.holdpoint.core.approval.ForgeReview;
 import dev.holdpoint.e2e.forge.FakeGitHubState.CheckRun;
-import dev.holdpoint.e2e.forge.LoopbackServer.Response;
+import dev.holdpoint.e2e.forge.ForgeHttpsServer.Response;
 import dev.holdpoint.ports.Forge;
 import dev.holdpoint.ports.Forge.CommitStatus;
 import dev.holdpoint.ports.Unavailable;

@@ -2,7 +2,7 @@ package dev.holdpoint.e2e.forge;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import dev.holdpoint.e2e.forge.LoopbackServer.Request;
+import dev.holdpoint.e2e.forge.ForgeHttpsServer.Request;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;

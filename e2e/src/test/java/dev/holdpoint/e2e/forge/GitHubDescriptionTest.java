@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.holdpoint.e2e.forge.LoopbackServer.Request;
+import dev.holdpoint.e2e.forge.ForgeHttpsServer.Request;
 import java.net.URI;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;

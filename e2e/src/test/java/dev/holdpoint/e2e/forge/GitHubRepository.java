@@ -7,7 +7,7 @@ import dev.holdpoint.api.ForgeType;
 import dev.holdpoint.api.PullRequestState;
 import dev.holdpoint.e2e.forge.FakeForgeServer.Account;
 import dev.holdpoint.e2e.forge.FakeGitHubState.Pull;
-import dev.holdpoint.e2e.forge.LoopbackServer.Response;
+import dev.holdpoint.e2e.forge.ForgeHttpsServer.Response;
 import dev.holdpoint.forge.ForgeAddress;
 import dev.holdpoint.forge.GitHubApp;
 import dev.holdpoint.forge.GitHubCredential;

@@ -3,7 +3,7 @@ package dev.holdpoint.e2e.forge;
 import dev.holdpoint.api.ForgeType;
 import dev.holdpoint.api.PullRequestState;
 import dev.holdpoint.e2e.forge.FakeForgeServer.Account;
-import dev.holdpoint.e2e.forge.LoopbackServer.Response;
+import dev.holdpoint.e2e.forge.ForgeHttpsServer.Response;
 import dev.holdpoint.forge.ForgeAddress;
 import dev.holdpoint.forge.GitLabForge;
 import dev.holdpoint.ports.Forge;

@@ -60,7 +60,7 @@ final class RunPod {
     }
 
     /**
-     * Waits until the engine is in the middle of an apply of {@link Asks#thingsWithBarrier}: it has read the state under
+     * Waits until the engine is in the middle of an apply of {@link Asks#resourcesWithBarrier}: it has read the state under
      * the lock, has created resources and has posted none of them. It cannot finish before {@link #letTheEngineGoOn}.
      */
     void holdTheEngineInTheMiddle() {

@@ -26,7 +26,7 @@ import java.util.function.Function;
 import javax.net.ssl.SSLContext;
 
 /** HTTP/1.1 over TLS on loopback. The JDK's server always sends the real time as {@code Date}, and a fake needs its own. */
-final class LoopbackServer implements AutoCloseable {
+final class ForgeHttpsServer implements AutoCloseable {
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private final ServerSocket listener;
@@ -85,7 +85,7 @@ final class LoopbackServer implements AutoCloseable {
         }
     }
 
-    LoopbackServer(SSLContext tls, Function<Request, Response> handler) throws IOException {
+    ForgeHttpsServer(SSLContext tls, Function<Request, Response> handler) throws IOException {
         this.handler = handler;
         listener = tls.getServerSocketFactory().createServerSocket(0, 50, InetAddress.getLoopbackAddress());
         Thread.ofPlatform().daemon().start(this::accept);
