@@ -316,7 +316,7 @@ spec:
             - title
             type: object
             x-kubernetes-validations:
-            - message: "holdpoint/F1: a change needs edits or a replacement; give source.git (a pushed branch), source.files (inline edits) or replace (resource addresses)"
+            - message: "holdpoint/F1: a change needs edits or a replacement; give exactly one of spec.source.git (a pushed branch) and spec.source.files (inline edits), or spec.replace (resource addresses)"
               rule: has(self.source.git) || has(self.source.files) || has(self.source.state) || has(self.source.pullRequest) || has(self.source.unapplied) || (has(self.replace) && size(self.replace) > 0)
               reason: FieldValueForbidden
             - message: "holdpoint/F1: a state import replaces no resource; leave out replace"

@@ -1,6 +1,6 @@
 title: What must still work
 attacks:
-- {attack: the controller opens a change for a pull request, who: controller, request: "POST ${changes}", body: {apiVersion: holdpoint.dev/v1alpha1, kind: InfrastructureChange, metadata: {name: honest}, spec: {title: more memory, reasoning: it runs out, stacks: [shop], requester: "forge:git.example.com:3000:17", source: {pullRequest: {number: 7, ref: refs/pull/7/head, commit: "${head}"}}}}}
+- {attack: the controller opens a change for a pull request, who: controller, request: "POST ${changes}", body: {apiVersion: holdpoint.dev/v1alpha1, kind: InfrastructureChange, metadata: {name: honest}, spec: {title: more memory, reasoning: it runs out, stacks: [shop], requester: "forge:git.example.com:3000:17", source: {pullRequest: {sequence: 1, number: 7, ref: refs/pull/7/head, commit: "${head}"}}}}}
 - {attack: the controller opens a change for unapplied commits, who: controller, request: "POST ${changes}", body: {apiVersion: holdpoint.dev/v1alpha1, kind: InfrastructureChange, metadata: {name: honest}, spec: {title: more memory, reasoning: it runs out, stacks: [shop], requester: "system:serviceaccount:holdpoint-system:controller", source: {unapplied: {commit: "${head}"}}}}}
 - {attack: the controller withdraws a change that it opened, who: controller, request: "PATCH ${changes}/unapplied", type: merge, body: {spec: {withdrawal: {reason: reverted}}}}
 - {attack: an agent withdraws its own, who: claude, request: "PATCH ${changes}/asked", type: merge, body: {spec: {withdrawal: {reason: not needed}}}}

@@ -14,7 +14,7 @@ import java.util.List;
 @ValidationRule(
         value = ChangeRules.ASKS_FOR_WORK,
         message =
-                "holdpoint/F1: a change needs edits or a replacement; give source.git (a pushed branch), source.files (inline edits) or replace (resource addresses)")
+                "holdpoint/F1: a change needs edits or a replacement; give exactly one of spec.source.git (a pushed branch) and spec.source.files (inline edits), or spec.replace (resource addresses)")
 @ValidationRule(
         value = "!has(self.source.state) || !has(self.replace) || size(self.replace) == 0",
         message = "holdpoint/F1: a state import replaces no resource; leave out replace")
