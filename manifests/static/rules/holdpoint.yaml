@@ -1248,9 +1248,9 @@ spec:
           || object.metadata.?labels.orValue({}).exists(k, k.startsWith('holdpoint.dev/')
             && oldObject.?metadata.?labels[k] != object.metadata.?labels[k])
     - name: pullRequest
-      expression: object.spec.source.?pullRequest.hasValue()
+      expression: object.spec.?source.?pullRequest.hasValue()
     - name: unapplied
-      expression: object.spec.source.?unapplied.hasValue()
+      expression: object.spec.?source.?unapplied.hasValue()
   validations:
     - expression: |-
         request.operation != 'CREATE'

@@ -52,8 +52,8 @@ final class AgentRules {
                                     && oldObject.?metadata.?annotations[k] != object.metadata.?annotations[k])
                                   || object.metadata.?labels.orValue({}).exists(k, k.startsWith('holdpoint.dev/')
                                     && oldObject.?metadata.?labels[k] != object.metadata.?labels[k])"""),
-                        new Named("pullRequest", "object.spec.source.?pullRequest.hasValue()"),
-                        new Named("unapplied", "object.spec.source.?unapplied.hasValue()")),
+                        new Named("pullRequest", "object.spec.?source.?pullRequest.hasValue()"),
+                        new Named("unapplied", "object.spec.?source.?unapplied.hasValue()")),
                 List.of(
                         new Validation(
                                 """
