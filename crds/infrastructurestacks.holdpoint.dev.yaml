@@ -617,6 +617,44 @@ spec:
                 x-kubernetes-list-type: map
                 x-kubernetes-list-map-keys:
                 - type
+              forgeAudits:
+                description: "On a ChangeRepository only: the latest check of each forge account and of the branch protection. Shown by holdpoint doctor."
+                items:
+                  properties:
+                    account:
+                      description: "The account: operator, attestor or reader."
+                      maxLength: 16
+                      type: string
+                    checkedAt:
+                      description: "The time of the check, in RFC 3339 format."
+                      maxLength: 32
+                      type: string
+                    observedGeneration:
+                      description: The generation that was checked.
+                      type: integer
+                    problems:
+                      description: The settings to change; empty when there are none.
+                      items:
+                        properties:
+                          fatal:
+                            description: True if doctor fails because of this problem; false for a warning.
+                            type: boolean
+                          message:
+                            description: The problem.
+                            maxLength: 1024
+                            type: string
+                          remedy:
+                            description: The steps that fix the problem.
+                            maxLength: 1024
+                            type: string
+                        type: object
+                      maxItems: 32
+                      type: array
+                      x-kubernetes-list-type: atomic
+                  type: object
+                maxItems: 3
+                type: array
+                x-kubernetes-list-type: atomic
               inForce:
                 description: The version that is in force.
                 type: integer

@@ -138,7 +138,7 @@ spec:
                 x-kubernetes-list-map-keys:
                 - type
               forgeAudits:
-                description: The latest check of each forge account and of the branch protection. Shown by holdpoint doctor.
+                description: "On a ChangeRepository only: the latest check of each forge account and of the branch protection. Shown by holdpoint doctor."
                 items:
                   properties:
                     account:

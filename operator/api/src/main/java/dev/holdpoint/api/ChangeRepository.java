@@ -15,6 +15,6 @@ import io.fabric8.kubernetes.model.annotation.Version;
 @AdditionalPrinterColumn(name = "URL", jsonPath = ".spec.url")
 @AdditionalPrinterColumn(name = "Base", jsonPath = ".spec.baseBranch")
 @AdditionalPrinterColumn(name = "In force", jsonPath = ".status.inForce")
-public class ChangeRepository extends CustomResource<RepositorySpec, RepositoryStatus> {
+public class ChangeRepository extends CustomResource<RepositorySpec, SettingsStatus> {
     private static final long serialVersionUID = 1L;
 }

@@ -22,4 +22,9 @@ public class SettingsStatus {
     @Size(max = 16)
     @JsonPropertyDescription("Conditions that follow kstatus. Ready means that the settings are in force.")
     public List<Condition> conditions;
+
+    @Size(max = 3)
+    @JsonPropertyDescription(
+            "On a ChangeRepository only: the latest check of each forge account and of the branch protection. Shown by holdpoint doctor.")
+    public List<ForgeAuditStatus> forgeAudits;
 }

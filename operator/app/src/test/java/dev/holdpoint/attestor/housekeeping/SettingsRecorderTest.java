@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdpoint.api.ApproverRoster;
 import dev.holdpoint.api.ChangeRepository;
-import dev.holdpoint.api.RepositoryStatus;
+import dev.holdpoint.api.SettingsStatus;
 import dev.holdpoint.api.StackState;
 import dev.holdpoint.core.ledger.Fact;
 import dev.holdpoint.core.ledger.History;
@@ -152,7 +152,7 @@ class SettingsRecorderTest {
     @Test
     void while_a_ledger_in_use_cannot_be_read_none_is_opened() {
         ChangeRepository used = world.repository();
-        used.setStatus(new RepositoryStatus());
+        used.setStatus(new SettingsStatus());
         used.getStatus().inForce = 1L;
         world.kube.client().resource(used).updateStatus();
         addRepository();

@@ -7,7 +7,7 @@ import dev.holdpoint.api.ForgeAuditStatus;
 import dev.holdpoint.api.ForgeProblemStatus;
 import dev.holdpoint.api.ForgeSpec;
 import dev.holdpoint.api.RepositorySpec;
-import dev.holdpoint.api.RepositoryStatus;
+import dev.holdpoint.api.SettingsStatus;
 import dev.holdpoint.cli.doctor.DoctorChecks.Finding;
 import java.time.Instant;
 import java.util.List;
@@ -26,7 +26,7 @@ class ForgeFindingsTest {
         repository.getMetadata().setGeneration(2L);
         repository.setSpec(new RepositorySpec());
         repository.getSpec().forge = new ForgeSpec();
-        repository.setStatus(new RepositoryStatus());
+        repository.setStatus(new SettingsStatus());
         repository.getStatus().forgeAudits = Stream.of("operator", "attestor", "reader")
                 .map(account -> {
                     ForgeAuditStatus audit = new ForgeAuditStatus();

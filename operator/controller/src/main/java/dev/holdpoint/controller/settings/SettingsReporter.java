@@ -6,7 +6,6 @@ import dev.holdpoint.api.ChangeRepository;
 import dev.holdpoint.api.DeletionGuard;
 import dev.holdpoint.api.GuardStatus;
 import dev.holdpoint.api.InfrastructureStack;
-import dev.holdpoint.api.RepositoryStatus;
 import dev.holdpoint.api.SettingsStatus;
 import dev.holdpoint.controller.settings.SettingsStatusWriter.Word;
 import dev.holdpoint.core.approval.Roster;
@@ -90,7 +89,7 @@ public final class SettingsReporter {
                 when isUnopened(ledger.getValue()) ->
                     writer.write(
                             ledger.getKey(),
-                            RepositoryStatus::new,
+                            SettingsStatus::new,
                             Word.notInForce(Optional.empty(), "its ledger is not opened: " + why));
                 case SettingsVerifier.Finding.Missing<Roster> missing -> {}
             }
@@ -128,9 +127,7 @@ public final class SettingsReporter {
                 Optional<Long> version =
                         Optional.ofNullable(repository.getStatus()).map(status -> status.inForce);
                 writer.write(
-                        repository,
-                        RepositoryStatus::new,
-                        Word.notInForce(version, "cannot be read: " + e.getMessage()));
+                        repository, SettingsStatus::new, Word.notInForce(version, "cannot be read: " + e.getMessage()));
             }
         }
     }
@@ -271,7 +268,7 @@ public final class SettingsReporter {
 
     private void write(HasMetadata object, Word word, Ground ground) {
         switch (object) {
-            case ChangeRepository repository -> writer.write(repository, RepositoryStatus::new, word);
+            case ChangeRepository repository -> writer.write(repository, SettingsStatus::new, word);
             case InfrastructureStack stack -> writer.write(stack, SettingsStatus::new, word.and(ground.stateStore()));
             case ChangePolicy policy -> writer.write(policy, SettingsStatus::new, word);
             case DeletionGuard guard ->

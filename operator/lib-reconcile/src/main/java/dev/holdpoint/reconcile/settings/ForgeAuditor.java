@@ -3,7 +3,7 @@ package dev.holdpoint.reconcile.settings;
 import dev.holdpoint.api.ChangeRepository;
 import dev.holdpoint.api.ForgeAuditStatus;
 import dev.holdpoint.api.ForgeProblemStatus;
-import dev.holdpoint.api.RepositoryStatus;
+import dev.holdpoint.api.SettingsStatus;
 import dev.holdpoint.core.approval.Roster;
 import dev.holdpoint.core.approval.Standing;
 import dev.holdpoint.core.ledger.History;
@@ -179,7 +179,7 @@ public final class ForgeAuditor implements Runnable {
 
     /** Replaces this role's entries. After a conflict with the other role, the next run writes them without a new audit. */
     private void write(ChangeRepository repository, List<ForgeAuditStatus> own) {
-        RepositoryStatus status = Objects.requireNonNullElseGet(repository.getStatus(), RepositoryStatus::new);
+        SettingsStatus status = Objects.requireNonNullElseGet(repository.getStatus(), SettingsStatus::new);
         List<ForgeAuditStatus> before = Objects.requireNonNullElse(status.forgeAudits, List.of());
         List<ForgeAuditStatus> after = new ArrayList<>(before);
         after.removeIf(
