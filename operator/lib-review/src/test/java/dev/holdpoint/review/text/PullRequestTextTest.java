@@ -2,6 +2,8 @@ package dev.holdpoint.review.text;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdpoint.api.ChangeSource;
+import dev.holdpoint.api.ChangeSpec;
 import dev.holdpoint.api.ChangeStatus;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.Phase;
@@ -14,6 +16,8 @@ class PullRequestTextTest {
 
     private static String comment(Phase phase, String review, int limit) {
         InfrastructureChange change = new InfrastructureChange();
+        change.setSpec(new ChangeSpec());
+        change.getSpec().source = new ChangeSource();
         change.setStatus(new ChangeStatus());
         change.getStatus().phase = phase;
         change.getStatus().round = 1;
