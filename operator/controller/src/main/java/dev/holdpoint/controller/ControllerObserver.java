@@ -102,7 +102,7 @@ final class ControllerObserver {
         // The attestor records an applied change when it has seen the merge: what the base becomes later undoes
         // nothing.
         facts.merged = ended || onBase(context, status);
-        // Until then D8 keeps the object, and its branch stays: whoever frees the stack needs both.
+        // Until then D8 keeps the object, and its branch stays: unlocking the stack needs both.
         facts.recorded = ended && !new StateView(context.state()).waitsFor(context.change());
         Optional<Runs.Observation> job = status.approval == null
                 ? Optional.empty()
@@ -132,7 +132,7 @@ final class ControllerObserver {
         if (stage == FlowPhase.REFUSED
                 && branch.source() instanceof SourceStatus.Refused refused
                 && !PlanReport.says(context.change().getStatus(), refused.findings())) {
-            // Whoever pushed another version learns in a new round what is wrong with that one.
+            // A newly pushed version gets its findings in a new round.
             facts.source = new SourceStatus.Unbuilt();
         }
         facts.unrecordedRefusal =
@@ -163,7 +163,7 @@ final class ControllerObserver {
             facts.previewed = previewed(context, branch, sources, preview);
         }
         facts.apply = apply(context, stage, round);
-        // Whoever looks for those in front reads all changes, and an apply that was started has nobody in front.
+        // Finding the queue position reads all changes, and a started apply is no longer queued.
         facts.lane = stage == FlowPhase.APPROVED && facts.apply instanceof ApplyRun.NotStarted
                 ? neighbours.lane(context)
                 : StackQueue.atWork(context).orElseGet(QueuePosition.Clear::new);

@@ -55,7 +55,7 @@ public final class ChangeConditions {
         status.conditions = after;
     }
 
-    /** Says what {@link ChangeObservation#RECORDED} means, for whoever cannot read the ledger. It is never taken back. */
+    /** Says what {@link ChangeObservation#RECORDED} means, for readers without the ledger. It is never taken back. */
     public static void recorded(ChangeStatus status, Long generation, Instant now) {
         List<Condition> before = status.conditions == null ? List.of() : status.conditions;
         List<Condition> after = new ArrayList<>(before);

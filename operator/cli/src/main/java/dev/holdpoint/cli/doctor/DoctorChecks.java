@@ -66,7 +66,7 @@ public final class DoctorChecks {
      * In the order in which they matter.
      *
      * @throws dev.holdpoint.ports.Unavailable if the API server does not answer
-     * @throws dev.holdpoint.ports.Stalled if whoever asks may not look
+     * @throws dev.holdpoint.ports.Stalled if the caller lacks a permission
      */
     public List<Finding> findings() {
         List<Finding> all = new ArrayList<>();

@@ -48,7 +48,7 @@ public final class OwnAccess {
      * The rosters there, whether or not they are in force.
      *
      * @throws dev.holdpoint.ports.Unavailable if the API server does not answer
-     * @throws dev.holdpoint.ports.Stalled if whoever asks may not look
+     * @throws dev.holdpoint.ports.Stalled if the caller lacks a permission
      */
     public List<ApproverRoster> rosters() {
         return KubeFailure.of(

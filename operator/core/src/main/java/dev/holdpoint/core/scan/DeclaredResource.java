@@ -13,7 +13,7 @@ import java.util.Set;
  *     omitted
  */
 public record DeclaredResource(Set<String> set, Map<String, Set<Named>> names) {
-    /** Of a thing that stands nowhere. */
+    /** For a resource that the configuration does not declare. */
     public static final DeclaredResource NOWHERE = new DeclaredResource(Set.of(), Map.of());
 
     public DeclaredResource {
