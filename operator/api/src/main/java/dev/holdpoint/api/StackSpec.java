@@ -135,4 +135,8 @@ public final class StackSpec {
     @JsonPropertyDescription(
             "For a stack with secrets and the trigger BaseBranch: an unapplied commit of the base branch whose use of secrets the signers have reviewed. Plans may use secrets as that commit does.")
     public String reviewedCommit;
+
+    @JsonPropertyDescription("Lets programs, network reads, computed paths and provider settings run if the commit last"
+            + " applied has them unchanged. A person must allow new or altered ones to be planned.")
+    public CapabilitiesSpec capabilities;
 }

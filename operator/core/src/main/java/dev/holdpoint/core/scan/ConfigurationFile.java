@@ -23,6 +23,11 @@ record ConfigurationFile(RepoPath path, Body body) {
                 .findFirst();
     }
 
+    /** Whether an engine may load this file with its folder. The engines skip hidden files. */
+    static boolean isLoaded(RepoPath path) {
+        return ending(path).isPresent() && !path.segments().getLast().startsWith(".");
+    }
+
     /** Whether a raw path has one of those endings. */
     static boolean isConfiguration(String path) {
         return ENDINGS.stream().anyMatch(path.toLowerCase(java.util.Locale.ROOT)::endsWith);

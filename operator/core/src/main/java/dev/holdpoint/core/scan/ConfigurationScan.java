@@ -5,14 +5,19 @@ import dev.holdpoint.core.change.Tree;
 import dev.holdpoint.core.scan.hcl.Body;
 import dev.holdpoint.core.scan.hcl.HclReader;
 import dev.holdpoint.core.scan.hcl.HclReading;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
- * The static scan of a tree, before any code of it runs. It evaluates nothing. Every configuration file in the tree is
- * read, whether the root module reaches it or not: which files an engine loads is decided by more than their names.
+ * The static scan of a tree, before any code of it runs. It evaluates nothing. It reads the configuration files of
+ * the root module and of the modules that it calls. Module sources must be literal, so the engine loads no others.
  */
 public final class ConfigurationScan {
     /** The rules. */
@@ -46,14 +51,31 @@ public final class ConfigurationScan {
     public static ScanReport of(Tree tree, ScanPolicy policy, SensitiveLiterals.JsonForm json) {
         Notes notes = new Notes();
         List<ConfigurationFile> sources = new ArrayList<>();
-        List<RepoPath> variables = policy.variables().paths(policy.root());
-        for (Map.Entry<RepoPath, byte[]> file : tree.files().entrySet()) {
-            RepoPath path = file.getKey();
-            if (ConfigurationFile.ending(path).isPresent() || isVariables(path.text()) || variables.contains(path)) {
-                read(path, file.getValue(), json, sources, notes);
-            }
+        Map<String, List<RepoPath>> folders = tree.files().keySet().stream()
+                .filter(ConfigurationFile::isLoaded)
+                .collect(Collectors.groupingBy(ConfigurationFile::folder));
+        Set<String> reached = new HashSet<>(Set.of(policy.root()));
+        Deque<String> unread = new ArrayDeque<>(reached);
+        while (!unread.isEmpty()) {
+            String folder = unread.poll();
+            int known = sources.size();
+            folders.getOrDefault(folder, List.of())
+                    .forEach(path -> read(path, tree.files().get(path), json, sources, notes));
+            sources.subList(known, sources.size()).stream()
+                    .flatMap(source -> source.body().blocks("module").stream())
+                    .flatMap(call -> policy.modules().folder(folder, call).stream())
+                    .filter(reached::add)
+                    .forEach(unread::add);
         }
-        Configuration all = new Configuration(tree.files(), sources, policy);
+        List<RepoPath> listed = policy.variables().paths(policy.root());
+        tree.files().forEach((path, content) -> {
+            if (listed.contains(path)
+                    || (ConfigurationFile.folder(path).equals(policy.root())
+                            && LoadedTree.isAutomatic(path.segments().getLast()))) {
+                read(path, content, json, sources, notes);
+            }
+        });
+        Configuration all = new Configuration(tree.files(), sources, policy, reached);
         RULES.forEach(rule -> rule.judge(all, notes));
         ScanReport report = notes.report();
         return new ScanReport(

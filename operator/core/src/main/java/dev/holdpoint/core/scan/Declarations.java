@@ -54,7 +54,7 @@ final class Declarations {
     }
 
     /** An expression without its line numbers. */
-    private static String syntax(Expr expr) {
+    static String syntax(Expr expr) {
         return expr.toString().replaceAll("\\[line=\\d+,", "[");
     }
 

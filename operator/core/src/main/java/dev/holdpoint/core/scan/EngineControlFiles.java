@@ -36,13 +36,13 @@ final class EngineControlFiles implements ScanRule {
                         place,
                         "the engine's command line settings belong to the operator.",
                         "Remove the file; providers are listed in the stack.");
-            } else if (name.endsWith(".tfstate") || name.contains(".tfstate.")) {
+            } else if (all.isBesideModule(path) && (name.endsWith(".tfstate") || name.contains(".tfstate."))) {
                 notes.refuse(
                         "scan-state-file",
                         place,
                         "a state beside the configuration would be offered to the backend in place of the registered one.",
                         "Remove the file; a platform engineer can import it with `holdpoint state import`.");
-            } else if (name.equals(LOCK)) {
+            } else if (all.isBesideModule(path) && name.equals(LOCK)) {
                 notes.record(
                         "scan-lock-file", place, "a dependency lock; it selects the versions of downloaded providers.");
             }

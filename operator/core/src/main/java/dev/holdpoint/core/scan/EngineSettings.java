@@ -14,7 +14,7 @@ final class EngineSettings implements ScanRule {
         for (ConfigurationFile source : all.sources()) {
             source.body().blocks("language").forEach(language -> language(source, language, notes));
             for (Block terraform : source.body().blocks("terraform")) {
-                terraform.body().blocks().forEach(block -> judge(source.at(block.line()), block, notes));
+                terraform.body().blocks().forEach(block -> judge(all.policy(), source.at(block.line()), block, notes));
                 for (Attribute attribute : terraform.body().attributes()) {
                     if (!ARGUMENTS.contains(attribute.name())) {
                         unknown(source.at(attribute.line()), attribute.name(), notes);
@@ -34,14 +34,9 @@ final class EngineSettings implements ScanRule {
                 .forEach(block -> unknown(source.at(block.line()), block.type(), notes));
     }
 
-    private static void judge(Place place, Block block, Notes notes) {
+    private static void judge(ScanPolicy policy, Place place, Block block, Notes notes) {
         switch (block.type()) {
-            case "cloud" ->
-                notes.refuse(
-                        "scan-cloud-block",
-                        place,
-                        "a cloud block moves state and runs to another service, which bypasses the approval.",
-                        "Remove the block; Holdpoint stores the stack's state.");
+            case "cloud" -> cloud(policy, place, notes);
             case "encryption" ->
                 notes.refuse(
                         "scan-encryption-block",
@@ -55,6 +50,18 @@ final class EngineSettings implements ScanRule {
                         "a backend of type " + Place.quoted(block.label(0)) + "; runs override it.");
             case "required_providers", "provider_meta" -> {}
             default -> unknown(place, block.type(), notes);
+        }
+    }
+
+    private static void cloud(ScanPolicy policy, Place place, Notes notes) {
+        if (policy.capabilities().enabled()) {
+            notes.record("scan-backend", place, "a cloud block; runs override it.");
+        } else {
+            notes.refuse(
+                    "scan-cloud-block",
+                    place,
+                    "a cloud block moves state and runs to another service, which bypasses the approval.",
+                    "Remove the block; Holdpoint stores the stack's state.");
         }
     }
 

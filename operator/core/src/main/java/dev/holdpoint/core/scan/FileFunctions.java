@@ -49,23 +49,45 @@ final class FileFunctions implements ScanRule {
         void refuse(Expr.Call call, String saw, String remedy) {
             notes.refuse(RULE, Place.of(file, call.line()), saw, remedy);
         }
+
+        void capability(Expr.Call call, String saw, String remedy) {
+            notes.capability(all.policy(), RULE, Place.of(file, call.line()), saw, remedy);
+        }
     }
 
     private static void judge(Caller caller, Expr.Call call) {
         String name = call.name();
         if (name.equals("templatestring")) {
-            caller.refuse(
+            caller.capability(
                     call,
                     "templatestring turns a value into code that no scan has read.",
                     "Use templatefile with a file of the repository.");
         } else if (reads(name)) {
             Optional<String> path = path(caller, call);
             if (path.isEmpty()) {
-                caller.refuse(call, name + " reads a path that is computed or leads out of the repository.", REMEDY);
+                String saw = name + " reads a path that is computed or leads out of the repository.";
+                if (call.arguments().isEmpty()
+                        || TreeFile.leaves(
+                                call.arguments().getFirst(),
+                                caller.all().policy().root(),
+                                caller.module())) {
+                    caller.refuse(call, saw, REMEDY);
+                } else {
+                    caller.capability(call, saw, REMEDY);
+                }
             } else if (name.equals("templatefile")) {
                 template(caller, call, path.get());
             } else if (name.equals("fileset") && !isPattern(call)) {
-                caller.refuse(call, "fileset with a pattern that is computed or leads out of the repository.", REMEDY);
+                String saw = "fileset with a pattern that is computed or leads out of the repository.";
+                if (call.arguments()
+                        .getLast()
+                        .literal()
+                        .filter(it -> leaves(path.get(), it))
+                        .isPresent()) {
+                    caller.refuse(call, saw, REMEDY);
+                } else {
+                    caller.capability(call, saw, REMEDY);
+                }
             }
         }
     }
@@ -81,7 +103,14 @@ final class FileFunctions implements ScanRule {
                 : TreeFile.of(call.arguments().getFirst(), caller.all().policy().root(), caller.module());
     }
 
-    private static boolean isPattern(Expr.Call call) {
+    private static boolean leaves(String folder, String pattern) {
+        return pattern.startsWith("/")
+                || pattern.startsWith("~")
+                || ModuleSources.resolve(folder, pattern).isEmpty();
+    }
+
+    /** Whether a call of {@code fileset} has a literal pattern that stays in its folder. */
+    static boolean isPattern(Expr.Call call) {
         return call.arguments().size() == 2
                 && call.arguments()
                         .get(1)

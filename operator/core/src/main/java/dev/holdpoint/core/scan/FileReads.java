@@ -3,10 +3,11 @@ package dev.holdpoint.core.scan;
 import dev.holdpoint.core.scan.hcl.Attribute;
 import dev.holdpoint.core.scan.hcl.Block;
 import dev.holdpoint.core.scan.hcl.Expr;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Arguments by which a data source or a resource reads a file of the machine, as the file functions do. */
 final class FileReads implements ScanRule {
@@ -29,13 +30,8 @@ final class FileReads implements ScanRule {
         for (ConfigurationFile source : all.sources()) {
             for (Block block : source.objects()) {
                 for (Attribute attribute : block.body().attributes()) {
-                    if (reads(block, attribute) && !isOfTree(all, source, block, attribute.value())) {
-                        notes.refuse(
-                                "scan-file-read",
-                                source.at(attribute.line()),
-                                Place.quoted(block.label(0))
-                                        + " reads a path that is computed or leads out of the repository.",
-                                "Name the file by a literal path below the module, as \"${path.module}/files/NAME\", or elsewhere in the repository.");
+                    if (isComputed(block, attribute, all.policy().root(), source.folder(), objects(all, source))) {
+                        note(all.policy(), source, block, attribute, notes);
                     }
                 }
             }
@@ -47,25 +43,47 @@ final class FileReads implements ScanRule {
         return PATHS.getOrDefault(block.type() + " " + block.label(0), Set.of()).contains(attribute.name());
     }
 
-    private static boolean isOfTree(Configuration all, ConfigurationFile source, Block reader, Expr path) {
-        return (isArchive(path) && (reader.type().equals("resource") || isWrittenInside(all, source, path)))
-                || TreeFile.of(path, all.policy().root(), Optional.of(source.folder()))
-                        .isPresent();
+    private static void note(ScanPolicy policy, ConfigurationFile source, Block block, Attribute path, Notes notes) {
+        String rule = "scan-file-read";
+        String saw = Place.quoted(block.label(0)) + " reads a path that is computed or leads out of the repository.";
+        String remedy =
+                "Name the file by a literal path below the module, as \"${path.module}/files/NAME\", or elsewhere in the repository.";
+        if (TreeFile.leaves(path.value(), policy.root(), Optional.of(source.folder()))) {
+            notes.refuse(rule, source.at(path.line()), saw, remedy);
+        } else {
+            notes.capability(policy, rule, source.at(path.line()), saw, remedy);
+        }
+    }
+
+    private static Supplier<Stream<Block>> objects(Configuration all, ConfigurationFile source) {
+        return () -> all.sources().stream()
+                .filter(file -> file.folder().equals(source.folder()))
+                .flatMap(file -> file.objects().stream());
+    }
+
+    /**
+     * Whether an argument reads a path that is not known to be in the repository.
+     *
+     * @param neighbours the blocks of the reader's module
+     */
+    static boolean isComputed(
+            Block reader, Attribute attribute, String root, String folder, Supplier<Stream<Block>> neighbours) {
+        Expr path = attribute.value();
+        return reads(reader, attribute)
+                && TreeFile.of(path, root, Optional.of(folder)).isEmpty()
+                && !(isArchive(path)
+                        && (reader.type().equals("resource") || isWrittenInside(path, root, folder, neighbours.get())));
     }
 
     /** A data source reads before review. The archive's output_path could name any file, and need never be written. */
-    private static boolean isWrittenInside(Configuration all, ConfigurationFile source, Expr archive) {
+    private static boolean isWrittenInside(Expr archive, String root, String folder, Stream<Block> neighbours) {
         String address = String.join(".", ((Expr.Reference) archive).names());
-        List<Block> meant = all.sources().stream()
-                .filter(file -> file.folder().equals(source.folder()))
-                .flatMap(file -> file.objects().stream())
+        return neighbours
                 .filter(block ->
                         address.equals(Declarations.address(block).replaceFirst("^resource\\.", "") + ".output_path"))
-                .toList();
-        return meant.stream()
                 .allMatch(block -> block.body()
                         .attribute("output_path")
-                        .flatMap(path -> TreeFile.of(path.value(), all.policy().root(), Optional.of(source.folder())))
+                        .flatMap(path -> TreeFile.of(path.value(), root, Optional.of(folder)))
                         .isPresent());
     }
 

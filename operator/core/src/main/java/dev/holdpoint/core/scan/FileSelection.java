@@ -10,8 +10,24 @@ import java.util.stream.Collectors;
  *
  * @param module whether the path is a module's folder
  * @param suffix only files whose names end with it
+ * @param required for which files the stack is refused if they cannot be read; others are left out
  */
-record FileSelection(String path, boolean module, String suffix) {
+record FileSelection(String path, boolean module, String suffix, Required required) {
+
+    enum Required {
+        ALL,
+        CONFIGURATION,
+        NONE
+    }
+
+    FileSelection(String path, boolean module, String suffix) {
+        this(path, module, suffix, module ? Required.CONFIGURATION : Required.ALL);
+    }
+
+    static FileSelection optional(String path, String suffix) {
+        return new FileSelection(path, false, suffix, Required.NONE);
+    }
+
     static FileSelection all(String path) {
         return new FileSelection(path, false, "");
     }
@@ -45,9 +61,14 @@ record FileSelection(String path, boolean module, String suffix) {
         };
     }
 
-    /** Whether the stack is refused if this file cannot be read. Other files beside a module are left out instead. */
+    /** Whether the stack is refused if this file cannot be read.  */
     boolean requires(String file) {
-        return file.endsWith(suffix) && (!module || file.equals(path) || ConfigurationFile.isConfiguration(file));
+        return file.endsWith(suffix)
+                && switch (required) {
+                    case ALL -> true;
+                    case CONFIGURATION -> file.equals(path) || ConfigurationFile.isConfiguration(file);
+                    case NONE -> false;
+                };
     }
 
     /** The same file, seen below another folder. */

@@ -32,6 +32,7 @@ final class LoadedTree {
     private final Map<RepoPath, Body> read = new HashMap<>();
     private final Map<RepoPath, Sha256> digests = new HashMap<>();
     private final Map<String, Body> folders = new HashMap<>();
+    private final Map<String, Sha256> computed = new HashMap<>();
     private Optional<Sha256> assets = Optional.empty();
     private boolean whole = true;
     private Optional<Sha256> everything = Optional.empty();
@@ -43,7 +44,9 @@ final class LoadedTree {
         // A caller sorts before what it calls.
         EngineSnapshot.of(tree, how).modules().forEach(this::call);
         // What people took off the stack's list is not here to be compared with.
-        whole &= how.modules().listed().isEmpty() || calls().stream().allMatch(this::hasAllThatItCalls);
+        whole &= how.modules().listed().isEmpty()
+                || how.capabilities().offline()
+                || calls().stream().allMatch(this::hasAllThatItCalls);
         variableFiles()
                 .forEach(path -> body(path, true).attributes().forEach(one -> given.put(one.name(), one.value())));
         how.variables()
@@ -184,12 +187,27 @@ final class LoadedTree {
         Optional<String> path = call.arguments().stream()
                 .findFirst()
                 .flatMap(it -> TreeFile.of(it, how.root(), Optional.of(from.folder())));
-        if (path.isEmpty()) {
-            return everything();
+        if (path.isEmpty() || (call.name().equals("fileset") && !FileFunctions.isPattern(call))) {
+            return how.capabilities().enabled() ? computed(call) : everything();
         }
         Sha256 content = digest(
                 file -> RepoPath.isWithin(file.text(), path.get()), !call.name().equals("fileset"));
         return call.name().equals("templatefile") && readsFiles(path.get()) ? everything() : content;
+    }
+
+    /** A computed path may leave its folder, but it keeps its literal end. */
+    private Sha256 computed(Expr.Call call) {
+        if (call.name().equals("templatefile")
+                || call.spread()
+                || call.arguments().isEmpty()) {
+            return everything();
+        }
+        String suffix = call.name().equals("fileset")
+                ? ""
+                : TreeFile.suffix(call.arguments().getFirst());
+        return computed.computeIfAbsent(
+                call.name().equals("fileset") ? "/" : suffix,
+                key -> digest(file -> file.text().endsWith(suffix), !call.name().equals("fileset")));
     }
 
     /** Changes with the files of a local Helm chart, whose templates are code. Empty for other blocks. */
@@ -229,16 +247,28 @@ final class LoadedTree {
     /** Changes with any file that a program may run or read: all but configuration, variable files, lock files and Markdown. */
     Sha256 assets() {
         if (assets.isEmpty()) {
-            assets = Optional.of(digest(
-                    file -> !read.containsKey(file)
-                            && !ConfigurationFile.isConfiguration(file.text())
-                            && !ConfigurationScan.isVariables(file.text())
-                            && !file.text().endsWith(".md")
-                            && !file.text().endsWith(SharedModules.LIST)
-                            && !file.segments().getLast().equals(".terraform.lock.hcl"),
-                    true));
+            assets = Optional.of(digest(this::isAsset, true));
         }
         return assets.get();
+    }
+
+    boolean isAsset(RepoPath file) {
+        return !read.containsKey(file)
+                && !ConfigurationFile.isConfiguration(file.text())
+                && !ConfigurationScan.isVariables(file.text())
+                && !file.text().endsWith(".md")
+                && !file.text().endsWith(SharedModules.LIST)
+                && !file.segments().getLast().equals(".terraform.lock.hcl");
+    }
+
+    /** The folder of the root module. */
+    String root() {
+        return how.root();
+    }
+
+    /** All files of the tree. */
+    Map<RepoPath, byte[]> contents() {
+        return tree.files();
     }
 
     /** Changes with any file of the tree. */
@@ -249,7 +279,7 @@ final class LoadedTree {
         return everything.get();
     }
 
-    private Sha256 digest(Predicate<RepoPath> files, boolean withContent) {
+    Sha256 digest(Predicate<RepoPath> files, boolean withContent) {
         StringBuilder all = new StringBuilder();
         tree.files().forEach((path, content) -> {
             if (files.test(path)) {

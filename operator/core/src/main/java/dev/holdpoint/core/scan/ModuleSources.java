@@ -45,11 +45,22 @@ final class ModuleSources implements ScanRule {
         Optional<String> folder = shared.folder(source.folder(), module);
         if (literal.isEmpty()) {
             notes.refuse(RULE, place, "the source of a module is computed.", REMEDY);
+        } else if (folder.isEmpty() && all.policy().capabilities().offline() && isOutside(literal.get())) {
+            notes.record(
+                    RULE,
+                    place,
+                    "the module " + Place.quoted(literal.get())
+                            + " comes from outside the repository, and is not read offline.");
         } else if (folder.isEmpty() && !SharedModules.isLocal(literal.get())) {
             notes.refuse(RULE, place, unlisted(shared, literal.get()), LIST_IT);
         } else if (folder.filter(all::isModule).isEmpty()) {
             notes.refuse(RULE, place, "the repository has no module at " + Place.quoted(literal.get()) + ".", REMEDY);
         }
+    }
+
+    /** Whether a source names a registry or a server, and no path of this machine. */
+    private static boolean isOutside(String source) {
+        return source.matches("[A-Za-z0-9].*") && !source.matches("(?i)(.*::)?file:.*|.*::[./~].*");
     }
 
     private static String unlisted(SharedModules shared, String source) {

@@ -11,10 +11,9 @@ final class NetworkReads implements ScanRule {
     public void judge(Configuration all, Notes notes) {
         for (ConfigurationFile source : all.sources()) {
             for (Block block : source.objects()) {
-                boolean reads = !block.type().equals("resource")
-                        && (TYPES.contains(block.label(0)) || block.label(0).startsWith("dns_"));
-                if (reads) {
-                    notes.refuse(
+                if (reads(block)) {
+                    notes.capability(
+                            all.policy(),
                             "scan-network-read",
                             source.at(block.line()),
                             Place.quoted(block.type() + " " + block.label(0))
@@ -23,5 +22,10 @@ final class NetworkReads implements ScanRule {
                 }
             }
         }
+    }
+
+    static boolean reads(Block block) {
+        return !block.type().equals("resource")
+                && (TYPES.contains(block.label(0)) || block.label(0).startsWith("dns_"));
     }
 }

@@ -36,6 +36,22 @@ final class Notes {
                 weight));
     }
 
+    /** Refuses a capability, unless the stack leaves it to the comparison with its baseline. */
+    void capability(ScanPolicy policy, String rule, Place place, String saw, String remedy) {
+        if (policy.capabilities().enabled()) {
+            permitted.add(new ScanFinding(
+                    rule,
+                    place.file(),
+                    place.line(),
+                    place.column(),
+                    saw,
+                    "It runs if the baseline has it unchanged.",
+                    ScanFinding.Weight.NOTE));
+        } else {
+            refuse(rule, place, saw, remedy);
+        }
+    }
+
     void record(String rule, Place place, String saw) {
         recorded.add(new ScanFinding(
                 rule, place.file(), place.line(), place.column(), saw, "Nothing to do.", ScanFinding.Weight.NOTE));

@@ -6,7 +6,7 @@ import dev.holdpoint.core.change.RepoPath;
 final class OverrideFiles implements ScanRule {
     @Override
     public void judge(Configuration all, Notes notes) {
-        for (RepoPath path : all.files().keySet()) {
+        for (RepoPath path : all.loaded()) {
             String stem = ShadowedFiles.stem(path);
             if (stem.equals("override") || stem.endsWith("_override")) {
                 notes.refuse(

@@ -4,9 +4,11 @@ import dev.holdpoint.core.scan.hcl.Attribute;
 import dev.holdpoint.core.scan.hcl.Block;
 import dev.holdpoint.core.scan.hcl.Body;
 import dev.holdpoint.core.scan.hcl.Expr;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /**
  * A provider block of an approved provider can still read files, start programs ({@code credential_process}) or send
@@ -52,6 +54,9 @@ final class ProviderSettings implements ScanRule {
             "_proxy",
             "_plugin");
 
+    /** Booleans by their providers' schemas, whatever expression sets them. */
+    private static final Set<String> SWITCHES = Set.of("use_fips_endpoint", "use_dualstack_endpoint");
+
     /** Arguments that hold settings of their own: written out, or they could hold anything. */
     private static final Set<String> NESTED = Set.of(
             "kubernetes",
@@ -67,57 +72,85 @@ final class ProviderSettings implements ScanRule {
     private static final Set<String> LABELS =
             Set.of("default_tags", "ignore_tags", "default_labels", "default_annotations");
 
+    /** Settings that choose an address or a named identity, and read no file of the repository. */
+    private static final Pattern NO_FILES = Pattern.compile("profile|.*(endpoints?|_proxy|_url|_host)");
+
+    /** @param readsFiles whether the provider may read or run a file because of it */
+    private record Setting(int line, String saw, String remedy, boolean readsFiles) {}
+
     @Override
     public void judge(Configuration all, Notes notes) {
         for (ConfigurationFile source : all.sources()) {
             for (Block provider : source.body().blocks("provider")) {
-                judge(source, provider.body(), notes);
+                settings(provider)
+                        .forEach(it ->
+                                notes.capability(all.policy(), RULE, source.at(it.line()), it.saw(), it.remedy()));
             }
         }
     }
 
-    private static void judge(ConfigurationFile source, Body body, Notes notes) {
+    /** Whether a provider block makes its provider read or run a file. */
+    static boolean readsFiles(Block provider) {
+        return settings(provider).stream().anyMatch(Setting::readsFiles);
+    }
+
+    private static List<Setting> settings(Block provider) {
+        List<Setting> found = new ArrayList<>();
+        collect(provider.body(), found);
+        return found;
+    }
+
+    private static void collect(Body body, List<Setting> into) {
         for (Attribute attribute : body.attributes()) {
-            judge(source, attribute.name(), attribute.line(), notes);
+            if (!isSwitch(attribute.name(), attribute.value())) {
+                named(attribute.name(), attribute.line(), into);
+            }
             if (!LABELS.contains(attribute.name())) {
                 if (NESTED.contains(attribute.name()) && !isWrittenOut(attribute.value())) {
-                    notes.refuse(
-                            RULE,
-                            source.at(attribute.line()),
+                    into.add(new Setting(
+                            attribute.line(),
                             "the provider setting " + Place.quoted(attribute.name()) + " is computed.",
-                            "Write the settings out.");
+                            "Write the settings out.",
+                            true));
                 }
-                inside(source, attribute.value(), notes);
+                inside(attribute.value(), into);
             }
         }
         for (Block block : body.blocks()) {
             String name = block.type().equals("dynamic") ? block.label(0) : block.type();
-            judge(source, name, block.line(), notes);
+            named(name, block.line(), into);
             if (!LABELS.contains(name)) {
-                judge(source, block.body(), notes);
+                collect(block.body(), into);
             }
         }
     }
 
     /** Settings that are written as objects. */
-    private static void inside(ConfigurationFile source, Expr value, Notes notes) {
+    private static void inside(Expr value, List<Setting> into) {
         if (value instanceof Expr.ObjectOf object) {
             for (Expr.Entry entry : object.entries()) {
                 Optional<String> key = entry.key().literal();
                 if (key.isEmpty()) {
-                    notes.refuse(
-                            RULE,
-                            source.at(entry.key().line()),
-                            "a key of a provider setting is computed.",
-                            "Write it out.");
+                    into.add(new Setting(
+                            entry.key().line(), "a key of a provider setting is computed.", "Write it out.", true));
                 } else if (!LABELS.contains(key.get())) {
-                    judge(source, key.get(), entry.key().line(), notes);
-                    inside(source, entry.value(), notes);
+                    if (!isSwitch(key.get(), entry.value())) {
+                        named(key.get(), entry.key().line(), into);
+                    }
+                    inside(entry.value(), into);
                 }
             }
         } else {
-            value.children().forEach(child -> inside(source, child, notes));
+            value.children().forEach(child -> inside(child, into));
         }
+    }
+
+    /** A boolean such as {@code use_fips_endpoint} names no address and no file. */
+    private static boolean isSwitch(String name, Expr value) {
+        return SWITCHES.contains(name)
+                || (!NAMES.contains(name)
+                        && value instanceof Expr.Scalar scalar
+                        && Set.of("true", "false").contains(scalar.text()));
     }
 
     /** An object with literal keys, or a list of such, all the way down to where values begin. */
@@ -134,14 +167,14 @@ final class ProviderSettings implements ScanRule {
         };
     }
 
-    private static void judge(ConfigurationFile source, String name, int line, Notes notes) {
+    private static void named(String name, int line, List<Setting> into) {
         if (NAMES.contains(name) || ENDINGS.stream().anyMatch(name::endsWith)) {
-            notes.refuse(
-                    RULE,
-                    source.at(line),
+            into.add(new Setting(
+                    line,
                     "the provider setting " + Place.quoted(name)
                             + " reads a file, starts a program or sends requests elsewhere.",
-                    REMEDY);
+                    REMEDY,
+                    !NO_FILES.matcher(name).matches()));
         }
     }
 }

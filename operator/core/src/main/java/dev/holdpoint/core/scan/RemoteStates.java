@@ -32,24 +32,33 @@ final class RemoteStates implements ScanRule {
     public void judge(Configuration all, Notes notes) {
         for (ConfigurationFile source : all.sources()) {
             for (Block block : source.objects()) {
-                if (block.label(0).equals("terraform_remote_state")) {
+                if (reads(block)) {
                     judge(all.policy(), source.at(block.line()), block, notes);
                 }
             }
         }
     }
 
+    static boolean reads(Block block) {
+        return block.label(0).equals("terraform_remote_state");
+    }
+
     private static void judge(ScanPolicy policy, Place place, Block block, Notes notes) {
         Optional<String> name = name(block);
         if (name.isEmpty()) {
-            notes.refuse(
+            notes.capability(
+                    policy,
                     RULE,
                     place,
                     "a remote state whose backend and address are not plainly written out.",
                     "Write backend and config as literals, with no other settings than the address. " + REMEDY);
         } else if (!policy.remoteStates().contains(name.get())) {
-            notes.refuse(
-                    RULE, place, "the stack does not list the remote state " + Place.quoted(name.get()) + ".", REMEDY);
+            notes.capability(
+                    policy,
+                    RULE,
+                    place,
+                    "the stack does not list the remote state " + Place.quoted(name.get()) + ".",
+                    REMEDY);
         } else {
             notes.record(RULE, place, "the remote state " + Place.quoted(name.get()) + " is read; the stack lists it.");
         }

@@ -17,6 +17,7 @@ import java.util.Set;
  * @param remoteStates the remote states that may be read, each as backend type, space, address
  * @param modules the modules from outside the tree that may be called
  * @param variables the variables that the stack sets
+ * @param capabilities whether capabilities are left to {@link Capabilities}
  */
 public record ScanPolicy(
         String root,
@@ -25,7 +26,9 @@ public record ScanPolicy(
         Permit external,
         Set<String> remoteStates,
         SharedModules modules,
-        VariableSources variables) {
+        VariableSources variables,
+        CapabilitySettings capabilities) {
+
     private static final List<String> DEFAULT_HOSTS = List.of("registry.terraform.io", "registry.opentofu.org");
 
     /** Whether something that runs code is refused, or left for people to decide. */
@@ -40,6 +43,18 @@ public record ScanPolicy(
         remoteStates = Frozen.set(remoteStates);
     }
 
+    /** For a stack without capabilities. */
+    public ScanPolicy(
+            String root,
+            Optional<Set<String>> providers,
+            Permit provisioners,
+            Permit external,
+            Set<String> remoteStates,
+            SharedModules modules,
+            VariableSources variables) {
+        this(root, providers, provisioners, external, remoteStates, modules, variables, CapabilitySettings.OFF);
+    }
+
     /** For a stack that sets no variables. */
     public ScanPolicy(
             String root,
@@ -51,7 +66,7 @@ public record ScanPolicy(
         this(root, providers, provisioners, external, remoteStates, modules, VariableSources.NONE);
     }
 
-    /** The strictest law that compares no providers: for a scan of a folder whose stack is unknown. */
+    /** The strictest policy that compares no providers: for a scan of a folder whose stack is unknown. */
     public static ScanPolicy strict(String root) {
         return new ScanPolicy(root, Optional.empty(), Permit.REFUSE, Permit.REFUSE, Set.of(), SharedModules.none(root));
     }

@@ -60,6 +60,11 @@ public final class SecretChanges {
         }
     }
 
+    /** Whether a finding is about where secrets go, and not about a provider block or a program. */
+    static boolean isAboutUse(ScanFinding finding) {
+        return finding.rule().equals(USE) || finding.rule().equals(UNKNOWN);
+    }
+
     private static Declarations load(Optional<Tree> tree, String when, Loading how) {
         return tree.map(files -> new LoadedTree(files, how))
                 .filter(loaded -> loaded.isWhole() && loaded.calls().size() < EngineSnapshot.MOST_MODULES)

@@ -10,12 +10,12 @@ final class ShadowedFiles implements ScanRule {
     @Override
     public void judge(Configuration all, Notes notes) {
         Map<String, RepoPath> plain = new HashMap<>();
-        for (RepoPath path : all.files().keySet()) {
+        for (RepoPath path : all.loaded()) {
             if (ConfigurationFile.ending(path).filter(e -> e.startsWith(".tf")).isPresent()) {
                 plain.put(ConfigurationFile.folder(path) + "/" + stem(path), path);
             }
         }
-        for (RepoPath path : all.files().keySet()) {
+        for (RepoPath path : all.loaded()) {
             RepoPath hidden = plain.get(ConfigurationFile.folder(path) + "/" + stem(path));
             if (hidden != null
                     && ConfigurationFile.ending(path)

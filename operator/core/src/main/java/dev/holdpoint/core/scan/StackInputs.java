@@ -46,6 +46,7 @@ public record StackInputs(Tree.Reading tree, InputPaths paths, InputPaths used) 
         private final List<TreeEntry> entries = new ArrayList<>();
         private final Map<String, TreeEntry> byPath = new HashMap<>();
         private final Set<FileSelection> selected = new HashSet<>();
+        private final Set<String> followed = new HashSet<>();
         private final Set<String> templates = new HashSet<>();
         private final Deque<Runnable> unread = new ArrayDeque<>();
         private final List<InputPaths.Read> reads = new ArrayList<>();
@@ -61,11 +62,28 @@ public record StackInputs(Tree.Reading tree, InputPaths paths, InputPaths used) 
             select(new FileSelection(how.root(), true, ""));
             automaticVariables();
             how.variables().paths(how.root()).forEach(file -> select(FileSelection.all(file.text())));
+            how.capabilities().inputs().forEach(this::listed);
             follow();
             InputPaths used = new InputPaths(reads);
-            select(FileSelection.all(how.root()));
+            select(new FileSelection(how.root(), true, "", FileSelection.Required.ALL));
+            select(FileSelection.optional(how.root(), ""));
             follow();
             return new StackInputs(tree(), new InputPaths(reads), used);
+        }
+
+        private void listed(String path) {
+            Optional<String> inside = ModuleSources.resolve("", path)
+                    .filter(it -> RepoPath.problem(it).isEmpty());
+            if (inside.isEmpty()
+                    || real(inside.get()).map(repository::at).orElse(List.of()).isEmpty()) {
+                findings.add(
+                        new EditFinding(
+                                "tree-input-missing",
+                                "spec.capabilities.inputs",
+                                "the stack lists the input " + Place.quoted(path) + ", which is not in the repository.",
+                                "Restore it, or ask a platform engineer to correct the list (paths start at the repository's root)."));
+            }
+            inside.map(FileSelection::all).ifPresent(this::select);
         }
 
         private void automaticVariables() {
@@ -120,7 +138,7 @@ public record StackInputs(Tree.Reading tree, InputPaths paths, InputPaths used) 
             RepositoryFiles.Resolved resolved = repository.resolve(from);
             resolved.links().forEach(link -> reads.add(new InputPaths.Read(link, file -> false)));
             if (resolved.real().isEmpty()) {
-                brokenLink(selection, to, "is absolute, leads out of the repository or loops");
+                badLink(selection, to, "is absolute, leads out of the repository or loops");
                 return;
             }
             String real = resolved.real().get();
@@ -142,6 +160,12 @@ public record StackInputs(Tree.Reading tree, InputPaths paths, InputPaths used) 
                     expand(selection, entry.rawPath(), path, through);
                 } else if (selection.requires(path) || (path.endsWith(selection.suffix()) && isUsable(path, entry))) {
                     add(new TreeEntry(path, entry.mode(), entry.content()));
+                    if (selection.module()
+                            && isUsable(path, entry)
+                            && ConfigurationFile.isLoaded(new RepoPath(path))
+                            && followed.add(path)) {
+                        unread.add(() -> configuration(new RepoPath(path), entry.content()));
+                    }
                 }
             }
         }
@@ -159,8 +183,16 @@ public record StackInputs(Tree.Reading tree, InputPaths paths, InputPaths used) 
             if (longer.add(link) && RepoPath.problem(to).isEmpty()) {
                 copy(selection, link, to, longer);
             } else {
-                brokenLink(selection, to, "loops, or has a name that is not allowed");
+                badLink(selection, to, "loops, or has a name that is not allowed");
             }
+        }
+
+        /** Refused anywhere in the stack's folder, even if nothing reads it. */
+        private void badLink(FileSelection selection, String path, String why) {
+            brokenLink(
+                    selection.path().equals(how.root()) && !selection.module() ? FileSelection.all(path) : selection,
+                    path,
+                    why);
         }
 
         private void brokenLink(FileSelection selection, String path, String why) {
@@ -182,12 +214,8 @@ public record StackInputs(Tree.Reading tree, InputPaths paths, InputPaths used) 
         /** Two different files of one name are both kept, so that the tree is refused. */
         private void add(TreeEntry entry) {
             TreeEntry before = byPath.putIfAbsent(entry.rawPath(), entry);
-            if (before != null && Arrays.equals(before.content(), entry.content())) {
-                return;
-            }
-            entries.add(entry);
-            if (ConfigurationFile.isConfiguration(entry.rawPath()) && isUsable(entry.rawPath(), entry)) {
-                unread.add(() -> configuration(new RepoPath(entry.rawPath()), entry.content()));
+            if (before == null || !Arrays.equals(before.content(), entry.content())) {
+                entries.add(entry);
             }
         }
 
@@ -197,6 +225,17 @@ public record StackInputs(Tree.Reading tree, InputPaths paths, InputPaths used) 
                     && (path.text().endsWith(".json") ? how.json().configuration(text) : HclReader.read(text))
                             instanceof HclReading.Read(var body)) {
                 PathReference.in(new ConfigurationFile(path, body)).forEach(reference -> reach(path, reference));
+                if (how.capabilities().enabled()) {
+                    LikelyPaths.in(body, how.root(), ConfigurationFile.folder(path))
+                            .forEach(this::likely);
+                }
+            }
+        }
+
+        private void likely(LikelyPaths.Likely path) {
+            steps++;
+            if (RepoPath.problem(path.path()).isEmpty() && !isTooLarge()) {
+                select(FileSelection.optional(path.path(), path.suffix()));
             }
         }
 

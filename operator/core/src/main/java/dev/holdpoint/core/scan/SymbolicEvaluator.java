@@ -238,6 +238,8 @@ final class SymbolicEvaluator {
         }
         if (FileFunctions.reads(call.name())) {
             arguments.add(opaque(tree.read(call, scope.module()).hex()));
+        } else if (call.name().equals("templatestring")) {
+            arguments.add(opaque(tree.everything().hex()));
         }
         return opaque("call " + call.name() + call.spread(), arguments);
     }

@@ -7,6 +7,7 @@ import dev.holdpoint.core.scan.SymbolicEvaluator.Step;
 import dev.holdpoint.core.scan.hcl.Attribute;
 import dev.holdpoint.core.scan.hcl.Block;
 import dev.holdpoint.core.scan.hcl.Body;
+import dev.holdpoint.core.scan.hcl.Expr;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
@@ -77,11 +78,22 @@ final class SymbolicReferences {
                 declared.tree()
                         .called(module, name)
                         .map(called -> outputs(called, path))
-                        .orElseGet(() -> opaque("module." + name));
+                        .orElseGet(() -> unread(name, module));
             case "path" -> opaque("path." + name + " " + module.folder());
             case "data", "ephemeral", "resource" -> object(root + "." + name + "." + name(path), module, path);
             default -> object("resource." + root + "." + name, module, path);
         };
+    }
+
+    /** The outputs of a module that is not in the tree may depend on all that its call passes. */
+    private SymbolicValue unread(String name, ModuleCall module) {
+        return once(
+                module.path() + "module." + name,
+                () -> declared.block(module, "module." + name)
+                        .map(call -> opaque(
+                                "module." + name,
+                                evaluator.block("module", call.body(), evaluator.inside(call, module))))
+                        .orElseGet(() -> opaque("module." + name)));
     }
 
     /** Takes the next step if it is a name. */
@@ -194,7 +206,15 @@ final class SymbolicReferences {
 
     /** What decides how many instances a block has. */
     SymbolicValue repetition(Block block, ModuleCall module) {
-        return arguments(block.body(), Set.of("count", "for_each"), module);
+        SymbolicValue repetition = arguments(block.body(), Set.of("count", "for_each"), module);
+        for (Block lifecycle : block.body().blocks("lifecycle")) {
+            // OpenTofu's switch for a single instance.
+            if (lifecycle.body().attribute("enabled").isPresent()) {
+                repetition = repetition.through(
+                        arguments(lifecycle.body(), Set.of("enabled"), module).digest());
+            }
+        }
+        return repetition;
     }
 
     private SymbolicValue object(String address, ModuleCall module, Deque<Step> path) {
@@ -248,8 +268,32 @@ final class SymbolicReferences {
                     .filter(attribute -> FileReads.reads(block, attribute))
                     .map(path -> declared.tree().file(path.value(), module).orElseGet(declared.tree()::everything))
                     .forEach(content -> inputs.add(opaque(content.hex())));
+            if (ExternalPrograms.starts(block) || readsUnknownFiles(block)) {
+                inputs.add(opaque(declared.tree().assets().hex()));
+            }
             return opaque(declared.provider(block, module), inputs);
         });
+    }
+
+    /** Whether a data source is given a path that its provider may read, such as the pattern of {@code kubectl_path_documents}. */
+    private static boolean readsUnknownFiles(Block block) {
+        return !block.type().equals("resource")
+                && block.body().attributes().stream()
+                        .filter(attribute -> !FileReads.reads(block, attribute)
+                                && !attribute.name().equals("output_path"))
+                        .anyMatch(attribute -> isPath(attribute.value()));
+    }
+
+    private static boolean isPath(Expr expr) {
+        return switch (expr) {
+            case Expr.Reference reference -> reference.names().getFirst().equals("path");
+            case Expr.Call call when FileFunctions.reads(call.name()) -> false;
+            case Expr.Text text
+            when !text.parts().isEmpty()
+                    && text.parts().getFirst() instanceof Expr.Part.Chars(String start)
+                    && SharedModules.isLocal(start.replace('*', '_')) -> true;
+            case Expr other -> other.children().stream().anyMatch(SymbolicReferences::isPath);
+        };
     }
 
     private SymbolicValue managed(Block block, ModuleCall module, String name) {

@@ -1,6 +1,7 @@
 package dev.holdpoint.core.scan;
 
 import dev.holdpoint.core.scan.hcl.Expr;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -74,5 +75,51 @@ final class TreeFile {
         boolean leaves =
                 SharedModules.isShared(folder) && List.of(literal.split("/")).contains("..");
         return leaves ? Optional.empty() : ModuleSources.resolve(folder, literal);
+    }
+
+    /** Whether the literal start of a path already leads out of the repository. The rest may be computed. */
+    static boolean leaves(Expr written, String root, Optional<String> module) {
+        return written instanceof Expr.Text text
+                && start(text)
+                        .filter(it -> module.isPresent() || it.literal().isPresent())
+                        .filter(it -> of(it, root, module).isEmpty())
+                        .isPresent();
+    }
+
+    /** The folder that the literal start of a computed path names. The computed rest may still leave it. */
+    static Optional<String> folder(Expr written, String root, Optional<String> module) {
+        return written instanceof Expr.Text text ? start(text).flatMap(it -> of(it, root, module)) : Optional.empty();
+    }
+
+    /** The literal text after the last computed part, within the file's name. */
+    static String suffix(Expr written) {
+        String end = written instanceof Expr.Text text
+                        && !text.parts().isEmpty()
+                        && text.parts().getLast() instanceof Expr.Part.Chars(String chars)
+                ? chars.substring(chars.lastIndexOf('/') + 1)
+                : "";
+        // The engines normalize other characters, and a path that ends in dots names a folder.
+        return end.matches("[A-Za-z0-9_.-]*[A-Za-z0-9]") ? end : "";
+    }
+
+    /** A path up to the last slash before its first computed part; all of it if it has none. */
+    private static Optional<Expr.Text> start(Expr.Text text) {
+        List<Expr.Part> parts = new ArrayList<>();
+        StringBuilder literal = new StringBuilder();
+        for (Expr.Part part : text.parts()) {
+            if (part instanceof Expr.Part.Chars(String chars)) {
+                literal.append(chars);
+            } else if (parts.isEmpty()
+                    && literal.isEmpty()
+                    && part instanceof Expr.Part.Hole(Expr.Reference name)
+                    && base(name, "", Optional.of("")).isPresent()) {
+                parts.add(part);
+            } else {
+                int slash = literal.lastIndexOf("/");
+                parts.add(new Expr.Part.Chars(literal.substring(0, slash + 1)));
+                return slash < 0 ? Optional.empty() : Optional.of(new Expr.Text(text.line(), parts));
+            }
+        }
+        return Optional.of(text);
     }
 }

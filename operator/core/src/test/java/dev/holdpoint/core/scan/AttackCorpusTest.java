@@ -241,7 +241,14 @@ final class AttackCorpusTest {
                 "holdpoint_override.tf"
             })
     void an_override_file_is_refused(String name) {
-        refuses("scan-override-file", "main.tf", EMPTY, name, EMPTY);
+        refuses(
+                "scan-override-file",
+                "main.tf",
+                "module \"m\" { source = \"./modules/m\" }\n",
+                "modules/m/main.tf",
+                EMPTY,
+                name,
+                EMPTY);
     }
 
     @Test
@@ -465,8 +472,8 @@ final class AttackCorpusTest {
 
     @Test
     void a_byte_order_mark_is_accepted_where_the_engines_accept_it() {
-        Scans.allows("main.tf", "\uFEFFlocals {}\n", "a.tfvars", "\uFEFFa = 1\n");
-        Scans.refuses("scan-hidden-text", "a.tfvars.json", "\uFEFF{}");
+        Scans.allows("main.tf", "\uFEFFlocals {}\n", "a.auto.tfvars", "\uFEFFa = 1\n");
+        Scans.refuses("scan-hidden-text", "a.auto.tfvars.json", "\uFEFF{}");
     }
 
     @Test

@@ -7,12 +7,11 @@ import dev.holdpoint.api.GuardSpec;
 import dev.holdpoint.api.HoldsKind;
 import dev.holdpoint.api.IntentKind;
 import dev.holdpoint.api.MassDestroySpec;
-import dev.holdpoint.api.Permission;
-import dev.holdpoint.api.PermitsSpec;
 import dev.holdpoint.api.PolicySpec;
 import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.api.Stage;
 import dev.holdpoint.api.StandingRuleSpec;
+import dev.holdpoint.core.flow.Actor;
 import dev.holdpoint.core.plan.Effect;
 import dev.holdpoint.core.text.Frozen;
 import dev.holdpoint.core.verdict.Intent;
@@ -22,6 +21,7 @@ import dev.holdpoint.core.verdict.catalog.Holds;
 import dev.holdpoint.core.verdict.check.AutoApprovalRule;
 import dev.holdpoint.core.verdict.input.EffectivePolicy;
 import dev.holdpoint.core.verdict.input.Guard;
+import dev.holdpoint.review.scan.StackPermits;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -47,7 +47,7 @@ public final class EffectivePolicies {
                         stage == null || stage == Stage.Production,
                         guards(guards),
                         massDestroy(policies),
-                        permits(stack.map(spec -> spec.permits)),
+                        permits(stack.map(StackPermits::of)),
                         catalog(catalog, policies).readingOnce())
                 .living(stack.map(spec -> orEmpty(spec.gate)).orElse(List.of()));
     }
@@ -96,9 +96,8 @@ public final class EffectivePolicies {
                 List.of(spec.minCount == null ? share : new EffectivePolicy.Share(share.percent(), spec.minCount)));
     }
 
-    private static EffectivePolicy.Permits permits(Optional<PermitsSpec> spec) {
-        return spec.map(permits -> new EffectivePolicy.Permits(
-                        permits.provisioners == Permission.Ask, permits.external == Permission.Ask))
+    private static EffectivePolicy.Permits permits(Optional<StackPermits> spec) {
+        return spec.map(permits -> new EffectivePolicy.Permits(permits.provisioners(), permits.external()))
                 .orElse(EffectivePolicy.Permits.NONE);
     }
 

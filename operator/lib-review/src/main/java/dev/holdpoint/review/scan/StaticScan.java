@@ -2,14 +2,14 @@ package dev.holdpoint.review.scan;
 
 import dev.holdpoint.api.EngineName;
 import dev.holdpoint.api.ModuleSpec;
-import dev.holdpoint.api.Permission;
-import dev.holdpoint.api.PermitsSpec;
 import dev.holdpoint.api.ProviderSpec;
 import dev.holdpoint.api.StackSecrets;
 import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.core.change.Tree;
 import dev.holdpoint.core.change.TreeEntry;
 import dev.holdpoint.core.scan.BlindSpots;
+import dev.holdpoint.core.scan.Capabilities;
+import dev.holdpoint.core.scan.CapabilitySettings;
 import dev.holdpoint.core.scan.ConfigurationScan;
 import dev.holdpoint.core.scan.Loading;
 import dev.holdpoint.core.scan.ProviderRequirement;
@@ -48,6 +48,22 @@ public final class StaticScan {
      */
     public static ScanReport of(Tree tree, StackSpec stack) {
         return ConfigurationScan.of(tree, policy(stack), JsonConfiguration.AS_LOADED);
+    }
+
+    /** The same for a tree that may lack its modules from outside the repository. No run may rely on this report. */
+    public static ScanReport offline(Tree tree, StackSpec stack) {
+        return ConfigurationScan.of(tree, policy(stack, true), JsonConfiguration.AS_LOADED);
+    }
+
+    /**
+     * The capabilities that a person must allow before a stack with {@code capabilities} is planned.
+     *
+     * @param baseline empty if there is none, or if it cannot be read
+     * @param offline whether the trees may lack their modules from outside the repository
+     */
+    public static List<ScanFinding> capabilities(
+            Optional<Tree> baseline, Tree after, StackSpec stack, boolean offline) {
+        return Capabilities.between(baseline, after, loading(stack, offline));
     }
 
     /** Scans a tree whose root is the root module, for a stack that nobody named: strict, but no provider is compared. */
@@ -138,13 +154,18 @@ public final class StaticScan {
     }
 
     private static Loading loading(StackSpec stack) {
+        return loading(stack, false);
+    }
+
+    private static Loading loading(StackSpec stack, boolean offline) {
         boolean openTofu = stack.engine != null && stack.engine.name == EngineName.OpenTofu;
         return new Loading(
                 Objects.requireNonNullElse(stack.path, ""),
                 openTofu,
                 JsonConfiguration.AS_LOADED,
                 modules(stack),
-                variables(stack));
+                variables(stack),
+                capabilities(stack, offline));
     }
 
     private static VariableSources variables(StackSpec stack) {
@@ -187,26 +208,32 @@ public final class StaticScan {
 
     /** What a stack allows. What it does not say is no. */
     static ScanPolicy policy(StackSpec stack) {
+        return policy(stack, false);
+    }
+
+    private static ScanPolicy policy(StackSpec stack, boolean offline) {
         Set<String> providers = Objects.requireNonNullElse(stack.providers, List.<ProviderSpec>of()).stream()
                 .map(provider -> provider.source)
                 .collect(Collectors.toSet());
-        Optional<PermitsSpec> permits = Optional.ofNullable(stack.permits);
+        StackPermits permits = StackPermits.of(stack);
         return new ScanPolicy(
                 Objects.requireNonNullElse(stack.path, ""),
                 Optional.of(providers),
-                permit(permits.map(p -> p.provisioners)),
-                permit(permits.map(p -> p.external)),
+                permit(permits.provisioners()),
+                permit(permits.external()),
                 Set.copyOf(Objects.requireNonNullElse(stack.remoteStates, List.of())),
                 modules(stack),
-                variables(stack));
+                variables(stack),
+                capabilities(stack, offline));
     }
 
-    private static ScanPolicy.Permit permit(Optional<Permission> permission) {
-        return permission
-                .map(p -> switch (p) {
-                    case Deny -> ScanPolicy.Permit.REFUSE;
-                    case Ask -> ScanPolicy.Permit.ASK;
-                })
-                .orElse(ScanPolicy.Permit.REFUSE);
+    private static ScanPolicy.Permit permit(boolean allowed) {
+        return allowed ? ScanPolicy.Permit.ASK : ScanPolicy.Permit.REFUSE;
+    }
+
+    private static CapabilitySettings capabilities(StackSpec stack, boolean offline) {
+        return stack.capabilities == null
+                ? new CapabilitySettings(false, offline, List.of())
+                : new CapabilitySettings(true, offline, orNone(stack.capabilities.inputs));
     }
 }

@@ -1,0 +1,81 @@
+package dev.holdpoint.core.scan;
+
+import static dev.holdpoint.core.scan.SymbolicValue.opaque;
+
+import dev.holdpoint.core.scan.hcl.Block;
+import dev.holdpoint.core.scan.hcl.Body;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Capabilities that are blocks: providers, programs, network reads, remote states, and modules that were not read. */
+final class BlockCapabilities implements CapabilitySource {
+
+    static final String PROVIDER = "capability-provider";
+    private static final String PROGRAM = "capability-program";
+
+    @Override
+    public List<Capability> of(DataFlow flow) {
+        List<Capability> found = new ArrayList<>();
+        for (ModuleCall module : flow.tree().calls()) {
+            flow.declared().blocks(module).values().forEach(block -> new Site(flow, block, module, found).collect());
+        }
+        return found;
+    }
+
+    private record Site(DataFlow flow, Block block, ModuleCall module, List<Capability> found) {
+
+        void collect() {
+            switch (block.type()) {
+                case "provider" -> {
+                    SymbolicValue value =
+                            flow.whole(block, module).through(flow.declared().source(module, block.label(0)));
+                    add(PROVIDER, "the provider block", ProviderSettings.readsFiles(block) ? flow.files(value) : value);
+                }
+                case "resource", "data", "ephemeral" -> object();
+                case "action" -> add(PROGRAM, "the action", flow.files(withProvider()));
+                case "module" -> {
+                    if (flow.tree().called(module, block.label(0)).isEmpty()) {
+                        add("capability-module", "the unread module", flow.whole(block, module));
+                    }
+                }
+                default -> {}
+            }
+            provisioners();
+        }
+
+        private void object() {
+            if (ExternalPrograms.starts(block)) {
+                add(PROGRAM, "the program", flow.files(withProvider()));
+            } else if (NetworkReads.reads(block)) {
+                add("capability-network-read", "the network read", withProvider());
+            } else if (RemoteStates.reads(block)) {
+                add("capability-remote-state", "the remote state", withProvider());
+            }
+        }
+
+        private void provisioners() {
+            List<Block> programs = ConfigurationFile.inside(block.body(), Provisioners::runs);
+            if (!programs.isEmpty()) {
+                SymbolicValue value = opaque(
+                        "provisioners",
+                        flow.evaluator().block(block.type(), new Body(List.of(), programs), flow.scope(block, module)),
+                        flow.repetition(block, module));
+                found.add(flow.capability(
+                        PROGRAM,
+                        "the provisioner of",
+                        block,
+                        module,
+                        programs.getFirst().line(),
+                        flow.files(value)));
+            }
+        }
+
+        private SymbolicValue withProvider() {
+            return flow.whole(block, module).through(flow.declared().provider(block, module));
+        }
+
+        private void add(String rule, String kind, SymbolicValue value) {
+            found.add(flow.capability(rule, kind, block, module, block.line(), value));
+        }
+    }
+}

@@ -1,0 +1,93 @@
+package dev.holdpoint.core.scan;
+
+import dev.holdpoint.core.change.Tree;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Compares a configuration's capabilities with those of the baseline, which people have reviewed. A capability that the
+ * baseline has with the same code and the same inputs may run. For any other, a person must allow the plan first.
+ */
+public final class Capabilities {
+
+    private static final List<CapabilitySource> SOURCES = List.of(new BlockCapabilities(), new PathCapabilities());
+    private static final String REMEDY = "An approver must read it and allow this commit to be planned.";
+    private static final int MAX_FINDINGS = 100;
+
+    private Capabilities() {}
+
+    /**
+     * The capabilities that are new or altered; empty if the configuration may be planned without a person.
+     *
+     * @param baseline empty if the stack has none, or if it cannot be read
+     * @param after a tree that the static scan did not refuse
+     */
+    public static List<ScanFinding> between(Optional<Tree> baseline, Tree after, Loading how) {
+        if (baseline.map(Tree::digest).equals(Optional.of(after.digest()))) {
+            return List.of();
+        }
+        try {
+            Optional<Declarations> before = baseline.map(tree -> load(tree, how));
+            Declarations now = load(after, how);
+            List<ScanFinding> found = new ArrayList<>(compare(before, now));
+            SecretChanges.between(baseline, Optional.of(after), how).stream()
+                    .filter(SecretChanges::isAboutUse)
+                    .forEach(it ->
+                            found.add(finding("capability-secret", new Place(it.file(), it.line(), 0), it.saw())));
+            return found.stream().distinct().limit(MAX_FINDINGS).toList();
+        } catch (Undecidable e) {
+            return List.of(finding(
+                    "capability-unknown",
+                    new Place("(all)", 0, 0),
+                    "the scan cannot tell whether the change alters a capability: " + e.getMessage() + "."));
+        }
+    }
+
+    private static Declarations load(Tree tree, Loading how) {
+        LoadedTree loaded = new LoadedTree(tree, how);
+        if (!loaded.isWhole() || loaded.calls().size() >= EngineSnapshot.MOST_MODULES) {
+            throw new Undecidable("the configuration or its baseline cannot be read");
+        }
+        return new Declarations(loaded);
+    }
+
+    private static List<ScanFinding> compare(Optional<Declarations> before, Declarations after) {
+        List<Capability> old = before.map(it -> of(it, it)).orElse(List.of());
+        List<Capability> now = of(after, before.orElse(after));
+        Map<String, Set<String>> reviewed = digests(old);
+        Map<String, Set<String>> kept = digests(now);
+        List<ScanFinding> found = new ArrayList<>();
+        for (Capability one : now) {
+            if (!reviewed.containsKey(one.key())) {
+                found.add(finding(one.rule(), one.place(), one.what() + " is new."));
+            } else if (!reviewed.get(one.key()).contains(one.digest())) {
+                found.add(finding(
+                        one.rule(), one.place(), one.what() + " changes, or a value or file that flows into it does."));
+            }
+        }
+        // Without its block, a provider runs with its defaults, such as the run's own role.
+        old.stream()
+                .filter(one -> one.rule().equals(BlockCapabilities.PROVIDER) && !kept.containsKey(one.key()))
+                .forEach(one -> found.add(finding(one.rule(), one.place(), one.what() + " is removed.")));
+        return found;
+    }
+
+    private static List<Capability> of(Declarations declared, Declarations base) {
+        DataFlow flow = new DataFlow(declared, base);
+        return SOURCES.stream().flatMap(source -> source.of(flow).stream()).toList();
+    }
+
+    private static Map<String, Set<String>> digests(List<Capability> all) {
+        return all.stream()
+                .collect(Collectors.groupingBy(
+                        Capability::key, Collectors.mapping(Capability::digest, Collectors.toSet())));
+    }
+
+    private static ScanFinding finding(String rule, Place place, String saw) {
+        return new ScanFinding(rule, place.file(), place.line(), place.column(), saw, REMEDY, ScanFinding.Weight.ASK);
+    }
+}
