@@ -534,6 +534,66 @@ spec:
                     minimum: 0.0
                     type: integer
                 type: object
+              permission:
+                description: Set if the change has capabilities that a person must allow before it is planned.
+                properties:
+                  allowedBy:
+                    description: The person who allowed it; absent until then.
+                    maxLength: 63
+                    type: string
+                  byComment:
+                    description: Whether a comment on the pull request can allow it. A signed tag always can.
+                    type: boolean
+                  capabilities:
+                    description: The capabilities that are new or altered since the baseline.
+                    items:
+                      properties:
+                        address:
+                          description: The resource address or file that the finding is about.
+                          maxLength: 512
+                          type: string
+                        nextActor:
+                          description: Who must take those steps.
+                          maxLength: 32
+                          type: string
+                        remedy:
+                          description: "Steps that resolve the finding, in order."
+                          items:
+                            maxLength: 512
+                            type: string
+                          maxItems: 16
+                          type: array
+                          x-kubernetes-list-type: atomic
+                        rule:
+                          description: "Rule ID, as listed in docs/rules.md."
+                          maxLength: 64
+                          type: string
+                        saw:
+                          description: What the rule found.
+                          maxLength: 1024
+                          type: string
+                        severity:
+                          description: "One of refuse, ask (requires approval) and note."
+                          maxLength: 16
+                          type: string
+                      type: object
+                    maxItems: 50
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  commit:
+                    description: The change commit to allow.
+                    maxLength: 40
+                    pattern: "^[0-9a-f]{40}$"
+                    type: string
+                  eligible:
+                    description: The people who may allow it.
+                    items:
+                      maxLength: 63
+                      type: string
+                    maxItems: 256
+                    type: array
+                    x-kubernetes-list-type: atomic
+                type: object
               phase:
                 description: Current phase of the change.
                 enum:
@@ -773,6 +833,14 @@ spec:
               pullRequest:
                 description: "The pull request, where the repository names a forge."
                 properties:
+                  allowedBy:
+                    description: The person who wrote that comment.
+                    maxLength: 63
+                    type: string
+                  allowedCommit:
+                    description: The last change commit that a comment allowed to be planned.
+                    maxLength: 40
+                    type: string
                   comment:
                     description: The id of the comment that shows the plan.
                     minimum: 1.0

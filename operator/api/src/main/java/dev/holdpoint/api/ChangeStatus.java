@@ -55,6 +55,9 @@ public final class ChangeStatus {
     @JsonPropertyDescription("Where to review the change: the pull request's URL, or without a forge the branch.")
     public String reviewAt;
 
+    @JsonPropertyDescription("Set if the change has capabilities that a person must allow before it is planned.")
+    public PermissionStatus permission;
+
     @JsonPropertyDescription("The plan of the current round.")
     public PlanStatus plan;
 

@@ -42,4 +42,12 @@ public final class PullRequestStatus {
 
     @JsonPropertyDescription("True if Holdpoint could not push to the source pull request, and opened its own instead.")
     public Boolean linked;
+
+    @Size(max = 40)
+    @JsonPropertyDescription("The last change commit that a comment allowed to be planned.")
+    public String allowedCommit;
+
+    @Size(max = 63)
+    @JsonPropertyDescription("The person who wrote that comment.")
+    public String allowedBy;
 }

@@ -25,6 +25,10 @@ final class ModuleFolders {
                             + " `init` left in .terraform/modules); may be given several times")
     private Map<String, Path> folders = new LinkedHashMap<>();
 
+    boolean isEmpty() {
+        return folders.isEmpty();
+    }
+
     /**
      * A tree with the modules that it calls.
      *

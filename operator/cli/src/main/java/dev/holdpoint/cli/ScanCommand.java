@@ -1,19 +1,9 @@
 package dev.holdpoint.cli;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonGenerator;
 import dev.holdpoint.api.StackSpec;
-import dev.holdpoint.core.change.EditFinding;
-import dev.holdpoint.core.change.Tree;
-import dev.holdpoint.core.scan.ScanFinding;
-import dev.holdpoint.core.scan.ScanReport;
-import dev.holdpoint.review.scan.StaticScan;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine;
@@ -29,7 +19,7 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true,
         description = {
             "Checks a root module, and the modules and files that it uses in its repository, without running any code.",
-            "Exit 0 when it may be planned, 4 when not."
+            "Exit 0 when it may be planned, 3 when a person must allow that first, 4 when it is refused, 2 for a folder without configuration."
         })
 public final class ScanCommand implements Callable<Integer> {
     /** How results are printed. */
@@ -52,11 +42,22 @@ public final class ScanCommand implements Callable<Integer> {
     private Path stack;
 
     @Option(
+            names = "--repo",
+            paramLabel = "DIR",
+            description = "the root of the checkout that has the change; DIR may be relative to it")
+    private Path repository;
+
+    @Option(
             names = "--base",
             paramLabel = "DIR",
-            description = "a checkout of the repository before the change; on a stack with secrets, provider blocks,"
-                    + " programs and uses of secrets are compared with it")
+            description =
+                    "the root of a checkout of the baseline, which is the commit last applied; capabilities and uses of secrets are compared with it")
     private Path base;
+
+    @Option(
+            names = "--offline",
+            description = "fetch nothing; a module from outside the repository is noted and not read")
+    private boolean offline;
 
     @Mixin
     private ModuleFolders modules;
@@ -66,80 +67,64 @@ public final class ScanCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
-        if (!Files.isDirectory(folder)) {
-            throw new CommandLine.ParameterException(spec.commandLine(), folder + " is no folder");
-        }
         if (base != null && stack == null) {
-            throw new CommandLine.ParameterException(
-                    spec.commandLine(), "--base needs --stack, which names the secrets");
+            throw usage("--base needs --stack, which names the secrets and the capabilities");
         }
-        ScanReport report = scan();
-        switch (output) {
-            case text -> printText(report);
-            case json -> printJson(report);
-        }
-        spec.commandLine().getOut().flush();
-        return report.isClean() ? Exit.DONE : Exit.REFUSED;
-    }
-
-    private ScanReport scan() throws IOException {
         StackSpec given = stack == null ? new StackSpec() : stackSpec();
-        Checkout checkout = Checkout.around(folder, given.path);
+        Checkout checkout = checkout(given);
         given.path = checkout.path();
-        ScanReport report = switch (read(checkout, given)) {
-            case Tree.Reading.Refused(List<EditFinding> findings) ->
-                new ScanReport(
-                        findings.stream()
-                                .map(f -> new ScanFinding(
-                                        f.rule(), f.path(), 0, 0, f.saw(), f.remedy(), ScanFinding.Weight.REFUSE))
-                                .toList(),
-                        List.of(),
-                        List.of());
-            case Tree.Reading.Sound(Tree tree) ->
-                stack == null ? StaticScan.withoutStack(tree, given.path) : withStack(tree, given);
-        };
-        return new ScanReport(
-                fromModule(report.refused(), checkout),
-                fromModule(report.permitted(), checkout),
-                fromModule(report.recorded(), checkout));
-    }
-
-    private ScanReport withStack(Tree tree, StackSpec given) throws IOException {
-        ScanReport report = StaticScan.of(tree, given);
-        if (base == null || !report.isClean()) {
-            return report;
+        if (repository == null && base == null && given.capabilities != null) {
+            given.capabilities = null;
+            spec.commandLine()
+                    .getErr()
+                    .println(
+                            "The stack's capabilities are compared only with --repo and --base; without them, all are refused.");
         }
-        if (!Files.isDirectory(base.resolve(given.path))) {
-            throw new CommandLine.ParameterException(
-                    spec.commandLine(),
-                    base.resolve(given.path) + " is no folder; --base names the root of a checkout");
-        }
-        Optional<Tree> before =
-                read(new Checkout(base.toRealPath(), given.path), given) instanceof Tree.Reading.Sound(var files)
-                        ? Optional.of(files)
-                        : Optional.empty();
-        return new ScanReport(
-                StaticScan.secretChanges(before, Optional.of(tree), given), report.permitted(), report.recorded());
-    }
-
-    private static List<ScanFinding> fromModule(List<ScanFinding> findings, Checkout checkout) {
-        return findings.stream()
-                .map(f -> new ScanFinding(
-                        f.rule(), checkout.fromModule(f.file()), f.line(), f.column(), f.saw(), f.remedy(), f.weight()))
-                .toList();
-    }
-
-    private Tree.Reading read(Checkout checkout, StackSpec given) throws IOException {
-        Tree.Reading own = checkout.inputs(given, true);
-        return own instanceof Tree.Reading.Sound(Tree tree) ? whole(tree, given) : own;
-    }
-
-    private Tree.Reading whole(Tree tree, StackSpec given) {
+        ScanResult result;
         try {
-            return modules.with(tree, given, true);
+            result = new CheckoutScan(modules, offline)
+                    .of(checkout, Optional.ofNullable(stack).map(file -> given), baseline(checkout));
         } catch (PlanOptions.BadInput e) {
             throw new CommandLine.ParameterException(spec.commandLine(), e.getMessage(), e);
         }
+        spec.commandLine().getOut().println(output == Output.json ? result.json() : result.text());
+        spec.commandLine().getOut().flush();
+        return result.exit();
+    }
+
+    private Checkout checkout(StackSpec given) throws IOException {
+        if (repository == null) {
+            return Checkout.around(existing(folder), given.path);
+        }
+        Path root = existing(repository).toRealPath();
+        boolean inside = Files.isDirectory(folder) && folder.toRealPath().startsWith(root);
+        Path module = existing(inside ? folder : root.resolve(folder)).toRealPath();
+        if (!module.startsWith(root)) {
+            throw usage(folder + " is not in the checkout " + repository + "; --repo names the root of the repository");
+        }
+        return new Checkout(root, root.relativize(module).toString());
+    }
+
+    /** With --repo, a root module that the baseline lacks is new as a whole. */
+    private Optional<Checkout> baseline(Checkout checkout) throws IOException {
+        if (base == null) {
+            return Optional.empty();
+        }
+        if (repository == null && !Files.isDirectory(base.resolve(checkout.path()))) {
+            throw usage(base.resolve(checkout.path()) + " is no folder; --base names the root of a checkout");
+        }
+        return Optional.of(new Checkout(existing(base).toRealPath(), checkout.path()));
+    }
+
+    private Path existing(Path path) {
+        if (!Files.isDirectory(path)) {
+            throw usage(path + " is no folder");
+        }
+        return path;
+    }
+
+    private CommandLine.ParameterException usage(String why) {
+        return new CommandLine.ParameterException(spec.commandLine(), why);
     }
 
     private StackSpec stackSpec() {
@@ -149,45 +134,5 @@ public final class ScanCommand implements Callable<Integer> {
         } catch (PlanOptions.BadInput e) {
             throw new CommandLine.ParameterException(spec.commandLine(), e.getMessage(), e);
         }
-    }
-
-    private void printText(ScanReport report) {
-        PrintWriter out = spec.commandLine().getOut();
-        report.refused().forEach(f -> out.println("refused    " + f.text()));
-        report.permitted().forEach(f -> out.println("permitted  " + f.text()));
-        report.recorded().forEach(f -> out.println("recorded   " + f.text()));
-        out.println(
-                report.isClean()
-                        ? "may be planned"
-                        : "refused: " + report.refused().size() + " finding(s)");
-    }
-
-    private void printJson(ScanReport report) throws IOException {
-        StringWriter text = new StringWriter();
-        try (JsonGenerator json = new JsonFactory().createGenerator(text).useDefaultPrettyPrinter()) {
-            json.writeStartObject();
-            json.writeStringField("format", "holdpoint.dev/scan/v1");
-            json.writeStringField("verdict", report.isClean() ? "clean" : "refused");
-            write(json, "refused", report.refused());
-            write(json, "permitted", report.permitted());
-            write(json, "recorded", report.recorded());
-            json.writeEndObject();
-        }
-        spec.commandLine().getOut().println(text);
-    }
-
-    private static void write(JsonGenerator json, String name, List<ScanFinding> findings) throws IOException {
-        json.writeArrayFieldStart(name);
-        for (ScanFinding finding : findings) {
-            json.writeStartObject();
-            json.writeStringField("rule", finding.rule());
-            json.writeStringField("file", finding.file());
-            json.writeNumberField("line", finding.line());
-            json.writeNumberField("column", finding.column());
-            json.writeStringField("saw", finding.saw());
-            json.writeStringField("remedy", finding.remedy());
-            json.writeEndObject();
-        }
-        json.writeEndArray();
     }
 }

@@ -26,6 +26,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * The controller's reconciler. It creates branches, plans, previews and merges. It cannot approve, take a lock or write
@@ -66,16 +67,32 @@ final class ControllerRole implements Role {
                 seen.context().flatMap(context -> PullRequestWait.before(decision, seen.snapshot(), context));
         if (waiting.isPresent()) {
             // The update of status.pullRequest wakes the change.
-            report(change, seen, waiting.get(), Outcome.DONE);
+            report(change, seen, waiting.get(), Outcome.DONE, status -> {});
             return RequeueIntervals.BEHIND;
         }
+        Optional<CapabilityGate> gate = decision.step() instanceof Step.StartPlan
+                ? CapabilityGate.of(
+                        seen.context().orElseThrow(), seen.branch().standing().orElseThrow(), now)
+                : Optional.empty();
+        Consumer<ChangeStatus> permission = decision.step() instanceof Step.StartPlan
+                ? status -> status.permission = gate.map(CapabilityGate::status).orElse(null)
+                : status -> {};
+        if (gate.filter(CapabilityGate::isClosed).isPresent()) {
+            // A tag, or the update of status.pullRequest after a comment, wakes the change.
+            report(change, seen, gate.get().waiting(), Outcome.DONE, permission);
+            return RequeueIntervals.IDLE;
+        }
         Outcome outcome = performer.perform(decision.step(), seen);
-        report(change, seen, decision, outcome);
+        report(change, seen, decision, outcome, permission);
         return again(seen.snapshot(), decision.step(), outcome, now);
     }
 
     private boolean report(
-            InfrastructureChange change, ControllerObservation seen, FlowDecision<Step> decision, Outcome outcome) {
+            InfrastructureChange change,
+            ControllerObservation seen,
+            FlowDecision<Step> decision,
+            Outcome outcome,
+            Consumer<ChangeStatus> also) {
         ControllerSnapshot now = seen.snapshot();
         if (outcome.edit().isEmpty() && StatusOwner.of(now.stage(), now.apply()) != StatusOwner.CONTROLLER) {
             return false;
@@ -85,6 +102,7 @@ final class ControllerRole implements Role {
         return reporter.report(change, next, message, status -> {
             branch(status, change, seen);
             merged(status, seen);
+            also.accept(status);
             if (isOver(seen.snapshot())) {
                 ChangeConditions.recorded(status, change.getMetadata().getGeneration(), clock.instant());
             }

@@ -114,6 +114,13 @@ final class ControllerRunApi implements RunApi {
                     parts.reports().inVain(pod, "another change of this stack is being applied");
                     yield Optional.empty();
                 }
+                // The branch may have been rebuilt with other edits since the pod was started.
+                if (CapabilityGate.of(context, standing, ports.clock().instant())
+                        .filter(CapabilityGate::isClosed)
+                        .isPresent()) {
+                    parts.reports().inVain(pod, "the commit has capabilities that nobody has allowed");
+                    yield Optional.empty();
+                }
                 given.put(pod.job(), new Given(context, standing));
                 yield Optional.of(Assignments.plan(context, standing, state(context)));
             }

@@ -140,7 +140,7 @@ final class PlanReport {
         return "+" + (a.create() + a.replace()) + " ~" + a.update() + " -" + (a.delete() + a.replace() + a.forget());
     }
 
-    private static String cut(String text) {
+    static String cut(String text) {
         return Excerpt.marked(text, MAX_TEXT);
     }
 }

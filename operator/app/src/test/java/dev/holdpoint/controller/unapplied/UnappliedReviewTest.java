@@ -236,4 +236,17 @@ final class UnappliedReviewTest extends OnBaseBranch {
         stack.secrets.variables = List.of(token);
         return stack;
     }
+
+    @Test
+    void so_does_a_co_author_who_is_not_on_the_roster() {
+        shop.recordApply();
+        shop.git("ben", "pull", "-q", "--ff-only", "origin", "main");
+        shop.commit("ben", MAIN_TF, locals(1), "Resize\n\nCo-authored-by: Someone <someone@home.example>");
+        shop.push();
+        shop.opened();
+        roles.publishRound();
+
+        assertThat(status().tier).isEqualTo(TierName.High);
+        assertThat(shop.review()).contains("`someone@home.example` of a co-author");
+    }
 }

@@ -37,6 +37,9 @@ record CommentCommand(long id, long author, Request request) {
     record Plan(Optional<String> commit, List<String> replace, Map<EffectName, Integer> expected, boolean decommission)
             implements Request {}
 
+    /** @param commit a change commit whose capabilities may run in a plan; empty if none was named in full */
+    record Allow(Optional<String> commit) implements Request {}
+
     record Why() implements Request {}
 
     record Withdraw() implements Request {}
@@ -67,6 +70,7 @@ record CommentCommand(long id, long author, Request request) {
         String verb = words.isEmpty() ? "" : words.getFirst();
         return switch (verb.toLowerCase(Locale.ROOT)) {
             case "plan" -> plan(words.subList(1, words.size()));
+            case "allow" -> new Allow(words.stream().skip(1).findFirst().filter(word -> word.matches("[0-9a-f]{40}")));
             case "why" -> new Why();
             case "withdraw" -> new Withdraw();
             case "apply", "approve" -> new Invalid(Problem.NO_APPROVAL, "");

@@ -1,12 +1,14 @@
 package dev.holdpoint.controller.pullrequest;
 
 import dev.holdpoint.api.InfrastructureChange;
+import dev.holdpoint.api.PermissionStatus;
 import dev.holdpoint.core.approval.ForgeAccount;
 import dev.holdpoint.core.approval.Person;
 import dev.holdpoint.ports.Forge;
 import dev.holdpoint.ports.Unavailable;
 import dev.holdpoint.reconcile.BoundedCache;
 import dev.holdpoint.reconcile.context.ChangeContext;
+import dev.holdpoint.review.text.PermissionText;
 import dev.holdpoint.review.text.PullRequestNotices;
 import dev.holdpoint.review.text.PullRequestNotices.Problem;
 import dev.holdpoint.review.text.PullRequestText;
@@ -84,6 +86,8 @@ final class CommentCommands {
                             command,
                             () -> change.map(it -> why(discussion, it))
                                     .orElse(PullRequestNotices.reply(Problem.NO_CHANGE, "")));
+                case CommentCommand.Allow allow ->
+                    reply(discussion, command, () -> allow(discussion, command, allow, change));
                 case CommentCommand.Request other
                 when !discussion.mayCommand(command.author(), stack) -> reject(discussion, command, Problem.NOT_YOURS);
                 case CommentCommand.Plan again -> plan = Optional.of(command);
@@ -104,6 +108,36 @@ final class CommentCommands {
                 .why(ReviewerRequests.eligible(discussion.context().with(change)).stream()
                         .map(Person::name)
                         .toList());
+    }
+
+    private String allow(
+            Discussion discussion,
+            CommentCommand command,
+            CommentCommand.Allow allow,
+            Optional<InfrastructureChange> change) {
+        Optional<PermissionStatus> asked =
+                change.map(InfrastructureChange::getStatus).flatMap(PermissionText::awaited);
+        if (asked.isEmpty()) {
+            return PullRequestNotices.reply(Problem.NOTHING_TO_ALLOW, "");
+        }
+        Optional<String> person = discussion
+                .context()
+                .settings()
+                .roster()
+                .holderOf(discussion.account(command.author()))
+                .map(Person::name)
+                .filter(asked.get().eligible::contains);
+        if (!allow.commit().equals(Optional.of(asked.get().commit))) {
+            return PullRequestNotices.reply(Problem.OTHER_COMMIT, "");
+        }
+        if (!asked.get().byComment || person.isEmpty()) {
+            return PullRequestNotices.reply(asked.get().byComment ? Problem.NOT_ELIGIBLE : Problem.TAG_ONLY, "");
+        }
+        writer.write(change.orElseThrow(), status -> {
+            status.allowedCommit = asked.get().commit;
+            status.allowedBy = person.get();
+        });
+        return "This commit will be planned. The plan still needs approval.\n";
     }
 
     private String withdraw(Discussion discussion, CommentCommand command, Optional<InfrastructureChange> change) {

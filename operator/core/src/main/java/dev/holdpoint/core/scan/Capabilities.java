@@ -15,7 +15,8 @@ import java.util.stream.Collectors;
 public final class Capabilities {
 
     private static final List<CapabilitySource> SOURCES = List.of(new BlockCapabilities(), new PathCapabilities());
-    private static final String REMEDY = "An approver must read it and allow this commit to be planned.";
+    private static final String REMEDY =
+            "Read it: it runs with the stack's credentials, and a plan does not show what it does.";
     private static final int MAX_FINDINGS = 100;
 
     private Capabilities() {}

@@ -88,11 +88,25 @@ final class PathCapabilities implements CapabilitySource {
                     Optional.of(() -> condition(choice.inside().getFirst()));
                 case Expr.Text text
                 when text.parts().stream().anyMatch(Expr.Part.Directive.class::isInstance) ->
-                    Optional.of(() -> value(text));
+                    Optional.of(() -> directives(text));
                 // The JSON form writes a dynamic block as an object.
                 case Expr.ObjectOf object when object.value("dynamic").isPresent() -> Optional.of(() -> value(object));
                 case Expr other -> Optional.empty();
             };
+        }
+
+        private SymbolicValue directives(Expr.Text text) {
+            List<SymbolicValue> all = new ArrayList<>();
+            for (Expr.Part part : text.parts()) {
+                if (part instanceof Expr.Part.Directive(var names, var inside)) {
+                    all.add(opaque(
+                            "directive " + names,
+                            inside.stream()
+                                    .map(it -> names.isEmpty() ? condition(it) : value(it))
+                                    .toList()));
+                }
+            }
+            return opaque("directives", all);
         }
 
         /** Without the content of computed paths, or {@code fileexists(p) ? file(p) : ""} would change with every file. */
@@ -135,18 +149,16 @@ final class PathCapabilities implements CapabilitySource {
 
         /** A template's variables matter only if the template reads files itself. */
         private List<SymbolicValue> inputs(Expr.Call call, boolean hidden) {
-            if (!call.name().equals("templatefile")
-                    || call.spread()
-                    || call.arguments().isEmpty()) {
-                return List.of(
-                        call.name().startsWith("template")
-                                ? opaque(flow.tree().everything().hex(), values(call))
-                                : opaque("path", values(call)));
+            if (!call.name().startsWith("template") || call.arguments().isEmpty()) {
+                return values(call);
             }
             Expr path = call.arguments().getFirst();
-            return literalPath(call, hidden).isEmpty() && !templates.anyReads(TreeFile.suffix(path))
+            boolean computedFile = call.name().equals("templatefile")
+                    && !call.spread()
+                    && literalPath(call, hidden).isEmpty();
+            return computedFile && !templates.anyReads(TreeFile.suffix(path))
                     ? List.of(value(path))
-                    : List.of(opaque(flow.tree().everything().hex(), values(call)));
+                    : List.of(opaque(templates.readers(), values(call)));
         }
 
         private List<SymbolicValue> values(Expr.Call call) {

@@ -59,8 +59,23 @@ final class Templates {
     /** Whether any file whose name ends with this may read a file when it is rendered. */
     boolean anyReads(String suffix) {
         return tree.contents().keySet().stream()
-                .filter(file -> file.text().endsWith(suffix))
+                .filter(file -> file.text().endsWith(suffix) && !tree.files().contains(file))
                 .anyMatch(file -> reads(file).map(calls -> !calls.isEmpty()).orElse(true));
+    }
+
+    /**
+     * Changes with every file that reads files when it is rendered, and with the files that may choose its paths. A file of the
+     * configuration is left out: the engine loads it, so it is no template.
+     */
+    String readers() {
+        return tree.assets().hex()
+                + tree.digest(
+                                file -> !tree.files().contains(file)
+                                        && reads(file)
+                                                .map(calls -> !calls.isEmpty())
+                                                .orElse(true),
+                                true)
+                        .hex();
     }
 
     /** Empty if the file may be a template and cannot be parsed. */

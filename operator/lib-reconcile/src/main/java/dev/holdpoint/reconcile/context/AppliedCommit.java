@@ -5,6 +5,7 @@ import dev.holdpoint.core.ledger.History;
 import dev.holdpoint.core.ledger.Proven;
 import dev.holdpoint.ports.Repository;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -13,8 +14,13 @@ import java.util.stream.Stream;
 public record AppliedCommit(String changeCommit, Optional<String> mergeCommit) {
     /** By stack name. A stack that was never applied is absent. */
     public static Map<String, AppliedCommit> byStack(History history) {
+        return byStack(history, history.proven());
+    }
+
+    /** The same as of an earlier part of the ledger. */
+    static Map<String, AppliedCommit> byStack(History history, List<Proven> entries) {
         Map<String, AppliedCommit> last = new HashMap<>();
-        for (Proven entry : history.proven()) {
+        for (Proven entry : entries) {
             if (entry.fact() instanceof ChangeEnded ended && ended.end() == ChangeEnded.End.APPLIED) {
                 ended.order()
                         .flatMap(order -> history.approval(order.place()))

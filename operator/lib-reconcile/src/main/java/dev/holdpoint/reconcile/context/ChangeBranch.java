@@ -6,6 +6,7 @@ import dev.holdpoint.core.approval.SignedAutoApprovalRule;
 import dev.holdpoint.core.change.EditFinding;
 import dev.holdpoint.core.change.RepoPath;
 import dev.holdpoint.core.change.Tree;
+import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.flow.Objection;
 import dev.holdpoint.core.flow.SourceStatus;
 import dev.holdpoint.core.scan.ScanFinding;
@@ -14,12 +15,14 @@ import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.reconcile.CommitSignatures;
 import dev.holdpoint.reconcile.Ports;
 import dev.holdpoint.reconcile.commits.CommitText;
+import dev.holdpoint.settings.AutoApprovalHistory;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Reads and verifies a change's edits and its branch. The change commit is a function of the change and the base
@@ -33,6 +36,7 @@ public final class ChangeBranch {
     private final Ports ports;
     private final BaseTrees baseTrees = new BaseTrees();
     private final Baselines baselines = new Baselines();
+    private final CapabilityBaselines capabilities = new CapabilityBaselines();
     private final OtherStacks others;
 
     public ChangeBranch(EditsOfChange edits, CommitSignatures signatures, Ports ports) {
@@ -59,6 +63,7 @@ public final class ChangeBranch {
      * @param emails of those who wrote what was pushed, and the unapplied commits
      * @param shared effects of the edits outside this stack
      * @param unapplied commits below the change commit whose edits the plan includes
+     * @param capabilities finds what is new since the baseline
      */
     public record Standing(
             String changeCommit,
@@ -69,7 +74,8 @@ public final class ChangeBranch {
             Optional<Tree> baseTree,
             Set<String> emails,
             SharedEdits shared,
-            UnappliedCommits unapplied) {
+            UnappliedCommits unapplied,
+            CapabilityBaselines capabilities) {
         /** For a change that affects its own stack only. */
         public Standing(
                 String changeCommit,
@@ -88,7 +94,8 @@ public final class ChangeBranch {
                     baseTree,
                     emails,
                     SharedEdits.NONE,
-                    UnappliedCommits.NONE);
+                    UnappliedCommits.NONE,
+                    new CapabilityBaselines());
         }
 
         /** The remarks of the review: on unapplied commits, on other stacks, and on the roster. */
@@ -110,6 +117,7 @@ public final class ChangeBranch {
             List<SignedAutoApprovalRule> rules = context.standing(plan);
             return rules.isEmpty()
                             || (unapplied.isEmpty()
+                                    && altered(context, plan).isEmpty()
                                     && shared.remarks(context, plan).isEmpty())
                     ? rules
                     : List.of();
@@ -117,7 +125,20 @@ public final class ChangeBranch {
 
         /** Findings for the verdict that neither the plan nor the files show. */
         public List<ScanFinding> findings(ChangeContext context, InfrastructurePlan plan) {
-            return unapplied.findings(context, plan);
+            return Stream.concat(unapplied.findings(context, plan).stream(), altered(context, plan).stream())
+                    .toList();
+        }
+
+        /** The capabilities that a person must allow before a plan is made now. */
+        public List<ScanFinding> altered(ChangeContext context) {
+            return capabilities.altered(context, this, context.history().proven());
+        }
+
+        /** The same as of the plan, so that a later apply does not change a published review. */
+        private List<ScanFinding> altered(ChangeContext context, InfrastructurePlan plan) {
+            Optional<Sha256> head = Optional.ofNullable(plan.getSpec().ledger).flatMap(Sha256::tryParse);
+            return capabilities.altered(
+                    context, this, AutoApprovalHistory.upTo(context.history().proven(), head));
         }
     }
 
@@ -230,7 +251,8 @@ public final class ChangeBranch {
                                 baselines.tree(context, diff, unapplied),
                                 emails,
                                 SharedEditRemarks.of(others, diff),
-                                unapplied)));
+                                unapplied,
+                                capabilities)));
         };
     }
 

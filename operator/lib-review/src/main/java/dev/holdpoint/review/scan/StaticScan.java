@@ -76,6 +76,23 @@ public final class StaticScan {
         return ConfigurationScan.of(tree, ScanPolicy.strict(root), JsonConfiguration.AS_LOADED);
     }
 
+    /** The same, where the tree may lack its modules from outside the repository. */
+    public static ScanReport withoutStack(Tree tree, String root, boolean offline) {
+        ScanPolicy strict = ScanPolicy.strict(root);
+        return ConfigurationScan.of(
+                tree,
+                new ScanPolicy(
+                        root,
+                        strict.providers(),
+                        strict.provisioners(),
+                        strict.external(),
+                        strict.remoteStates(),
+                        strict.modules(),
+                        strict.variables(),
+                        new CapabilitySettings(false, offline, List.of())),
+                JsonConfiguration.AS_LOADED);
+    }
+
     /**
      * Reads a stack's inputs from a commit or checkout, without the modules of other repositories.
      *
@@ -143,9 +160,9 @@ public final class StaticScan {
         return QuietChanges.between(before, after, loading(stack));
     }
 
-    /** Why a change may not be planned with the stack's secrets; empty if it may, or if the stack has none. */
+    /** Why a change may not be planned with the stack's secrets; empty if it may, or if the stack has none. On a stack with capabilities, a person may allow such a change instead. */
     public static List<ScanFinding> secretChanges(Optional<Tree> before, Optional<Tree> after, StackSpec stack) {
-        return SecretChanges.between(before, after, loading(stack));
+        return stack.capabilities != null ? List.of() : SecretChanges.between(before, after, loading(stack));
     }
 
     /** What only whoever reads a change would notice. */

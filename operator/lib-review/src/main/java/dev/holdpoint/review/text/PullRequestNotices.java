@@ -11,6 +11,7 @@ public final class PullRequestNotices {
             |---|---|
             | `/holdpoint plan` | Plans again. Options: `-replace=ADDRESS`, `-expect=delete:N`, `-expect=replace:N`, `-expect=forget:N`, `-decommission`. |
             | `/holdpoint plan COMMIT` | Allows that commit of a fork or an unknown author to be planned. |
+            | `/holdpoint allow COMMIT` | Allows the new capabilities of that commit to run in a plan. |
             | `/holdpoint why` | Says what the change is waiting for. |
             | `/holdpoint withdraw` | Withdraws the change. |
             """;
@@ -31,6 +32,10 @@ public final class PullRequestNotices {
         AUTOMATIC(
                 "Holdpoint plans this change again by itself when its inputs change. For other edits or options, create a new change."),
         NOTHING_UNAPPLIED("The base branch has no unapplied commits for this stack any more."),
+        NOTHING_TO_ALLOW("No commit is waiting for permission here."),
+        NOT_ELIGIBLE("Only a person who may approve this change can allow it. See Holdpoint's comment."),
+        TAG_ONLY(
+                "This stack does not count the forge's reviews, so only a signed tag can allow a commit. See Holdpoint's comment."),
         ON_ORIGINAL("Post this command on the original pull request."),
         NOT_ALLOWED(
                 "This commit is planned only after an approver who neither wrote nor pushed it allows it. See Holdpoint's comment.");

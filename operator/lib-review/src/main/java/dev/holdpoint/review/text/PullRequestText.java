@@ -79,7 +79,8 @@ public final class PullRequestText {
     /** The state in a few words of our own, for the commit status. */
     public String summary() {
         return switch (status.phase) {
-            case Pending, Open, Planning -> "Planning";
+            case Pending, Open, Planning ->
+                PermissionText.awaited(status).isPresent() ? "Waiting for permission to plan" : "Planning";
             case AwaitingApproval ->
                 "Waiting for approval"
                         + (status.approvals == null ? "" : " (" + status.approvals.replace("/", " of ") + ")");
@@ -106,6 +107,7 @@ public final class PullRequestText {
     public String comment(String note, Optional<String> review, String fullReview, int limit) {
         String head = marker()
                 + state()
+                + PermissionText.of(change)
                 + ApplyProgressText.of(change)
                 + (note.isEmpty() ? "" : "\n" + note + "\n")
                 + (review.isEmpty() ? findings() : "");

@@ -40,7 +40,7 @@ class RulesPageTest {
     private static Set<String> namesInCode() throws IOException {
         Pattern name = Pattern.compile("\"((?:base-rewritten|base-branch-unknown|configuration-wrong|not-this-stack|"
                 + "replace-address|"
-                + "(?:author|edit|requester|tree|vote|voter|key|round|scan|source|tier)(?:-[a-z]+)+)(?=\")"
+                + "(?:author|capability|edit|requester|tree|vote|voter|key|round|scan|source|tier)(?:-[a-z]+)+)(?=\")"
                 + "|[a-z]+(?:-[a-z]+)+(?=: ))");
         Set<String> found = new TreeSet<>();
         for (Path sources : ProjectFolders.inEachModule("src/main/java")) {

@@ -1,0 +1,94 @@
+package dev.holdpoint.cli;
+
+import dev.holdpoint.api.StackSpec;
+import dev.holdpoint.core.change.EditFinding;
+import dev.holdpoint.core.change.Tree;
+import dev.holdpoint.core.scan.ScanFinding;
+import dev.holdpoint.core.scan.ScanReport;
+import dev.holdpoint.review.scan.StaticScan;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Gives the operator's answer for a root module in a checkout.
+ *
+ * @param offline whether modules from outside the repository are left unread
+ */
+record CheckoutScan(ModuleFolders modules, boolean offline) {
+
+    private static final Pattern CONFIGURATION = Pattern.compile("[^.].*\\.(tf|tofu)(\\.json)?");
+
+    /**
+     * @param stack with the checkout's path; empty if unknown
+     * @param baseline the same root module before the change
+     */
+    ScanResult of(Checkout checkout, Optional<StackSpec> stack, Optional<Checkout> baseline)
+            throws IOException, PlanOptions.BadInput {
+        StackSpec given = stack.orElseGet(StackSpec::new);
+        given.path = checkout.path();
+        requireConfiguration(checkout, given);
+        ScanResult result = switch (read(checkout, given)) {
+            case Tree.Reading.Refused(List<EditFinding> findings) ->
+                refused(findings.stream()
+                        .map(f -> new ScanFinding(
+                                f.rule(), f.path(), 0, 0, f.saw(), f.remedy(), ScanFinding.Weight.REFUSE))
+                        .toList());
+            case Tree.Reading.Sound(Tree tree)
+            when stack.isEmpty() -> new ScanResult(StaticScan.withoutStack(tree, given.path, offline), List.of());
+            case Tree.Reading.Sound(Tree tree) -> withStack(tree, given, baseline);
+        };
+        return result.withFiles(checkout::fromModule);
+    }
+
+    private static void requireConfiguration(Checkout checkout, StackSpec stack)
+            throws IOException, PlanOptions.BadInput {
+        Path folder = checkout.root().resolve(checkout.path());
+        boolean unit = Files.exists(folder.resolve("terragrunt.hcl"));
+        try (Stream<Path> files = Files.list(folder)) {
+            if (files.noneMatch(file ->
+                            CONFIGURATION.matcher(file.getFileName().toString()).matches())
+                    && !(unit && stack.terragrunt != null)) {
+                throw new PlanOptions.BadInput(folder + " has no configuration: no .tf or .tofu file is in it. "
+                        + (unit
+                                ? "It is a Terragrunt unit; give a stack that sets `terragrunt` with --stack."
+                                : "Name the folder of a root module."));
+            }
+        }
+    }
+
+    private ScanResult withStack(Tree tree, StackSpec stack, Optional<Checkout> baseline)
+            throws IOException, PlanOptions.BadInput {
+        ScanReport report = offline ? StaticScan.offline(tree, stack) : StaticScan.of(tree, stack);
+        if (!report.isClean() || (baseline.isEmpty() && stack.capabilities == null)) {
+            return new ScanResult(report, List.of());
+        }
+        Optional<Tree> before =
+                baseline.isPresent() && read(baseline.get(), stack) instanceof Tree.Reading.Sound(var files)
+                        ? Optional.of(files)
+                        : Optional.empty();
+        return stack.capabilities == null
+                ? new ScanResult(
+                        new ScanReport(
+                                StaticScan.secretChanges(before, Optional.of(tree), stack),
+                                report.permitted(),
+                                report.recorded()),
+                        List.of())
+                : new ScanResult(report, StaticScan.capabilities(before, tree, stack, offline));
+    }
+
+    private Tree.Reading read(Checkout checkout, StackSpec stack) throws IOException, PlanOptions.BadInput {
+        Tree.Reading own = checkout.inputs(stack, true);
+        return own instanceof Tree.Reading.Sound(Tree tree) && !(offline && modules.isEmpty())
+                ? modules.with(tree, stack, true)
+                : own;
+    }
+
+    private static ScanResult refused(List<ScanFinding> findings) {
+        return new ScanResult(new ScanReport(findings, List.of(), List.of()), List.of());
+    }
+}

@@ -1,0 +1,124 @@
+package dev.holdpoint.controller;
+
+import dev.holdpoint.api.FindingStatus;
+import dev.holdpoint.api.PermissionStatus;
+import dev.holdpoint.core.approval.Origin;
+import dev.holdpoint.core.approval.Parsed;
+import dev.holdpoint.core.approval.PlanAllowance;
+import dev.holdpoint.core.approval.SignedTag;
+import dev.holdpoint.core.flow.Actor;
+import dev.holdpoint.core.flow.FlowDecision;
+import dev.holdpoint.core.flow.Step;
+import dev.holdpoint.core.scan.ScanFinding;
+import dev.holdpoint.core.text.Excerpt;
+import dev.holdpoint.reconcile.context.ChangeBranch;
+import dev.holdpoint.reconcile.context.ChangeContext;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Holds a plan back until a person has allowed the new or altered capabilities of its commit. */
+final class CapabilityGate {
+
+    private static final int MAX_FINDINGS = 50;
+    private static final int MAX_PEOPLE = 256;
+    private static final int MAX_NAMED = 8;
+    private static final int MAX_MESSAGE = 2000;
+
+    private final List<ScanFinding> altered;
+    private final PlanAllowance allowance;
+    private final boolean byComment;
+    private final List<String> ignored = new ArrayList<>();
+    private final Optional<String> allowedBy;
+
+    private CapabilityGate(
+            ChangeContext context, ChangeBranch.Standing standing, List<ScanFinding> altered, Instant now) {
+        this.altered = altered;
+        this.allowance = new PlanAllowance(
+                context.settings().roster(),
+                context.stack(),
+                new Origin(context.change().getSpec().requester, standing.emails()),
+                standing.changeCommit(),
+                context.tagPrefix());
+        this.byComment = context.settings().countsReviews();
+        this.allowedBy = comment(context).or(() -> tag(context, now));
+    }
+
+    /** Empty if the commit needs no permission. */
+    static Optional<CapabilityGate> of(ChangeContext context, ChangeBranch.Standing standing, Instant now) {
+        List<ScanFinding> altered = standing.altered(context);
+        return altered.isEmpty() ? Optional.empty() : Optional.of(new CapabilityGate(context, standing, altered, now));
+    }
+
+    private Optional<String> comment(ChangeContext context) {
+        return Optional.ofNullable(context.change().getStatus().pullRequest)
+                .filter(pull -> byComment && allowance.commit().equals(pull.allowedCommit))
+                .map(pull -> pull.allowedBy)
+                .filter(allowance.eligible()::contains);
+    }
+
+    private Optional<String> tag(ChangeContext context, Instant now) {
+        for (SignedTag tag : context.repository().tags(context.refs(), allowance.ref())) {
+            switch (allowance.verify(tag, now)) {
+                case Parsed.Ok<String>(var person) -> {
+                    return Optional.of(person);
+                }
+                case Parsed.Bad<String>(var reason) -> ignored.add(reason);
+            }
+        }
+        return Optional.empty();
+    }
+
+    boolean isClosed() {
+        return allowedBy.isEmpty();
+    }
+
+    /** The decision in place of starting the plan. */
+    FlowDecision<Step> waiting() {
+        List<String> people = allowance.eligible();
+        ScanFinding first = altered.getFirst();
+        String what = "not planned yet: " + first.place() + ": " + first.saw()
+                + (altered.size() > 1 ? " See status.permission for " + (altered.size() - 1) + " more." : "");
+        if (people.isEmpty()) {
+            return new FlowDecision<>(
+                    new Step.Wait(),
+                    what
+                            + " Nobody on the roster may allow it: that takes a person who may approve this change at tier high.",
+                    Actor.PLATFORM);
+        }
+        String tag = allowance.ref().substring("refs/tags/".length()) + "YOUR-NAME";
+        String message =
+                what + " An approver (" + String.join(", ", people.subList(0, Math.min(people.size(), MAX_NAMED)))
+                        + (people.size() > MAX_NAMED ? ", ..." : "") + ") must allow this commit, "
+                        + (byComment ? "with the comment `/holdpoint allow " + allowance.commit() + "` or " : "")
+                        + "with a signed tag: `git fetch && git -c gpg.format=ssh tag -s -m allow " + tag + " "
+                        + allowance.commit()
+                        + " && git push origin " + tag + "`"
+                        + (ignored.isEmpty() ? "" : ". A tag does not count: " + ignored.getFirst());
+        return new FlowDecision<>(new Step.Wait(), Excerpt.marked(message, MAX_MESSAGE), Actor.APPROVERS);
+    }
+
+    PermissionStatus status() {
+        PermissionStatus status = new PermissionStatus();
+        status.commit = allowance.commit();
+        status.capabilities = altered.stream()
+                .limit(MAX_FINDINGS)
+                .map(CapabilityGate::finding)
+                .toList();
+        status.eligible = allowance.eligible().stream().limit(MAX_PEOPLE).toList();
+        status.byComment = byComment;
+        status.allowedBy = allowedBy.orElse(null);
+        return status;
+    }
+
+    private static FindingStatus finding(ScanFinding found) {
+        FindingStatus finding = new FindingStatus();
+        finding.rule = found.rule();
+        finding.severity = "ask";
+        finding.address = PlanReport.cut(found.place());
+        finding.saw = PlanReport.cut(found.saw());
+        finding.nextActor = Actor.APPROVERS.word();
+        return finding;
+    }
+}

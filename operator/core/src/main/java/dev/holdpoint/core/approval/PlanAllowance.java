@@ -1,0 +1,68 @@
+package dev.holdpoint.core.approval;
+
+import dev.holdpoint.core.verdict.Tier;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Decides who may allow a commit with new capabilities to be planned, and verifies the signed tags that do so. Such a tag is
+ * no approval: it lets the commit's code run with the plan's credentials.
+ *
+ * @param commit the change commit
+ * @param tagPrefix the refs of the change's tags begin with it
+ */
+public record PlanAllowance(Roster roster, String stack, Origin origin, String commit, String tagPrefix) {
+
+    private static final int SHORT_COMMIT = 12;
+
+    /** A person's tag is this, followed by their name. */
+    public String ref() {
+        return tagPrefix + "allow/" + commit.substring(0, SHORT_COMMIT) + "/";
+    }
+
+    /** Those who could approve the plan at tier high, which it will have at least. */
+    public List<String> eligible() {
+        Set<String> barred = roster.barred(origin).orThrow();
+        return roster.content().people().stream()
+                .filter(person -> person.mayVoteOn(stack) && Tier.HIGH.compareTo(person.maxTier()) <= 0)
+                .map(Person::name)
+                .filter(name -> !barred.contains(name))
+                .toList();
+    }
+
+    /** The person who allows the commit by this tag, or why it does not count. */
+    public Parsed<String> verify(SignedTag tag, Instant now) {
+        return switch (TagObject.parse(tag.raw())) {
+            case Parsed.Bad<TagObject>(var reason) -> new Parsed.Bad<>(reason);
+            // Any other tag that the person signed on this commit must not count as a permission.
+            case Parsed.Ok<TagObject>(var object)
+            when !("refs/tags/" + object.tag()).startsWith(ref()) ->
+                new Parsed.Bad<>("the tag was signed under another name");
+            case Parsed.Ok<TagObject>(var object)
+            when !object.object().equals(commit) -> new Parsed.Bad<>("the tag does not point at the commit " + commit);
+            case Parsed.Ok<TagObject>(var object) ->
+                switch (SshSignature.check(
+                        object.signature(), object.signedBytes(tag.raw()), VoteValidation.NAMESPACE)) {
+                    case SignatureCheck.Bad(var reason) -> new Parsed.Bad<>(reason);
+                    case SignatureCheck.Good good -> signer(good, now);
+                };
+        };
+    }
+
+    private Parsed<String> signer(SignatureCheck.Good signature, Instant now) {
+        if (signature.presence() == Presence.NOBODY) {
+            return new Parsed.Bad<>("the security key signed without being touched");
+        }
+        Optional<Roster.Holder> holder = roster.holderOf(signature.key());
+        if (holder.isEmpty()) {
+            return new Parsed.Bad<>("the key " + signature.key().fingerprint() + " is not on the roster");
+        }
+        String name = holder.get().person().name();
+        Optional<String> objection = eligible().contains(name)
+                ? holder.get().key().objection(Tier.HIGH, now)
+                : Optional.of(name + " may not approve this change, and so may not allow it");
+        return objection.<Parsed<String>>map(Parsed.Bad::new).orElseGet(() -> new Parsed.Ok<>(name));
+    }
+}

@@ -1,0 +1,64 @@
+package dev.holdpoint.review.text;
+
+import dev.holdpoint.api.ChangeStatus;
+import dev.holdpoint.api.InfrastructureChange;
+import dev.holdpoint.api.PermissionStatus;
+import dev.holdpoint.api.Phase;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** The part of a pull request's comment that asks a person to allow new capabilities. */
+public final class PermissionText {
+
+    private static final int MAX_LISTED = 20;
+
+    private PermissionText() {}
+
+    /** The permission that a change is waiting for. */
+    public static Optional<PermissionStatus> awaited(ChangeStatus status) {
+        return Optional.ofNullable(status.permission)
+                .filter(it -> status.phase == Phase.Planning && it.allowedBy == null)
+                .filter(it -> status.branch != null && it.commit.equals(status.branch.changeCommit));
+    }
+
+    /** Empty unless the change is waiting for a permission, or had one for its commit. */
+    static String of(InfrastructureChange change) {
+        ChangeStatus status = change.getStatus();
+        return awaited(status)
+                .map(it -> request(change, it))
+                .orElseGet(() -> Optional.ofNullable(status.permission)
+                        .filter(it -> it.allowedBy != null
+                                && status.branch != null
+                                && it.commit.equals(status.branch.changeCommit))
+                        .map(it -> "\n" + MarkdownText.code(it.allowedBy)
+                                + " allowed the new capabilities of this commit to run in the plan.\n")
+                        .orElse(""));
+    }
+
+    private static String request(InfrastructureChange change, PermissionStatus permission) {
+        String list = permission.capabilities.stream()
+                .limit(MAX_LISTED)
+                .map(it -> it.address + ": " + it.saw)
+                .collect(Collectors.joining("\n"));
+        String tag = "holdpoint/" + change.getMetadata().getNamespace() + "/"
+                + change.getMetadata().getName() + "/allow/" + permission.commit.substring(0, 12) + "/YOUR-NAME";
+        String signed = MarkdownText.fenced("git fetch\ngit -c gpg.format=ssh tag -s -m allow " + tag + " "
+                + permission.commit + "\ngit push origin " + tag);
+        return "\nA plan would run code with the stack's credentials that nobody has reviewed. These capabilities differ from the baseline:\n\n"
+                + MarkdownText.fenced(list
+                        + (permission.capabilities.size() > MAX_LISTED ? "\n(more are in the change's status)" : ""))
+                + "\nRead them in commit " + permission.commit
+                + ". They may also come from the base branch, and then the diff does not show them."
+                + (permission.eligible.isEmpty()
+                        ? ""
+                        : " May allow it: "
+                                + permission.eligible.stream()
+                                        .map(MarkdownText::code)
+                                        .collect(Collectors.joining(", ")) + ".")
+                + (permission.byComment
+                        ? "\n\nTo allow the plan, comment:\n\n`/holdpoint allow " + permission.commit
+                                + "`\n\n<details><summary>Or sign a tag</summary>\n\n" + signed + "\n</details>\n"
+                        : "\n\nTo allow the plan, sign a tag:\n\n" + signed)
+                + "\nThis is not an approval.\n";
+    }
+}
