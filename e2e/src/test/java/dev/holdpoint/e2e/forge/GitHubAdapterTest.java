@@ -24,6 +24,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** The adapter against the behaviour that only GitHub has. */
+@InPodLane
 class GitHubAdapterTest extends OnForge {
     private GitHubRepository repository;
     private WorkingCopy ada;

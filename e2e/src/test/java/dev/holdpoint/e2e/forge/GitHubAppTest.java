@@ -17,6 +17,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
+@InPodLane
 class GitHubAppTest extends OnForge {
     private static final String PEM = FakeGitHubApps.pem(FakeGitHubApps.KEY);
 

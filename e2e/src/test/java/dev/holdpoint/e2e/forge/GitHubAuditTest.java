@@ -17,6 +17,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
+@InPodLane
 class GitHubAuditTest extends OnForge {
     private GitHubRepository repository;
 

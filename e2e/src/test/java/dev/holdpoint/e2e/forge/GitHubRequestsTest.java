@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
 
 /** Counts the requests of the real operator and attestor, as two Apps, on the fake GitHub's clock. */
+@InPodLane
 class GitHubRequestsTest extends OnForge {
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
     private static final Duration EVENT = Duration.ofSeconds(20);

@@ -26,6 +26,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** The behaviour of GitLab that the contract of all forges does not cover, apart from reviews. */
+@InPodLane
 class GitLabAdapterTest extends OnGitLab {
     private String head;
     private Instant cursor;

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Each test changes the set-up that docs/forges.md recommends. */
+@InPodLane
 class GitLabAuditTest extends OnGitLab {
     private static final String LEDGER = "holdpoint-ledger";
 

@@ -9,6 +9,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** The roles on GitLab.com's Free tier, where approvals survive a push and the operator cannot reset them. */
+@InPodLane
 class GitLabFreeTest extends OnForge {
     GitLabFreeTest() {
         super(GitLabRepository::hostedFree);

@@ -1,6 +1,7 @@
 package dev.holdpoint.e2e.forge;
 
 /** Ordinary pull requests on the fake GitLab. */
+@InPodLane
 class GitLabIntakeTest extends IntakeContract {
     GitLabIntakeTest() {
         super(GitLabRepository::hostedFree);

@@ -12,6 +12,7 @@ import java.time.Duration;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 
+@InPodLane
 class GitLabPullRequestTest extends PullRequestContract {
     GitLabPullRequestTest() {
         super(GitLabRepository::premium);

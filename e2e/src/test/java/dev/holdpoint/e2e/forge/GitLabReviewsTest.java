@@ -13,6 +13,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** How an approval on GitLab, which names no commit, is bound to one. */
+@InPodLane
 class GitLabReviewsTest extends OnGitLab {
     private List<String> latest() {
         return ForgeReview.latest(attestor.reviews(NUMBER)).stream()
