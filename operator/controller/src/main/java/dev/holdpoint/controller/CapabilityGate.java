@@ -1,5 +1,7 @@
 package dev.holdpoint.controller;
 
+import dev.holdpoint.review.derive.Quorums;
+import dev.holdpoint.core.verdict.Tier;
 import dev.holdpoint.api.FindingStatus;
 import dev.holdpoint.api.PermissionStatus;
 import dev.holdpoint.core.approval.Origin;
@@ -40,8 +42,8 @@ final class CapabilityGate {
                 context.stack(),
                 new Origin(context.change().getSpec().requester, standing.emails()),
                 standing.changeCommit(),
-                context.tagPrefix());
-        this.byComment = context.settings().countsReviews();
+                context.tagPrefix(), Quorums.toApply(Tier.HIGH, context.settings().policySpecs()));
+        this.byComment = context.settings().countsReviews() && allowance.admitsForge();
         this.allowedBy = comment(context).or(() -> tag(context, now));
     }
 

@@ -146,6 +146,16 @@ class ScanBaselineTest {
     }
 
     @Test
+    void a_comment_in_a_json_default_hides_nothing() throws IOException {
+        both(MAIN, "data \"external\" \"x\" { program = [\"sh\", \"-c\", \"echo ${var.n}\"] }\n");
+        String json = "{\"variable\": {\"n\": {\"default\": \"%s\"}}}";
+        write("base/live/prod/v.tf.json", json.formatted("abc"));
+        write("head/live/prod/v.tf.json", json.formatted("${#}; id #\\n\\\"abc\\\"}"));
+
+        assertThat(scan().exit()).isEqualTo(3);
+    }
+
+    @Test
     void a_listed_input_counts_and_must_exist() throws IOException {
         write(
                 "stack.yaml",

@@ -12,14 +12,20 @@ import java.util.Set;
  *
  * @param commit the change commit
  * @param tagPrefix the refs of the change's tags begin with it
+ * @param high what the stack's policies require at tier high
  */
-public record PlanAllowance(Roster roster, String stack, Origin origin, String commit, String tagPrefix) {
+public record PlanAllowance(Roster roster, String stack, Origin origin, String commit, String tagPrefix, Quorum high) {
 
     private static final int SHORT_COMMIT = 12;
 
     /** A person's tag is this, followed by their name. */
     public String ref() {
         return tagPrefix + "allow/" + commit.substring(0, SHORT_COMMIT) + "/";
+    }
+
+    /** Whether the word of the forge is enough: only where a review on the forge could be one of the approvals. */
+    public boolean admitsForge() {
+        return high.signedTags() < high.required() && !high.hardwareTouch();
     }
 
     /** Those who could approve the plan at tier high, which it will have at least. */
@@ -54,6 +60,9 @@ public record PlanAllowance(Roster roster, String stack, Origin origin, String c
     private Parsed<String> signer(SignatureCheck.Good signature, Instant now) {
         if (signature.presence() == Presence.NOBODY) {
             return new Parsed.Bad<>("the security key signed without being touched");
+        }
+        if (high.hardwareTouch() && signature.presence() != Presence.TOUCH_AND_PIN) {
+            return new Parsed.Bad<>("the stack's policy requires a security key with touch and PIN");
         }
         Optional<Roster.Holder> holder = roster.holderOf(signature.key());
         if (holder.isEmpty()) {

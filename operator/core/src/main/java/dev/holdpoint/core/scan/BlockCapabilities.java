@@ -1,5 +1,8 @@
 package dev.holdpoint.core.scan;
 
+import dev.holdpoint.core.scan.hcl.Attribute;
+import java.util.Map;
+import java.util.Set;
 import static dev.holdpoint.core.scan.SymbolicValue.opaque;
 
 import dev.holdpoint.core.scan.hcl.Block;
@@ -12,6 +15,14 @@ final class BlockCapabilities implements CapabilitySource {
 
     static final String PROVIDER = "capability-provider";
     private static final String PROGRAM = "capability-program";
+
+    /** Data sources whose providers read files by these arguments. The scan does not check such paths. */
+    private static final Map<String, Set<String>> READERS = Map.of(
+            "template_file", Set.of("template", "filename"),
+            "kubectl_path_documents", Set.of("pattern"),
+            "kubectl_filename_list", Set.of("pattern"),
+            "kustomization_build", Set.of("path"),
+            "kustomization_overlay", Set.of("resources", "components", "crds"));
 
     @Override
     public List<Capability> of(DataFlow flow) {
@@ -50,7 +61,19 @@ final class BlockCapabilities implements CapabilitySource {
                 add("capability-network-read", "the network read", withProvider());
             } else if (RemoteStates.reads(block)) {
                 add("capability-remote-state", "the remote state", withProvider());
+            } else if (block.label(0).startsWith("helm_")) {
+                arguments("capability-network-read", "the chart download of", Set.of("repository", "chart"));
+            } else if (block.type().equals("data") && READERS.containsKey(block.label(0))) {
+                arguments("capability-file-read", "the file read of", READERS.get(block.label(0)));
             }
+        }
+
+        private void arguments(String rule, String kind, Set<String> names) {
+            List<Attribute> some = block.body().attributes().stream().filter(it -> names.contains(it.name())).toList();
+            add(rule, kind, opaque(
+                    flow.declared().provider(block, module),
+                    flow.evaluator().block("", new Body(some, List.of()), flow.scope(block, module)),
+                    flow.repetition(block, module)));
         }
 
         private void provisioners() {

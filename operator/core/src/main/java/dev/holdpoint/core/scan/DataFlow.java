@@ -1,10 +1,12 @@
 package dev.holdpoint.core.scan;
 
+import dev.holdpoint.core.change.RepoPath;
 import static dev.holdpoint.core.scan.SymbolicValue.opaque;
 
 import dev.holdpoint.core.scan.hcl.Block;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -15,7 +17,8 @@ final class DataFlow {
     private final Declarations declared;
     private final SymbolicReferences references;
     private final Map<String, SymbolicValue> repetitions = new HashMap<>();
-    private Optional<SymbolicValue> archives = Optional.empty();
+    private final IdentityHashMap<Block, RepoPath> files = new IdentityHashMap<>();
+ private Optional<SymbolicValue> archives = Optional.empty();
 
     /** @param base the configuration before the change */
     DataFlow(Declarations declared, Declarations base) {
@@ -84,7 +87,7 @@ final class DataFlow {
                 rule,
                 kind + " " + address,
                 value.digest(),
-                Place.of(tree().fileOf(block), line),
+                Place.of(files.computeIfAbsent(block, tree()::fileOf), line),
                 kind + " " + Place.quoted(address));
     }
 }

@@ -24,11 +24,23 @@ final class KnownBlocks implements ScanRule {
                             source.at(block.line()),
                             "a block " + Place.quoted(block.type()) + " with "
                                     + block.labels().size() + " labels; it has " + labels);
+                } else if (block.type().equals("module") && !isPlain(block)) {
+                    notes.refuse(
+                            "scan-module-source",
+                            source.at(block.line()),
+                            "the module " + Place.quoted(block.label(0)) + " has a name that is no identifier, or \"${\" or \"%{\" in its source.",
+                            "Rename the module or its folder.");
                 } else {
                     remember(notes, source.at(block.line()), block.type());
                 }
             }
         }
+    }
+
+    /** Module calls are told apart by their dotted names, and Terraform does not unescape a source in the JSON form. */
+    private static boolean isPlain(Block call) {
+        String source = SharedModules.literal(call, "source");
+        return call.label(0).matches("[^.\\s]+") && !source.contains("${") && !source.contains("%{");
     }
 
     private static void unknown(Notes notes, Place place, String what) {

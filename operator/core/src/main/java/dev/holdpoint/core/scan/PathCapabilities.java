@@ -18,8 +18,10 @@ import java.util.stream.Stream;
  */
 final class PathCapabilities implements CapabilitySource {
 
-    @Override
-    public List<Capability> of(DataFlow flow) {
+    private static final int MAX_READS = 2_000;
+
+ @Override
+ public List<Capability> of(DataFlow flow) {
         List<Capability> found = new ArrayList<>();
         Templates templates = new Templates(flow.tree());
         for (ModuleCall module : flow.tree().calls()) {
@@ -106,7 +108,7 @@ final class PathCapabilities implements CapabilitySource {
                                     .toList()));
                 }
             }
-            return opaque("directives", all);
+            return opaque("directives " + text.marks(), all);
         }
 
         /** Without the content of computed paths, or {@code fileexists(p) ? file(p) : ""} would change with every file. */
@@ -172,6 +174,9 @@ final class PathCapabilities implements CapabilitySource {
         private void add(int line, List<Supplier<SymbolicValue>> guards, SymbolicValue read) {
             List<SymbolicValue> inputs = new ArrayList<>(List.of(read, flow.repetition(block, module)));
             guards.forEach(guard -> inputs.add(guard.get()));
+            if (found.size() >= MAX_READS) {
+                throw new Undecidable("it reads more than " + MAX_READS + " computed paths");
+            }
             found.add(flow.capability(
                     "capability-file-read", "the computed file read in", block, module, line, opaque("read", inputs)));
         }

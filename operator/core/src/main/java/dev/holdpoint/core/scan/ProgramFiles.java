@@ -1,5 +1,8 @@
 package dev.holdpoint.core.scan;
 
+import java.util.stream.Collectors;
+import java.util.function.Predicate;
+import dev.holdpoint.core.change.RepoPath;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.scan.hcl.Body;
 import dev.holdpoint.core.scan.hcl.Expr;
@@ -9,8 +12,8 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * The files that a program may run or read. Configuration, variable files and Markdown change with most edits, so one of
- * them counts only if another file or a literal of the configuration names it.
+ * The files that a program may run or read. Configuration, variable files and Markdown in a module's folder change with most
+ * edits, so one of them counts only if another file or a literal of the configuration names it.
  */
 final class ProgramFiles {
 
@@ -27,9 +30,15 @@ final class ProgramFiles {
             }
         });
         tree.calls().forEach(module -> literals(module.body(), named));
+        Set<RepoPath> loaded = tree.files();
+        Set<String> modules = tree.calls().stream().map(ModuleCall::folder).collect(Collectors.toSet());
+        // A program may run all files of a folder, whatever their endings.
+        Predicate<RepoPath> elsewhere = file -> NAME.matcher(file.text()).find()
+                && !loaded.contains(file)
+                && !modules.contains(ConfigurationFile.folder(file))
+                && !SharedModules.isShared(file.text());
         return tree.digest(
-                file -> tree.isAsset(file)
-                        || named.stream().anyMatch(file.segments().getLast()::endsWith),
+                file -> tree.isAsset(file) || elsewhere.test(file) || named.stream().anyMatch(file.segments().getLast()::endsWith),
                 true);
     }
 

@@ -74,12 +74,14 @@ final class SymbolicEvaluator {
 
     private final LoadedTree tree;
     private final SymbolicReferences references;
-    private int steps;
+    private final ReadContents contents;
+ private int steps;
     private int depth;
 
     SymbolicEvaluator(LoadedTree tree, SymbolicReferences references) {
         this.tree = tree;
         this.references = references;
+ this.contents = new ReadContents(tree);
     }
 
     /** The scope inside a block, which has {@code each} or {@code count} if the block is repeated. */
@@ -178,7 +180,7 @@ final class SymbolicEvaluator {
             case Expr.ObjectOf object -> object(object, scope);
             case Expr.Call call -> call(call, scope);
             // Its names are not bound: they stay names, and a secret in the collection marks the whole result.
-            case Expr.For loop -> opaque("for " + loop.names(), children(loop, scope));
+            case Expr.For loop -> opaque("for " + loop.names() + loop.form(), children(loop, scope));
             case Expr.Reference reference -> traversal(reference, scope);
             case Expr.Compound compound when isStep(compound) -> traversal(compound, scope);
             case Expr.Compound compound
@@ -217,7 +219,7 @@ final class SymbolicEvaluator {
                             opaque("directive " + names, children(new Expr.ListOf(text.line(), inside), scope));
                     });
         }
-        return opaque("text", parts);
+        return opaque("text " + text.marks(), parts);
     }
 
     /** The value of a repeated key is evaluated and dropped. In the JSON form, the key "dynamic" makes a block with an iterator. */
@@ -237,7 +239,7 @@ final class SymbolicEvaluator {
             return arguments.getFirst().through(call.name());
         }
         if (FileFunctions.reads(call.name())) {
-            arguments.add(opaque(tree.read(call, scope.module()).hex()));
+            arguments.add(opaque(contents.read(call, scope.module()).hex()));
         } else if (call.name().equals("templatestring")) {
             arguments.add(opaque(tree.everything().hex()));
         }

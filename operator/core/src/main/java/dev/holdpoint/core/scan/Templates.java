@@ -21,10 +21,14 @@ final class Templates {
     private static final Pattern MAY_READ = Pattern.compile("file|templatestring");
 
     private final LoadedTree tree;
+ private final Set<RepoPath> loaded;
+ private final Map<String, Boolean> anyReads = new HashMap<>();
+ private Optional<String> readers = Optional.empty();
     private final Map<RepoPath, Optional<List<Expr.Call>>> reads = new HashMap<>();
 
     Templates(LoadedTree tree) {
         this.tree = tree;
+ this.loaded = tree.files();
     }
 
     /** Whether a template, or one that it renders, reads a computed path. */
@@ -58,9 +62,11 @@ final class Templates {
 
     /** Whether any file whose name ends with this may read a file when it is rendered. */
     boolean anyReads(String suffix) {
-        return tree.contents().keySet().stream()
-                .filter(file -> file.text().endsWith(suffix) && !tree.files().contains(file))
-                .anyMatch(file -> reads(file).map(calls -> !calls.isEmpty()).orElse(true));
+        return anyReads.computeIfAbsent(suffix, end -> tree.contents().keySet().stream().anyMatch(file -> file.text().endsWith(end) && mayRead(file)));
+    }
+
+    private boolean mayRead(RepoPath file) {
+        return !loaded.contains(file) && reads(file).map(calls -> !calls.isEmpty()).orElse(true);
     }
 
     /**
@@ -68,14 +74,10 @@ final class Templates {
      * configuration is left out: the engine loads it, so it is no template.
      */
     String readers() {
-        return tree.assets().hex()
-                + tree.digest(
-                                file -> !tree.files().contains(file)
-                                        && reads(file)
-                                                .map(calls -> !calls.isEmpty())
-                                                .orElse(true),
-                                true)
-                        .hex();
+        if (readers.isEmpty()) {
+            readers = Optional.of(tree.assets().hex() + tree.digest(this::mayRead, true).hex());
+        }
+        return readers.get();
     }
 
     /** Empty if the file may be a template and cannot be parsed. */

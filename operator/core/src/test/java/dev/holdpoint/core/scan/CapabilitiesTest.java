@@ -1,5 +1,6 @@
 package dev.holdpoint.core.scan;
 
+import org.junit.jupiter.params.provider.CsvSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdpoint.core.change.Tree;
@@ -296,7 +297,7 @@ class CapabilitiesTest {
                 "data \"local_file\" \"x\" { filename = \"../../token\" }",
                 "terraform {\n encryption {}\n}",
                 "module \"x\" { source = \"/opt/x\" }",
-                "module \"x\" { source = local.x }"
+                "module \"x\" { source = local.x }", "module \"a.b\" { source = \"acme/x/aws\" }", "module \"x\" { source = \"acme/$${b}/aws\" }"
             })
     void what_would_break_the_gate_is_refused_in_the_baseline_too(String code) {
         given(ROOT, code);
@@ -326,5 +327,56 @@ class CapabilitiesTest {
         add(ROOT, "module \"x\" { source = \"./examples\" }");
         assertThat(Scans.rules(scan(CapabilitySettings.OFF).refused()))
                 .contains("scan-external-program", "scan-override-file", "scan-state-file");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock = """
+            "run ${local.a} x"                      | "run ${local.a~} x"
+            "run ${local.a} x"                      | "run ${~local.a} x"
+            [for k in local.a : k if local.b]       | {for k in local.a : k => local.b}
+            {for k in local.a : k => 1}             | {for k in local.a : k => 1...}
+            """)
+    void every_token_of_an_expression_counts(String old, String now) {
+        given(ROOT, "data \"external\" \"x\" { program = " + old + " }");
+        replace(ROOT, old, now);
+
+        assertThat(altered()).containsExactly("capability-program");
+    }
+
+    @Test
+    void a_program_may_run_every_file_of_a_folder_that_is_no_module() {
+        given(ROOT, "data \"external\" \"x\" { program = [\"run-parts\", \"hooks\"] }");
+        add("prod/hooks/x.md", "id");
+
+        assertThat(altered()).containsExactly("capability-program");
+    }
+
+    @Test
+    void a_chart_may_be_upgraded_but_not_taken_from_elsewhere() {
+        given(ROOT, "resource \"helm_release\" \"x\" {\n repository = \"https://a\"\n version = \"1.0\"\n}");
+        replace(ROOT, "1.0", "1.1");
+        assertThat(altered()).isEmpty();
+
+        replace(ROOT, "https://a", "https://b");
+        assertThat(altered()).containsExactly("capability-network-read");
+    }
+
+    @Test
+    void a_path_in_a_variable_and_a_glob_depend_on_their_own_files_only() {
+        given(ROOT, """
+                variable "key" { default = "key.json" }
+                provider "google" { region = file(var.key) }
+                output "all" { value = [for f in fileset(path.module, "*.yaml") : file(f)] }
+                """);
+        given("prod/key.json", "a");
+        replace(ROOT, "delay = 1", "delay = 2");
+        add("prod/more.tf", "");
+        assertThat(altered()).isEmpty();
+
+        replace("prod/key.json", "a", "b");
+        add("prod/new.yaml", "");
+        assertThat(altered()).containsExactlyInAnyOrder("capability-provider", "capability-file-read");
     }
 }

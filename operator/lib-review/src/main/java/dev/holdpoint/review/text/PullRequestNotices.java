@@ -35,7 +35,7 @@ public final class PullRequestNotices {
         NOTHING_TO_ALLOW("No commit is waiting for permission here."),
         NOT_ELIGIBLE("Only a person who may approve this change can allow it. See Holdpoint's comment."),
         TAG_ONLY(
-                "This stack does not count the forge's reviews, so only a signed tag can allow a commit. See Holdpoint's comment."),
+                "This stack does not count the forge's reviews at tier high, so only a signed tag can allow a commit. See Holdpoint's comment."),
         ON_ORIGINAL("Post this command on the original pull request."),
         NOT_ALLOWED(
                 "This commit is planned only after an approver who neither wrote nor pushed it allows it. See Holdpoint's comment.");

@@ -104,19 +104,19 @@ final class CollectionReader {
         cursor.expect(":", "in a for expression");
         inside.add(expressions.read());
         cursor.skip();
-        if (pairs) {
-            cursor.expect("=>", "in a for expression that makes an object");
+        String form = pairs ? "{}" : "[]";
+ if (pairs) {
+ cursor.expect("=>", "in a for expression that makes an object");
             inside.add(expressions.read());
             cursor.skip();
-            cursor.take("...");
-            cursor.skip();
-        }
-        if (cursor.looksAtWord("if")) {
+            form += cursor.take("...") ? "..." : "";
+ cursor.skip(); }
+ if (cursor.looksAtWord("if")) {
             cursor.move("if".length());
             inside.add(expressions.read());
             cursor.skip();
         }
-        return new Expr.For(line, names, inside);
+        return new Expr.For(line, names, inside, form);
     }
 
     /** {@code k, v in}; also of the template directive. */

@@ -12,10 +12,17 @@ public sealed interface Expr {
     /** Where it starts, from 1. */
     int line();
 
-    /** A quoted text, a heredoc or a string of the JSON form, with what is interpolated. */
-    record Text(int line, List<Part> parts) implements Expr {
+    /** A quoted text, a heredoc or a string of the JSON form, with what is interpolated.
+ *
+ * @param marks what else decides its value, for comparisons only: strip markers, the words of directives, a heredoc's indent
+ */
+    record Text(int line, List<Part> parts, String marks) implements Expr {
         public Text {
             parts = List.copyOf(parts);
+        }
+
+        public Text(int line, List<Part> parts) {
+            this(line, parts, "");
         }
     }
 
@@ -73,8 +80,11 @@ public sealed interface Expr {
         }
     }
 
-    /** A {@code for} expression: inside it, its names hide whatever had that name outside. */
-    record For(int line, List<String> names, List<Expr> inside) implements Expr {
+    /** A {@code for} expression: inside it, its names hide whatever had that name outside.
+ *
+ * @param form for comparisons only: whether it makes a list, an object, or an object with groups
+ */
+    record For(int line, List<String> names, List<Expr> inside, String form) implements Expr {
         public For {
             names = List.copyOf(names);
             inside = List.copyOf(inside);

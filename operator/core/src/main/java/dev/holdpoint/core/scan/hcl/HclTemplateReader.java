@@ -22,6 +22,14 @@ final class HclTemplateReader {
         private final StringBuilder chars = new StringBuilder();
         private final Deque<String> open = new ArrayDeque<>();
 
+        private final StringBuilder marks = new StringBuilder();
+
+        void mark(boolean present, String mark) {
+            if (present) {
+                marks.append(parts.size()).append(mark);
+            }
+        }
+
         void flush() {
             if (!chars.isEmpty()) {
                 parts.add(new Expr.Part.Chars(chars.toString()));
@@ -81,9 +89,9 @@ final class HclTemplateReader {
                 if (indented && draft.parts.isEmpty()) {
                     draft.chars.replace(0, draft.chars.length(), unindented(draft.chars.toString()));
                 }
-                return done(line, draft);
-            }
-            fresh = cursor.at(0) == '\n';
+                draft.mark(indented && !draft.parts.isEmpty(), "-");
+ return done(line, draft); }
+ fresh = cursor.at(0) == '\n';
             piece(draft);
         }
     }
@@ -141,7 +149,7 @@ final class HclTemplateReader {
             throw cursor.bad("a template directive without its end");
         }
         draft.flush();
-        return new Expr.Text(line, draft.parts);
+        return new Expr.Text(line, draft.parts, draft.marks.toString());
     }
 
     /** One character, one escaped opening, one interpolation or one directive. */
@@ -153,7 +161,7 @@ final class HclTemplateReader {
         } else if (cursor.at(1) == '{') {
             draft.flush();
             cursor.move(2);
-            draft.parts.add(c == '$' ? hole() : directive(draft));
+            draft.parts.add(c == '$' ? hole(draft) : directive(draft));
         } else if (cursor.at(1) == c && cursor.at(2) == '{') {
             draft.chars.append(c).append('{');
             cursor.move(3);
@@ -170,29 +178,20 @@ final class HclTemplateReader {
         return c == '$' || c == '%';
     }
 
-    private Expr.Part.Hole hole() throws Unreadable {
-        cursor.enter();
-        boolean before = cursor.setBreaks(false);
-        cursor.take("~");
-        Expr inside = expressions.read();
-        close();
+    private Expr.Part.Hole hole(Draft draft) throws Unreadable { cursor.enter(); boolean before = cursor.setBreaks(false); draft.mark(cursor.take("~"), "<"); Expr inside = expressions.read(); close(draft);
         cursor.setBreaks(before);
         cursor.leave();
         return new Expr.Part.Hole(inside);
     }
 
-    private void close() throws Unreadable {
-        cursor.skip();
-        cursor.take("~");
+    private void close(Draft draft) throws Unreadable { cursor.skip(); draft.mark(cursor.take("~"), ">");
         cursor.expect("}", "after an interpolation");
     }
 
     private Expr.Part.Directive directive(Draft draft) throws Unreadable {
         cursor.enter();
         boolean before = cursor.setBreaks(false);
-        cursor.take("~");
-        cursor.skip();
-        String word = cursor.name("the word of a template directive");
+        draft.mark(cursor.take("~"), "<"); cursor.skip(); String word = cursor.name("the word of a template directive"); draft.mark(true, word);
         List<String> names = List.of();
         List<Expr> inside = List.of();
         switch (word) {
@@ -222,9 +221,7 @@ final class HclTemplateReader {
         }
         if (draft.open.size() > Cursor.MAX_DEPTH) {
             throw cursor.bad("nested deeper than " + Cursor.MAX_DEPTH + " levels");
-        }
-        close();
-        cursor.setBreaks(before);
+        } close(draft); cursor.setBreaks(before);
         cursor.leave();
         return new Expr.Part.Directive(names, inside);
     }
