@@ -1,7 +1,5 @@
 package dev.holdpoint.controller;
 
-import dev.holdpoint.review.derive.Quorums;
-import dev.holdpoint.core.verdict.Tier;
 import dev.holdpoint.api.FindingStatus;
 import dev.holdpoint.api.PermissionStatus;
 import dev.holdpoint.core.approval.Origin;
@@ -13,8 +11,10 @@ import dev.holdpoint.core.flow.FlowDecision;
 import dev.holdpoint.core.flow.Step;
 import dev.holdpoint.core.scan.ScanFinding;
 import dev.holdpoint.core.text.Excerpt;
+import dev.holdpoint.core.verdict.Tier;
 import dev.holdpoint.reconcile.context.ChangeBranch;
 import dev.holdpoint.reconcile.context.ChangeContext;
+import dev.holdpoint.review.derive.Quorums;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,7 +42,8 @@ final class CapabilityGate {
                 context.stack(),
                 new Origin(context.change().getSpec().requester, standing.emails()),
                 standing.changeCommit(),
-                context.tagPrefix(), Quorums.toApply(Tier.HIGH, context.settings().policySpecs()));
+                context.tagPrefix(),
+                Quorums.toApply(Tier.HIGH, context.settings().policySpecs()));
         this.byComment = context.settings().countsReviews() && allowance.admitsForge();
         this.allowedBy = comment(context).or(() -> tag(context, now));
     }

@@ -1,14 +1,14 @@
 package dev.holdpoint.core.scan;
 
-import dev.holdpoint.core.scan.hcl.Attribute;
-import java.util.Map;
-import java.util.Set;
 import static dev.holdpoint.core.scan.SymbolicValue.opaque;
 
+import dev.holdpoint.core.scan.hcl.Attribute;
 import dev.holdpoint.core.scan.hcl.Block;
 import dev.holdpoint.core.scan.hcl.Body;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 
 /** Capabilities that are blocks: providers, programs, network reads, remote states, and modules that were not read. */
 final class BlockCapabilities implements CapabilitySource {
@@ -69,11 +69,16 @@ final class BlockCapabilities implements CapabilitySource {
         }
 
         private void arguments(String rule, String kind, Set<String> names) {
-            List<Attribute> some = block.body().attributes().stream().filter(it -> names.contains(it.name())).toList();
-            add(rule, kind, opaque(
-                    flow.declared().provider(block, module),
-                    flow.evaluator().block("", new Body(some, List.of()), flow.scope(block, module)),
-                    flow.repetition(block, module)));
+            List<Attribute> some = block.body().attributes().stream()
+                    .filter(it -> names.contains(it.name()))
+                    .toList();
+            add(
+                    rule,
+                    kind,
+                    opaque(
+                            flow.declared().provider(block, module),
+                            flow.evaluator().block("", new Body(some, List.of()), flow.scope(block, module)),
+                            flow.repetition(block, module)));
         }
 
         private void provisioners() {

@@ -1,8 +1,8 @@
 package dev.holdpoint.core.scan;
 
-import dev.holdpoint.core.change.RepoPath;
 import static dev.holdpoint.core.scan.SymbolicValue.opaque;
 
+import dev.holdpoint.core.change.RepoPath;
 import dev.holdpoint.core.scan.hcl.Block;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -18,7 +18,7 @@ final class DataFlow {
     private final SymbolicReferences references;
     private final Map<String, SymbolicValue> repetitions = new HashMap<>();
     private final IdentityHashMap<Block, RepoPath> files = new IdentityHashMap<>();
- private Optional<SymbolicValue> archives = Optional.empty();
+    private Optional<SymbolicValue> archives = Optional.empty();
 
     /** @param base the configuration before the change */
     DataFlow(Declarations declared, Declarations base) {

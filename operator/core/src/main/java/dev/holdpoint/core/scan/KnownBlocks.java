@@ -28,7 +28,8 @@ final class KnownBlocks implements ScanRule {
                     notes.refuse(
                             "scan-module-source",
                             source.at(block.line()),
-                            "the module " + Place.quoted(block.label(0)) + " has a name that is no identifier, or \"${\" or \"%{\" in its source.",
+                            "the module " + Place.quoted(block.label(0))
+                                    + " has a name that is no identifier, or \"${\" or \"%{\" in its source.",
                             "Rename the module or its folder.");
                 } else {
                     remember(notes, source.at(block.line()), block.type());

@@ -20,8 +20,8 @@ final class PathCapabilities implements CapabilitySource {
 
     private static final int MAX_READS = 2_000;
 
- @Override
- public List<Capability> of(DataFlow flow) {
+    @Override
+    public List<Capability> of(DataFlow flow) {
         List<Capability> found = new ArrayList<>();
         Templates templates = new Templates(flow.tree());
         for (ModuleCall module : flow.tree().calls()) {

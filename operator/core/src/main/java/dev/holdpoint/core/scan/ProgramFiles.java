@@ -1,7 +1,5 @@
 package dev.holdpoint.core.scan;
 
-import java.util.stream.Collectors;
-import java.util.function.Predicate;
 import dev.holdpoint.core.change.RepoPath;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.scan.hcl.Body;
@@ -9,7 +7,9 @@ import dev.holdpoint.core.scan.hcl.Expr;
 import java.nio.charset.StandardCharsets;
 import java.util.HashSet;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * The files that a program may run or read. Configuration, variable files and Markdown in a module's folder change with most
@@ -38,7 +38,9 @@ final class ProgramFiles {
                 && !modules.contains(ConfigurationFile.folder(file))
                 && !SharedModules.isShared(file.text());
         return tree.digest(
-                file -> tree.isAsset(file) || elsewhere.test(file) || named.stream().anyMatch(file.segments().getLast()::endsWith),
+                file -> tree.isAsset(file)
+                        || elsewhere.test(file)
+                        || named.stream().anyMatch(file.segments().getLast()::endsWith),
                 true);
     }
 

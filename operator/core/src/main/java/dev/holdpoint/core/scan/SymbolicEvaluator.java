@@ -75,13 +75,13 @@ final class SymbolicEvaluator {
     private final LoadedTree tree;
     private final SymbolicReferences references;
     private final ReadContents contents;
- private int steps;
+    private int steps;
     private int depth;
 
     SymbolicEvaluator(LoadedTree tree, SymbolicReferences references) {
         this.tree = tree;
         this.references = references;
- this.contents = new ReadContents(tree);
+        this.contents = new ReadContents(tree);
     }
 
     /** The scope inside a block, which has {@code each} or {@code count} if the block is repeated. */

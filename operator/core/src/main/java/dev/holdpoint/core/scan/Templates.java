@@ -21,14 +21,14 @@ final class Templates {
     private static final Pattern MAY_READ = Pattern.compile("file|templatestring");
 
     private final LoadedTree tree;
- private final Set<RepoPath> loaded;
- private final Map<String, Boolean> anyReads = new HashMap<>();
- private Optional<String> readers = Optional.empty();
+    private final Set<RepoPath> loaded;
+    private final Map<String, Boolean> anyReads = new HashMap<>();
+    private Optional<String> readers = Optional.empty();
     private final Map<RepoPath, Optional<List<Expr.Call>>> reads = new HashMap<>();
 
     Templates(LoadedTree tree) {
         this.tree = tree;
- this.loaded = tree.files();
+        this.loaded = tree.files();
     }
 
     /** Whether a template, or one that it renders, reads a computed path. */
@@ -62,11 +62,15 @@ final class Templates {
 
     /** Whether any file whose name ends with this may read a file when it is rendered. */
     boolean anyReads(String suffix) {
-        return anyReads.computeIfAbsent(suffix, end -> tree.contents().keySet().stream().anyMatch(file -> file.text().endsWith(end) && mayRead(file)));
+        return anyReads.computeIfAbsent(
+                suffix,
+                end -> tree.contents().keySet().stream()
+                        .anyMatch(file -> file.text().endsWith(end) && mayRead(file)));
     }
 
     private boolean mayRead(RepoPath file) {
-        return !loaded.contains(file) && reads(file).map(calls -> !calls.isEmpty()).orElse(true);
+        return !loaded.contains(file)
+                && reads(file).map(calls -> !calls.isEmpty()).orElse(true);
     }
 
     /**
@@ -75,7 +79,8 @@ final class Templates {
      */
     String readers() {
         if (readers.isEmpty()) {
-            readers = Optional.of(tree.assets().hex() + tree.digest(this::mayRead, true).hex());
+            readers = Optional.of(
+                    tree.assets().hex() + tree.digest(this::mayRead, true).hex());
         }
         return readers.get();
     }

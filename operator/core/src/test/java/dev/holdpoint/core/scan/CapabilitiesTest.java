@@ -1,6 +1,5 @@
 package dev.holdpoint.core.scan;
 
-import org.junit.jupiter.params.provider.CsvSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdpoint.core.change.Tree;
@@ -13,6 +12,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -297,7 +297,9 @@ class CapabilitiesTest {
                 "data \"local_file\" \"x\" { filename = \"../../token\" }",
                 "terraform {\n encryption {}\n}",
                 "module \"x\" { source = \"/opt/x\" }",
-                "module \"x\" { source = local.x }", "module \"a.b\" { source = \"acme/x/aws\" }", "module \"x\" { source = \"acme/$${b}/aws\" }"
+                "module \"x\" { source = local.x }",
+                "module \"a.b\" { source = \"acme/x/aws\" }",
+                "module \"x\" { source = \"acme/$${b}/aws\" }"
             })
     void what_would_break_the_gate_is_refused_in_the_baseline_too(String code) {
         given(ROOT, code);
@@ -330,9 +332,7 @@ class CapabilitiesTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock = """
+    @CsvSource(delimiter = '|', textBlock = """
             "run ${local.a} x"                      | "run ${local.a~} x"
             "run ${local.a} x"                      | "run ${~local.a} x"
             [for k in local.a : k if local.b]       | {for k in local.a : k => local.b}

@@ -120,7 +120,13 @@ final class JsonConfiguration {
                 }
             }
             case JsonValue.Members members ->
-                into.add(new Block(type, above, type.equals("variable") ? variable(members) : body(members, INSIDE.getOrDefault(type, Map.of())), members.line()));
+                into.add(new Block(
+                        type,
+                        above,
+                        type.equals("variable")
+                                ? variable(members)
+                                : body(members, INSIDE.getOrDefault(type, Map.of())),
+                        members.line()));
             case JsonValue.Text text -> throw notABlock(text.line());
             case JsonValue.Scalar scalar -> throw notABlock(scalar.line());
             case JsonValue.Nothing nothing -> throw notABlock(nothing.line());
@@ -133,7 +139,10 @@ final class JsonConfiguration {
         for (Map.Entry<String, JsonValue> member : members.all().entrySet()) {
             JsonConfiguration reader = member.getKey().equals("default") ? new JsonConfiguration(true) : this;
             if (!member.getKey().equals("//")) {
-                attributes.add(new Attribute(member.getKey(), reader.expr(member.getValue()), member.getValue().line()));
+                attributes.add(new Attribute(
+                        member.getKey(),
+                        reader.expr(member.getValue()),
+                        member.getValue().line()));
             }
         }
         return new Body(attributes, List.of());

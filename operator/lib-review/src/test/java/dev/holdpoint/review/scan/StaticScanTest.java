@@ -174,6 +174,7 @@ final class StaticScanTest {
     void a_stack_that_says_nothing_permits_nothing() {
         String program = "resource \"terraform_data\" \"x\" {\n provisioner \"local-exec\" {}\n}\n";
         StackSpec silent = new StackSpec();
+        silent.path = "stacks/shop";
         assertThat(scan(silent, "main.tf", program).refused()).hasSize(1);
         silent.permits = new PermitsSpec();
         assertThat(scan(silent, "main.tf", program).refused()).hasSize(1);

@@ -105,13 +105,14 @@ final class CollectionReader {
         inside.add(expressions.read());
         cursor.skip();
         String form = pairs ? "{}" : "[]";
- if (pairs) {
- cursor.expect("=>", "in a for expression that makes an object");
+        if (pairs) {
+            cursor.expect("=>", "in a for expression that makes an object");
             inside.add(expressions.read());
             cursor.skip();
             form += cursor.take("...") ? "..." : "";
- cursor.skip(); }
- if (cursor.looksAtWord("if")) {
+            cursor.skip();
+        }
+        if (cursor.looksAtWord("if")) {
             cursor.move("if".length());
             inside.add(expressions.read());
             cursor.skip();

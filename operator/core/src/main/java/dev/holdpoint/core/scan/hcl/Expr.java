@@ -13,9 +13,9 @@ public sealed interface Expr {
     int line();
 
     /** A quoted text, a heredoc or a string of the JSON form, with what is interpolated.
- *
- * @param marks what else decides its value, for comparisons only: strip markers, the words of directives, a heredoc's indent
- */
+     *
+     * @param marks what else decides its value, for comparisons only: strip markers, the words of directives, a heredoc's indent
+     */
     record Text(int line, List<Part> parts, String marks) implements Expr {
         public Text {
             parts = List.copyOf(parts);
@@ -81,9 +81,9 @@ public sealed interface Expr {
     }
 
     /** A {@code for} expression: inside it, its names hide whatever had that name outside.
- *
- * @param form for comparisons only: whether it makes a list, an object, or an object with groups
- */
+     *
+     * @param form for comparisons only: whether it makes a list, an object, or an object with groups
+     */
     record For(int line, List<String> names, List<Expr> inside, String form) implements Expr {
         public For {
             names = List.copyOf(names);

@@ -90,8 +90,9 @@ final class HclTemplateReader {
                     draft.chars.replace(0, draft.chars.length(), unindented(draft.chars.toString()));
                 }
                 draft.mark(indented && !draft.parts.isEmpty(), "-");
- return done(line, draft); }
- fresh = cursor.at(0) == '\n';
+                return done(line, draft);
+            }
+            fresh = cursor.at(0) == '\n';
             piece(draft);
         }
     }
@@ -178,20 +179,30 @@ final class HclTemplateReader {
         return c == '$' || c == '%';
     }
 
-    private Expr.Part.Hole hole(Draft draft) throws Unreadable { cursor.enter(); boolean before = cursor.setBreaks(false); draft.mark(cursor.take("~"), "<"); Expr inside = expressions.read(); close(draft);
+    private Expr.Part.Hole hole(Draft draft) throws Unreadable {
+        cursor.enter();
+        boolean before = cursor.setBreaks(false);
+        draft.mark(cursor.take("~"), "<");
+        Expr inside = expressions.read();
+        close(draft);
         cursor.setBreaks(before);
         cursor.leave();
         return new Expr.Part.Hole(inside);
     }
 
-    private void close(Draft draft) throws Unreadable { cursor.skip(); draft.mark(cursor.take("~"), ">");
+    private void close(Draft draft) throws Unreadable {
+        cursor.skip();
+        draft.mark(cursor.take("~"), ">");
         cursor.expect("}", "after an interpolation");
     }
 
     private Expr.Part.Directive directive(Draft draft) throws Unreadable {
         cursor.enter();
         boolean before = cursor.setBreaks(false);
-        draft.mark(cursor.take("~"), "<"); cursor.skip(); String word = cursor.name("the word of a template directive"); draft.mark(true, word);
+        draft.mark(cursor.take("~"), "<");
+        cursor.skip();
+        String word = cursor.name("the word of a template directive");
+        draft.mark(true, word);
         List<String> names = List.of();
         List<Expr> inside = List.of();
         switch (word) {
@@ -221,7 +232,9 @@ final class HclTemplateReader {
         }
         if (draft.open.size() > Cursor.MAX_DEPTH) {
             throw cursor.bad("nested deeper than " + Cursor.MAX_DEPTH + " levels");
-        } close(draft); cursor.setBreaks(before);
+        }
+        close(draft);
+        cursor.setBreaks(before);
         cursor.leave();
         return new Expr.Part.Directive(names, inside);
     }
