@@ -326,7 +326,7 @@ spec:
                 maxLength: 512
                 type: string
               permits:
-                description: Whether the configuration may run programs.
+                description: "Whether the configuration may run programs. With capabilities, both default to Ask."
                 properties:
                   external:
                     description: "Whether the external data source and other local programs are refused (Deny, the default) or require approval (Ask)."

@@ -70,7 +70,7 @@ public final class StackSpec {
     @JsonPropertyDescription("The cloud roles of plan and apply runs.")
     public CloudSpec cloud;
 
-    @JsonPropertyDescription("Whether the configuration may run programs.")
+    @JsonPropertyDescription("Whether the configuration may run programs. With capabilities, both default to Ask.")
     public PermitsSpec permits;
 
     @JsonPropertyDescription("Timeouts and memory of runs.")

@@ -32,7 +32,7 @@ final class LoadedTree {
     private final Map<RepoPath, Body> read = new HashMap<>();
     private final Map<RepoPath, Sha256> digests = new HashMap<>();
     private final Map<String, Body> folders = new HashMap<>();
-    private final Map<String, Sha256> computed = new HashMap<>();
+
     private Optional<Sha256> assets = Optional.empty();
     private boolean whole = true;
     private Optional<Sha256> everything = Optional.empty();
@@ -187,27 +187,12 @@ final class LoadedTree {
         Optional<String> path = call.arguments().stream()
                 .findFirst()
                 .flatMap(it -> TreeFile.of(it, how.root(), Optional.of(from.folder())));
-        if (path.isEmpty() || (call.name().equals("fileset") && !FileFunctions.isPattern(call))) {
-            return how.capabilities().enabled() ? computed(call) : everything();
+        if (path.isEmpty()) {
+            return everything();
         }
         Sha256 content = digest(
                 file -> RepoPath.isWithin(file.text(), path.get()), !call.name().equals("fileset"));
         return call.name().equals("templatefile") && readsFiles(path.get()) ? everything() : content;
-    }
-
-    /** A computed path may leave its folder, but it keeps its literal end. */
-    private Sha256 computed(Expr.Call call) {
-        if (call.name().equals("templatefile")
-                || call.spread()
-                || call.arguments().isEmpty()) {
-            return everything();
-        }
-        String suffix = call.name().equals("fileset")
-                ? ""
-                : TreeFile.suffix(call.arguments().getFirst());
-        return computed.computeIfAbsent(
-                call.name().equals("fileset") ? "/" : suffix,
-                key -> digest(file -> file.text().endsWith(suffix), !call.name().equals("fileset")));
     }
 
     /** Changes with the files of a local Helm chart, whose templates are code. Empty for other blocks. */
