@@ -36,6 +36,11 @@
     </dependency>
     <dependency>
       <groupId>dev.holdpoint</groupId>
+      <artifactId>holdpoint-lib-aws</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>dev.holdpoint</groupId>
       <artifactId>holdpoint-lib-review</artifactId>
       <version>${project.version}</version>
     </dependency>

@@ -84,7 +84,7 @@ class AttestPerformerTest {
 
     private Outcome numberOrder() {
         AttestorObservation seen = seen(world.shop.tag("ada", "approve", 1));
-        return new AttestPerformer(world.ports(), any -> ledger()).perform(new AttestStep.NumberOrder(), seen);
+        return new AttestPerformer(world.ports(), any -> ledger(), List.of()).perform(new AttestStep.NumberOrder(), seen);
     }
 
     /** As the attestor has it, which has read all that is there now. */
@@ -149,7 +149,7 @@ class AttestPerformerTest {
         AttestorObservation seen = seen(world.shop.tag("ada", "approve", 1));
         world.hasSeen("payments", world.git.append(ShopWorld.withdrawn("b2b1c1c1-0000-4c02-9a55-0d3f3a2f4b61")));
 
-        assertThat(new AttestPerformer(world.ports(), any -> ledger())
+        assertThat(new AttestPerformer(world.ports(), any -> ledger(), List.of())
                         .perform(new AttestStep.NumberOrder(), seen)
                         .trouble())
                 .isEmpty();
@@ -176,7 +176,7 @@ class AttestPerformerTest {
                 return appended.getAndIncrement() == 0 ? real.append(after, draft) : Optional.empty();
             }
         };
-        new AttestPerformer(world.ports(), any -> outrun).perform(new AttestStep.RecordVotes(), seen);
+        new AttestPerformer(world.ports(), any -> outrun, List.of()).perform(new AttestStep.RecordVotes(), seen);
 
         assertThat(appended).hasValue(2);
         assertThat(LedgerHeads.of(world.ports().stateStore().find(Shop.STACK).orElseThrow()))
@@ -241,7 +241,7 @@ class AttestPerformerTest {
                 Optional.of(plan),
                 Optional.empty(),
                 Optional.empty());
-        AttestPerformer performer = new AttestPerformer(world.ports(), any -> null);
+        AttestPerformer performer = new AttestPerformer(world.ports(), any -> null, List.of());
         world.saysOfRules("rule D2 did not deny");
 
         assertThatThrownBy(() -> performer.perform(new AttestStep.WriteGrant(7L), seen))
@@ -308,7 +308,7 @@ class AttestPerformerTest {
         ChangeStatus status = new ChangeStatus();
         new AttestPerformer(world.ports(), any -> {
                     throw new IllegalStateException("nothing is appended here");
-                })
+                }, List.of())
                 .perform(AttestFlow.decide(snapshot).step(), seen)
                 .edit()
                 .orElseThrow()
@@ -331,7 +331,7 @@ class AttestPerformerTest {
                 .observe(change);
         AttestStep step = AttestFlow.decide(seen.snapshot()).step();
         assertThat(step).isEqualTo(new AttestStep.DropGrant());
-        new AttestPerformer(world.ports(), any -> null).perform(step, seen);
+        new AttestPerformer(world.ports(), any -> null, List.of()).perform(step, seen);
 
         assertThat(world.ports().grants().any(ShopWorld.UID)).isFalse();
     }

@@ -48,7 +48,7 @@ class AttestRoleTest {
         ledger.read(Optional.empty());
         return new AttestRole(
                 new AttestObserver(world.ports(), null),
-                new AttestPerformer(world.ports(), any -> ledger),
+                new AttestPerformer(world.ports(), any -> ledger, List.of()),
                 new StatusWriter(world.kube.client(), ShopWorld.CLOCK, (before, now) -> {}),
                 turns,
                 new GroupOrders(world.changes()),

@@ -87,7 +87,7 @@ class RefusalEntriesTest {
         ledger.read(Optional.empty());
         AttestorObservation seen = new AttestObserver(world.ports(), null).observe(change);
         AttestStep step = AttestFlow.decide(seen.snapshot()).step();
-        assertThat(new AttestPerformer(world.ports(), any -> ledger)
+        assertThat(new AttestPerformer(world.ports(), any -> ledger, List.of())
                         .perform(step, seen)
                         .trouble())
                 .isEmpty();

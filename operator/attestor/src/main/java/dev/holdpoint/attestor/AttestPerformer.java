@@ -32,6 +32,7 @@ import dev.holdpoint.settings.ApplyPreconditions;
 import dev.holdpoint.settings.StackDocuments;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -40,8 +41,10 @@ final class AttestPerformer {
     private final Ports ports;
     private final Function<ChangeRepository, Ledger> ledgers;
     private final SeenByOthers others;
+    private final List<ApplyHold> holds;
 
-    AttestPerformer(Ports ports, Function<ChangeRepository, Ledger> ledgers) {
+    AttestPerformer(Ports ports, Function<ChangeRepository, Ledger> ledgers, List<ApplyHold> holds) {
+        this.holds = holds;
         this.ports = ports;
         this.ledgers = ledgers;
         this.others = new SeenByOthers(ports);
@@ -54,7 +57,8 @@ final class AttestPerformer {
                 yield Outcome.DONE;
             }
             case AttestStep.RecordVotes record -> recordVotes(seen);
-            case AttestStep.NumberOrder number -> closed(seen).orElseGet(() -> numberOrder(seen));
+            case AttestStep.NumberOrder number ->
+                closed(seen).or(() -> held(seen)).orElseGet(() -> numberOrder(seen));
             case AttestStep.WriteGrant grant -> {
                 // A grant says something only while the rules that ask for it are in force.
                 ApplyPreconditions.seen(ports.admissionHealth())
@@ -114,6 +118,11 @@ final class AttestPerformer {
             String why = "approved, and not applied yet: " + Calendars.words(closed);
             return closed.opens().map(opens -> Outcome.waits(why, opens)).orElseGet(() -> Outcome.stalled(why));
         });
+    }
+
+    /** The first hold that is not met. Later ones are not checked, because a check may start a backup. */
+    private Optional<Outcome> held(AttestorObservation seen) {
+        return holds.stream().flatMap(hold -> hold.check(seen).stream()).findFirst();
     }
 
     private static ChangeContext context(AttestorObservation seen) {

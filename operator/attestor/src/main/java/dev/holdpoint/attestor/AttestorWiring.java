@@ -31,6 +31,8 @@ import dev.holdpoint.reconcile.watch.ChangePoller;
 import dev.holdpoint.reconcile.watch.GroupWakes;
 import dev.holdpoint.reconcile.watch.PollSources;
 import dev.holdpoint.settings.PendingSettings;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -61,9 +63,10 @@ public final class AttestorWiring {
         EventRecorder eventRecorder = new EventRecorder(parts.client(), ports.clock(), parts.beside());
         StatusWriter reporter = new StatusWriter(parts.client(), ports.clock(), eventRecorder::announce);
         LedgerAppendQueue turns = new LedgerAppendQueue(this::wake, this::exists, ports.steady());
+        List<ApplyHold> holds = new ArrayList<>();
         Role role = new AttestRole(
                 observer,
-                new AttestPerformer(ports, ledgers),
+                new AttestPerformer(ports, ledgers, holds),
                 reporter,
                 turns,
                 new GroupOrders(changes),
