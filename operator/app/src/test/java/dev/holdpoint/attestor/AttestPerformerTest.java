@@ -84,7 +84,8 @@ class AttestPerformerTest {
 
     private Outcome numberOrder() {
         AttestorObservation seen = seen(world.shop.tag("ada", "approve", 1));
-        return new AttestPerformer(world.ports(), any -> ledger(), List.of()).perform(new AttestStep.NumberOrder(), seen);
+        return new AttestPerformer(world.ports(), any -> ledger(), List.of())
+                .perform(new AttestStep.NumberOrder(), seen);
     }
 
     /** As the attestor has it, which has read all that is there now. */
@@ -306,9 +307,12 @@ class AttestPerformerTest {
                 Optional.empty(),
                 Optional.empty());
         ChangeStatus status = new ChangeStatus();
-        new AttestPerformer(world.ports(), any -> {
-                    throw new IllegalStateException("nothing is appended here");
-                }, List.of())
+        new AttestPerformer(
+                        world.ports(),
+                        any -> {
+                            throw new IllegalStateException("nothing is appended here");
+                        },
+                        List.of())
                 .perform(AttestFlow.decide(snapshot).step(), seen)
                 .edit()
                 .orElseThrow()
