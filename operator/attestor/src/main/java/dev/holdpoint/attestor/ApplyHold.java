@@ -1,5 +1,7 @@
 package dev.holdpoint.attestor;
 
+import dev.holdpoint.api.ChangeStatus;
+import dev.holdpoint.core.ledger.PlanApproved;
 import dev.holdpoint.reconcile.Outcome;
 import java.util.Optional;
 
@@ -11,4 +13,20 @@ import java.util.Optional;
 interface ApplyHold {
     /** The reason to wait, or empty when the order may be numbered. */
     Optional<Outcome> check(AttestorObservation seen);
+
+    /** Adds evidence to the ledger entry of the order, right after {@link #check} was met. */
+    default PlanApproved withEvidence(AttestorObservation seen, PlanApproved approved) {
+        return approved;
+    }
+
+    /**
+     * The reason not to let the apply pod start, because an order can wait long after it was numbered. The observation has no
+     * preview. The pod gives up after some minutes, and the change then fails with nothing applied.
+     */
+    default Optional<Outcome> beforeRelease(AttestorObservation seen) {
+        return Optional.empty();
+    }
+
+    /** Updates this hold's part of the status, in every reconcile in which the attestor writes the status. */
+    default void report(AttestorObservation seen, ChangeStatus status) {}
 }

@@ -73,11 +73,7 @@ final class AttestPerformer {
             case AttestStep.MarkRejected mark -> Outcome.status(s -> s.phase = Phase.Rejected);
             case AttestStep.MarkOverruled mark -> Outcome.status(s -> s.phase = Phase.Planning);
             case AttestStep.Alarm alarm -> Outcome.alarm(alarm.what());
-            case AttestStep.PushIntent intent ->
-                append(
-                        context(seen),
-                        new PodIntended(
-                                new PlanApproved.Place(context(seen).stack(), intent.order()), intent.podUid()));
+            case AttestStep.PushIntent intent -> release(intent, seen);
             case AttestStep.DropGrant drop -> {
                 ports.grants().drop(uid(seen));
                 yield Outcome.DONE;
@@ -123,6 +119,19 @@ final class AttestPerformer {
     /** The first hold that is not met. Later ones are not checked, because a check may start a backup. */
     private Optional<Outcome> held(AttestorObservation seen) {
         return holds.stream().flatMap(hold -> hold.check(seen).stream()).findFirst();
+    }
+
+    private Outcome release(AttestStep.PushIntent intent, AttestorObservation seen) {
+        PlanApproved.Place place = new PlanApproved.Place(context(seen).stack(), intent.order());
+        return holds.stream()
+                .flatMap(hold -> hold.beforeRelease(seen).stream())
+                .findFirst()
+                .orElseGet(() -> append(context(seen), new PodIntended(place, intent.podUid())));
+    }
+
+    /** Lets each hold update its part of the status. */
+    void reportHolds(AttestorObservation seen, ChangeStatus status) {
+        holds.forEach(hold -> hold.report(seen, status));
     }
 
     private static ChangeContext context(AttestorObservation seen) {
@@ -202,12 +211,16 @@ final class AttestPerformer {
         long order =
                 Math.max(context.history().lastOrder(context.stack()), new StateView(context.state()).lastOrder()) + 1;
         Optional<AutoApproval> cover = counted.votes().cover();
-        Ledger.Draft draft = draft(PlanApproved.of(
+        PlanApproved approved = PlanApproved.of(
                 Approval.of(granted.get()),
                 counted.poll(),
                 order,
                 seen.preview().orElseThrow().derived().review(),
-                cover));
+                cover);
+        for (ApplyHold hold : holds) {
+            approved = hold.withEvidence(seen, approved);
+        }
+        Ledger.Draft draft = draft(approved);
         // Whoever verifies the ledger has the time of the entry alone, and a rule may end between look and entry.
         Instant written = context.history().timeOfNext(draft.time());
         return cover.isPresent() && !written.isBefore(cover.get().until()) ? Outcome.DONE : append(context, draft);

@@ -125,6 +125,7 @@ final class AttestRole implements Role {
                 : outcome.trouble().isPresent() ? Actor.PLATFORM : decision.next();
         reporter.report(change, next, message, status -> {
             votes(status, seen);
+            performer.reportHolds(seen, status);
             status.group = GroupOrders.status(seen, outcome).orElse(null);
             outcome.edit().ifPresent(edit -> edit.accept(status));
         });
