@@ -15,6 +15,7 @@ record CondaPackage(String name, String version, String folder) {
     static final CondaPackage OPENTOFU = new CondaPackage("opentofu", "1.11.5", "bin");
     static final CondaPackage HELM = new CondaPackage("kubernetes-helm", "4.2.0", "bin");
     static final CondaPackage GITEA = new CondaPackage("gitea", "1.25.5", "bin");
+    static final CondaPackage MINIO = new CondaPackage("minio-server", "2025.01.20.14.49.07", "bin");
     static final CondaPackage PROVIDER_TIME = provider("time", "0.14.0");
 
     /** Providers are installed in the layout of a filesystem mirror. */

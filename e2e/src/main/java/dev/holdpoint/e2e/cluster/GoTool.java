@@ -21,7 +21,9 @@ public enum GoTool {
     /** A small provider of the engines that talks to nobody. */
     PROVIDER_TIME("terraform-provider-time", "provider-time", "github.com/hashicorp/terraform-provider-time"),
     /** From conda-forge only: Gitea's Go module lacks the web assets, which are built with Node.js. */
-    GITEA("gitea", "", "");
+    GITEA("gitea", "", ""),
+    /** An S3 store with object lock, from conda-forge only. */
+    MINIO("minio", "", "");
 
     private final String program;
     private final String module;
@@ -43,6 +45,7 @@ public enum GoTool {
             case HELM -> Optional.of(CondaPackage.HELM);
             case PROVIDER_TIME -> Optional.of(CondaPackage.PROVIDER_TIME);
             case GITEA -> Optional.of(CondaPackage.GITEA);
+            case MINIO -> Optional.of(CondaPackage.MINIO);
             case REGISTRY -> Optional.empty();
         };
     }
@@ -55,7 +58,7 @@ public enum GoTool {
     boolean ofControlPlane() {
         return switch (this) {
             case KUBE_APISERVER, KUBE_CONTROLLER_MANAGER, KUBE_SCHEDULER -> true;
-            case ETCD, KUBELET, KUBECTL, TOFU, HELM, REGISTRY, PROVIDER_TIME, GITEA -> false;
+            case ETCD, KUBELET, KUBECTL, TOFU, HELM, REGISTRY, PROVIDER_TIME, GITEA, MINIO -> false;
         };
     }
 
@@ -75,7 +78,7 @@ public enum GoTool {
     /** Linker flags; Kubernetes answers an empty {@code /version} without its stamp and clients misbehave. */
     String linkerFlags(String kubernetesVersion) {
         return switch (this) {
-            case ETCD, HELM, REGISTRY, PROVIDER_TIME, GITEA -> "-s -w";
+            case ETCD, HELM, REGISTRY, PROVIDER_TIME, GITEA, MINIO -> "-s -w";
             case TOFU -> "-s -w -X github.com/opentofu/opentofu/version.dev=no";
             case KUBE_APISERVER, KUBE_CONTROLLER_MANAGER, KUBE_SCHEDULER, KUBELET, KUBECTL ->
                 "-s -w" + stamp("k8s.io/component-base/version", kubernetesVersion)

@@ -58,6 +58,7 @@ final class ArchitectureRules {
         "forge..",
         "kubernetes..",
         "encryption..",
+        "aws..",
         "providercache..",
         "review.engine..",
         "review.catalog..",
@@ -87,7 +88,7 @@ final class ArchitectureRules {
         rules.put("picocli has one home", home("picocli..", "cli..", "app.."));
         rules.put("CEL has one home", home("dev.cel..", "review.cel.."));
         rules.put("Tink has one home", home("com.google.crypto.tink..", "encryption"));
-        rules.put("the AWS SDK has one home", home("software.amazon.awssdk..", "encryption.kms.."));
+        rules.put("the AWS SDK has one home", home("software.amazon.awssdk..", "encryption.kms..", "aws.."));
         rules.put("the operator SDK has one home", home("io.javaoperatorsdk..", "reconcile..", "app.."));
         rules.put(
                 "Jackson has its homes",

@@ -2,8 +2,10 @@ package dev.holdpoint.ports;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
 import java.io.IOException;
+import java.io.InputStream;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
@@ -31,6 +33,15 @@ public record StateHead(String lineage, long serial, boolean holdsManaged) {
         try (JsonParser parser = JSON.createParser(state)) {
             return new Reading(parser).head();
         } catch (IOException e) {
+            return Optional.empty();
+        }
+    }
+
+    /** The same for a state that is too large for memory. Leaves the stream open. */
+    public static Optional<StateHead> readFrom(InputStream state) throws IOException {
+        try (JsonParser parser = JSON.createParser(state).disable(JsonParser.Feature.AUTO_CLOSE_SOURCE)) {
+            return new Reading(parser).head();
+        } catch (JsonProcessingException e) {
             return Optional.empty();
         }
     }

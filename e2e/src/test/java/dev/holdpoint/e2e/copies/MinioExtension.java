@@ -1,0 +1,81 @@
+package dev.holdpoint.e2e.copies;
+
+import dev.holdpoint.e2e.aws.MinioServer;
+import dev.holdpoint.e2e.cluster.Authority;
+import dev.holdpoint.e2e.cluster.Cache;
+import dev.holdpoint.e2e.cluster.Daemons;
+import dev.holdpoint.e2e.cluster.FileTree;
+import dev.holdpoint.e2e.cluster.GoTool;
+import dev.holdpoint.e2e.cluster.GoTools;
+import dev.holdpoint.e2e.cluster.Progress;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.extension.ConditionEvaluationResult;
+import org.junit.jupiter.api.extension.ExecutionCondition;
+import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.jupiter.api.extension.ParameterContext;
+import org.junit.jupiter.api.extension.ParameterResolver;
+
+/** Gives tests a real MinIO on loopback: one for the JVM, stopped at its end. */
+public final class MinioExtension implements ExecutionCondition, ParameterResolver {
+    private static final Cache CACHE = Cache.ofThisMachine();
+    private static final GoTools TOOLS =
+            new GoTools(Path.of(System.getProperty("holdpoint.root", ".")), CACHE, new Progress(System.err, CACHE));
+
+    private record Running(MinioServer server, Daemons daemons, Path folder) implements AutoCloseable {
+        @Override
+        public void close() {
+            server.stop(daemons);
+            FileTree.delete(folder);
+        }
+    }
+
+    @Override
+    public ConditionEvaluationResult evaluateExecutionCondition(ExtensionContext context) {
+        return TOOLS.unavailable(GoTool.MINIO)
+                .filter(why -> context.getTestMethod().isPresent())
+                .map(ConditionEvaluationResult::disabled)
+                .orElseGet(() -> ConditionEvaluationResult.enabled("MinIO is available"));
+    }
+
+    @Override
+    public boolean supportsParameter(ParameterContext parameter, ExtensionContext context) {
+        return parameter.getParameter().getType() == MinioServer.class;
+    }
+
+    @Override
+    public Object resolveParameter(ParameterContext parameter, ExtensionContext context) {
+        return context.getRoot()
+                .getStore(ExtensionContext.Namespace.create(MinioExtension.class))
+                .computeIfAbsent(Running.class, key -> start(), Running.class)
+                .server();
+    }
+
+    private static Running start() {
+        try {
+            Path folder = Files.createTempDirectory("holdpoint-minio");
+            Running running = new Running(
+                    new MinioServer(
+                            folder.resolve("minio"),
+                            new Authority(Files.createDirectory(folder.resolve("tls"))),
+                            "127.0.0.1",
+                            freePort()),
+                    new Daemons(Files.createDirectory(folder.resolve("daemons"))),
+                    folder);
+            running.server().start(TOOLS.binary(GoTool.MINIO), running.daemons());
+            return running;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static int freePort() throws IOException {
+        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            return free.getLocalPort();
+        }
+    }
+}
