@@ -95,7 +95,7 @@ final class StateReader {
         return state.getStatus().current;
     }
 
-    private static String pem(Path file) {
+    static String pem(Path file) {
         try (InputStream in = Files.newInputStream(file)) {
             // PEM is ASCII, so dropping the zero bytes also decodes UTF-16.
             String pem = new String(in.readNBytes(MAX_KEY_FILE), StandardCharsets.ISO_8859_1).replace("\0", "");

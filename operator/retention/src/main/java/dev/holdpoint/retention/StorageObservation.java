@@ -8,6 +8,7 @@ import dev.holdpoint.kubernetes.KubeGrants;
 import dev.holdpoint.kubernetes.Namespaces;
 import dev.holdpoint.kubernetes.storage.ByteSecrets;
 import dev.holdpoint.kubernetes.storage.KubePlans;
+import dev.holdpoint.kubernetes.storage.MetadataPages;
 import dev.holdpoint.kubernetes.storage.StateBytes;
 import dev.holdpoint.kubernetes.storage.StoredSecret;
 import dev.holdpoint.ports.ChangeObservation;

@@ -13,6 +13,7 @@ import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -31,6 +32,12 @@ public final class ByteSecrets {
     /** Annotation with how many there are: whoever counts them needs to read none. */
     public static final String SIZE = "holdpoint.dev/bytes";
 
+    /** Annotation on each part of a state with the number of its parts. Earlier releases wrote none. */
+    static final String COUNT = "holdpoint.dev/part-count";
+
+    /** Annotation on the last part of a state with the names of all its parts. */
+    static final String PARTS = "holdpoint.dev/parts";
+
     private final KubernetesClient client;
     private final String namespace;
     private final String type;
@@ -48,6 +55,12 @@ public final class ByteSecrets {
      * @throws Stalled if they are more than fit
      */
     List<String> store(String prefix, byte[] bytes, Map<String, String> labels) {
+        return store(prefix, bytes, labels, Optional.empty());
+    }
+
+    /** @param description if present, the last Secret gets these annotations and the names of all */
+    List<String> store(
+            String prefix, byte[] bytes, Map<String, String> labels, Optional<Map<String, String>> description) {
         int chunks = Math.max(1, (bytes.length + CHUNK - 1) / CHUNK);
         if (chunks > MAX_CHUNKS) {
             throw new Stalled(prefix + " has " + bytes.length + " bytes; at most " + MAX_CHUNKS * CHUNK
@@ -57,19 +70,32 @@ public final class ByteSecrets {
         for (int i = 0; i < chunks; i++) {
             byte[] part = Arrays.copyOfRange(bytes, i * CHUNK, Math.min(bytes.length, (i + 1) * CHUNK));
             String name = prefix + "-" + Sha256.of(part).shortName(20) + "-" + i;
-            create(name, part, labels);
             names.add(name);
+            Map<String, String> annotations = new HashMap<>();
+            if (description.isPresent()) {
+                annotations.put(COUNT, Integer.toString(chunks));
+                if (i == chunks - 1) {
+                    annotations.putAll(description.get());
+                    annotations.put(PARTS, String.join(",", names));
+                }
+            }
+            create(name, part, labels, annotations);
         }
         return names;
     }
 
     /** Creates one Secret. One of that name that already exists counts as this one. */
     void create(String name, byte[] part, Map<String, String> labels) {
+        create(name, part, labels, Map.of());
+    }
+
+    private void create(String name, byte[] part, Map<String, String> labels, Map<String, String> annotations) {
         Secret secret = new SecretBuilder()
                 .withMetadata(new ObjectMetaBuilder()
                         .withNamespace(namespace)
                         .withName(name)
                         .withLabels(labels)
+                        .addToAnnotations(annotations)
                         .addToAnnotations(SIZE, "" + part.length)
                         .build())
                 .withType(type)

@@ -150,8 +150,8 @@ public final class KubeStateStore implements StateStore {
         version.serial = state.serial();
         version.digest = digest;
         version.size = (long) state.bytes().length;
-        version.secrets = bytes.store(seen.getSpec().stack, state.bytes());
         version.fence = fence;
+        version.secrets = bytes.store(seen.getSpec().stack, state.bytes(), version, before.lock.change);
         Optional<StackState> written = update(seen, now -> {
             if (!holds(now, podUid) || now.lock.fence != fence || !follows(now, state)) {
                 return Optional.empty();

@@ -6,10 +6,12 @@ import dev.holdpoint.kubernetes.Namespaces;
 import dev.holdpoint.ports.Cipher;
 import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.ports.StateStore;
+import dev.holdpoint.ports.StoredVersion;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * Stores state versions in immutable, content-addressed Secrets: compressed (10,000 resources shrink from 20 MB of JSON
@@ -19,7 +21,7 @@ public final class StateBytes {
     public static final String STACK_LABEL = "holdpoint.dev/stack";
 
     /** The same on all parts of one candidate, which no object lists. */
-    private static final String CANDIDATE_LABEL = "holdpoint.dev/candidate";
+    static final String CANDIDATE_LABEL = "holdpoint.dev/candidate";
 
     private final ByteSecrets secrets;
     private final ByteSecrets candidates;
@@ -37,17 +39,34 @@ public final class StateBytes {
         return candidates.store(
                 "candidate-" + stack,
                 closed,
-                Map.of(STACK_LABEL, stack, CANDIDATE_LABEL, Sha256.of(closed).shortName(20)));
+                Map.of(STACK_LABEL, stack, CANDIDATE_LABEL, Sha256.of(closed).shortName(20)),
+                Optional.of(Map.of()));
     }
 
     /** @throws Stalled if they are more than custody takes */
     public List<String> store(String stack, byte[] state) {
+        return store(stack, state, Optional.empty());
+    }
+
+    /**
+     * Stores a version together with the metadata that {@link KubeStateVersions} lists.
+     *
+     * @param change that holds the lock; null if the lock names none
+     */
+    List<String> store(String stack, byte[] state, StateVersion version, String change) {
+        return store(
+                stack,
+                state,
+                Optional.of(VersionAnnotations.of(StoredVersion.Facts.of(version, Optional.ofNullable(change)))));
+    }
+
+    private List<String> store(String stack, byte[] state, Optional<Map<String, String>> description) {
         if (state.length > StateStore.MAX_STATE) {
             throw new Stalled("the state of " + stack + " has " + state.length + " bytes and may have "
                     + StateStore.MAX_STATE
                     + "; split the stack");
         }
-        return secrets.store("state-" + stack, StoredState.of(state, cipher), Map.of(STACK_LABEL, stack));
+        return secrets.store("state-" + stack, StoredState.of(state, cipher), Map.of(STACK_LABEL, stack), description);
     }
 
     /** @throws Stalled if they are missing or are other ones than the version names */

@@ -1,4 +1,4 @@
-package dev.holdpoint.retention;
+package dev.holdpoint.kubernetes.storage;
 
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResourceList;
@@ -21,14 +21,14 @@ import java.util.stream.Stream;
  * Lists only the metadata of objects, so their contents never leave the API server. RBAC has no such permission; the
  * restriction is this program's own choice.
  */
-final class MetadataPages {
+public final class MetadataPages {
     private static final String METADATA = "application/json;as=PartialObjectMetadataList;g=meta.k8s.io;v=v1";
     private static final int SIZE = 500;
     private static final int SECONDS = 30;
 
     private final KubernetesClient client;
 
-    MetadataPages(KubernetesClient client) {
+    public MetadataPages(KubernetesClient client) {
         this.client = client;
     }
 
@@ -38,10 +38,16 @@ final class MetadataPages {
      * @param path of the collection
      * @param fields a field selector
      */
-    void each(String path, String fields, Consumer<ObjectMeta> take) {
+    public void each(String path, String fields, Consumer<ObjectMeta> take) {
+        each(path, fields, "", take);
+    }
+
+    /** @param labels a label selector; empty for all objects */
+    void each(String path, String fields, String labels, Consumer<ObjectMeta> take) {
         String next = "";
         do {
             GenericKubernetesResourceList page = page(path + "?limit=" + SIZE + "&fieldSelector=" + encoded(fields)
+                    + (labels.isEmpty() ? "" : "&labelSelector=" + encoded(labels))
                     + (next.isEmpty() ? "" : "&continue=" + encoded(next)));
             // An empty list of metadata has null there.
             Stream.ofNullable(page.getItems())
