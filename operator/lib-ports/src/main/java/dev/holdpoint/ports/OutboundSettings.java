@@ -104,10 +104,10 @@ public record OutboundSettings(String proxy, List<String> noProxy, List<String> 
     public List<String> direct(Map<String, String> environment) {
         List<String> all =
                 new ArrayList<>(List.of("localhost", "127.0.0.1", "169.254.0.0/16", ".svc", ".cluster.local"));
-        // On another port than 443 the address is a node's or a load balancer's, which may serve more than the API.
+        // With the port, because the address can be a node's or a load balancer's, which serves more than the API.
         String port = environment.getOrDefault("KUBERNETES_SERVICE_PORT", "443");
         Optional.ofNullable(environment.get("KUBERNETES_SERVICE_HOST"))
-                .map(host -> port.equals("443") || host.contains(":") ? host : host + ":" + port)
+                .map(host -> host.contains(":") ? host : host + ":" + port)
                 .ifPresent(all::add);
         Optional.ofNullable(environment.get(RunPaths.DESK))
                 .map(endpoint -> URI.create(endpoint).getHost())

@@ -39,6 +39,8 @@ class OutboundProxySelectorTest {
         "http://[::1]:8444, DIRECT",
         "https://gitea.gitea.svc, DIRECT",
         "https://198.51.100.1:443/api, DIRECT",
+        "https://198.51.100.1/api, DIRECT",
+        "https://198.51.100.1:8418/shop.git, HTTP",
         "https://[2001:db8:9::7]:8444/packages, DIRECT",
         "socket://git.example:22, DIRECT",
     })
