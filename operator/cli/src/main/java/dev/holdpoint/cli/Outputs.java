@@ -56,6 +56,10 @@ final class Outputs {
         return outputs;
     }
 
+    SortedMap<String, JsonNode> byName() {
+        return new TreeMap<>(byName);
+    }
+
     boolean isEmpty() {
         return byName.isEmpty();
     }

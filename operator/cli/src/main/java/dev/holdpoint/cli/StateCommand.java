@@ -5,17 +5,26 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
-/** {@code state import}, {@code state pull} and {@code state open}. */
+/** The commands for a stack's state. */
 @Command(
         mixinStandardHelpOptions = true,
-        description = "Imports and exports the state of a stack.",
-        subcommands = {StateImportCommand.class, StatePullCommand.class, StateOpenCommand.class})
+        description = "Inspects, imports and exports the state of a stack.",
+        subcommands = {
+            StateListCommand.class,
+            StateShowCommand.class,
+            StateDiffCommand.class,
+            StateImportCommand.class,
+            StatePullCommand.class,
+            StateOpenCommand.class
+        })
 public final class StateCommand implements Runnable {
     @Spec
     private CommandSpec spec;
 
     @Override
     public void run() {
-        throw new CommandLine.ParameterException(spec.commandLine(), "name a command: import, pull or open");
+        throw new CommandLine.ParameterException(
+                spec.commandLine(),
+                "name a command: " + String.join(", ", spec.subcommands().keySet()));
     }
 }

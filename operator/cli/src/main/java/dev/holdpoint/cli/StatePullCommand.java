@@ -1,6 +1,7 @@
 package dev.holdpoint.cli;
 
 import dev.holdpoint.kubernetes.storage.StateClient;
+import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
@@ -16,7 +17,7 @@ import picocli.CommandLine.Spec;
         name = "pull",
         mixinStandardHelpOptions = true,
         description = {
-            "Prints the current state of a stack, secrets included, in the format that `terraform state push` takes.",
+            "Prints the state of a stack, secrets included, in the format that `terraform state push` takes.",
             "Exit 0; 2 for bad input or a stack without state; 4 without the right key; 6 without RBAC permission."
         })
 public final class StatePullCommand implements Callable<Integer> {
@@ -25,6 +26,9 @@ public final class StatePullCommand implements Callable<Integer> {
 
     @Mixin
     private ClusterOptions options = new ClusterOptions();
+
+    @Mixin
+    private VersionChoice choice = new VersionChoice();
 
     @Parameters(paramLabel = "STACK", description = "name of the stack")
     private String stack;
@@ -48,8 +52,13 @@ public final class StatePullCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         return UserError.reported(spec, () -> {
-            try (StateClient cluster = options.connect()) {
-                StandardOutput.write(stdout, new StateReader(cluster, stack, key).state());
+            try (KubernetesClient client = options.client()) {
+                // Reading the current state needs no permission to list Secrets.
+                StandardOutput.write(
+                        stdout,
+                        choice.isCurrent()
+                                ? new StateReader(new StateClient(client), stack, key).state()
+                                : choice.read(new VersionReader(client, stack, key)));
                 return Exit.DONE;
             }
         });
