@@ -283,15 +283,28 @@ spec:
                     - sequence
                     type: object
                   state:
-                    description: An uploaded state to import into a stack that has none. Set by `holdpoint state import`.
+                    description: A state to import or restore. Set by `holdpoint state import` and `holdpoint state restore`.
                     properties:
                       digest:
-                        description: SHA-256 of the state as UTF-8. Approvals are bound to this digest.
+                        description: "SHA-256 of the state as UTF-8. Approvals are bound to this digest. For a restore, SHA-256 of the Secrets' bytes as they are stored."
                         maxLength: 64
                         pattern: "^[0-9a-f]{64}$"
                         type: string
+                      restore:
+                        description: "Makes the change a restore of a former version or a candidate, instead of an import. Set by `holdpoint state restore`."
+                        properties:
+                          candidate:
+                            description: "ID of the candidate to adopt: a state that an apply could not store."
+                            maxLength: 20
+                            pattern: "^[a-z2-7]{20}$"
+                            type: string
+                          serial:
+                            description: Serial of the former version to restore.
+                            minimum: 0.0
+                            type: integer
+                        type: object
                       secrets:
-                        description: "Names of the Secrets in holdpoint-state that contain the upload, in order."
+                        description: "Names of the Secrets in holdpoint-state that contain the state, in order."
                         items:
                           maxLength: 253
                           type: string

@@ -7,6 +7,9 @@ import dev.holdpoint.api.GuardSpec;
 import dev.holdpoint.api.LockStatus;
 import dev.holdpoint.api.StackState;
 import dev.holdpoint.api.StackStateStatus;
+import dev.holdpoint.cli.Cli;
+import dev.holdpoint.cli.Exit;
+import dev.holdpoint.cli.StateUnlockCommand;
 import dev.holdpoint.e2e.cluster.ClientIdentity;
 import dev.holdpoint.e2e.cluster.ClusterExtension;
 import dev.holdpoint.e2e.cluster.Command;
@@ -16,6 +19,7 @@ import dev.holdpoint.e2e.docs.Terminal;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -76,6 +80,33 @@ class TwoPeopleTest {
         terminal.type(ada, confirm);
         terminal.type(ben, free);
         assertThat(terminal.type(ada, look.getFirst())).isBlank();
+    }
+
+    @Test
+    void state_unlock_frees_a_lock_when_two_have_run_it() {
+        String stack = "stuck-" + System.nanoTime();
+        test.stack(stack);
+        hold(stack);
+        String[] free = {stack, "--fence", "1", "--force"};
+
+        unlock(ada, Exit.HUMANS, "Fence:     1", stack);
+        unlock(ada, Exit.REFUSED, "the lock has fence 1, not 2", stack, "--fence", "2");
+        unlock(ada, Exit.REFUSED, "the pod has not ended", stack, "--fence", "1");
+        unlock(ada, Exit.HUMANS, "still locked", free);
+        unlock(ada, Exit.HUMANS, "Requested: by ada@example.com", free);
+        unlock(ben, Exit.DONE, "cancelled", stack, "--cancel");
+        unlock(ben, Exit.HUMANS, "still locked", free);
+        unlock(ada, Exit.DONE, "is unlocked", free);
+        unlock(ben, Exit.DONE, "is not locked", stack);
+    }
+
+    private static void unlock(Path who, int exit, String says, String... arguments) {
+        Cli run = Cli.run(
+                new StateUnlockCommand(),
+                Stream.concat(Stream.of(arguments), Stream.of("--kubeconfig", who.toString()))
+                        .toArray(String[]::new));
+        assertThat(run.exit()).as(run.output()).isEqualTo(exit);
+        assertThat(run.output()).contains(says);
     }
 
     private void hold(String stack) {

@@ -26,7 +26,8 @@ public final class ChangeSource {
     @JsonPropertyDescription("Inline edits: at most 64 files and 256 KiB in all.")
     public List<FileEditSpec> files;
 
-    @JsonPropertyDescription("An uploaded state to import into a stack that has none. Set by `holdpoint state import`.")
+    @JsonPropertyDescription(
+            "A state to import or restore. Set by `holdpoint state import` and `holdpoint state restore`.")
     public StateSource state;
 
     @JsonPropertyDescription("An ordinary pull request. Set by the operator.")

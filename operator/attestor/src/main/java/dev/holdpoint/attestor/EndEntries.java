@@ -2,6 +2,7 @@ package dev.holdpoint.attestor;
 
 import dev.holdpoint.api.ChangeStatus;
 import dev.holdpoint.api.OutcomeStatus;
+import dev.holdpoint.api.RestoreSource;
 import dev.holdpoint.api.StateVersion;
 import dev.holdpoint.core.approval.ApprovalStatement;
 import dev.holdpoint.core.digest.Sha256;
@@ -10,6 +11,7 @@ import dev.holdpoint.core.ledger.ChangeEnded;
 import dev.holdpoint.core.ledger.PlanApproved;
 import dev.holdpoint.reconcile.context.ChangeContext;
 import dev.holdpoint.reconcile.context.OnBase;
+import dev.holdpoint.reconcile.context.StateRestores;
 import dev.holdpoint.reconcile.context.StateView;
 import java.util.Optional;
 
@@ -34,7 +36,10 @@ final class EndEntries {
                                 new PlanApproved.Place(context.stack(), order), Sha256.parse(status.plan.digest))),
                 seen.order().flatMap(order -> move(context, order, outcome)),
                 seen.mergedSeen() ? merge(context, seen.round()) : Optional.empty(),
-                outcome.map(o -> o.message).orElse(status.message == null ? "" : status.message));
+                outcome.map(o -> o.message).orElse(status.message == null ? "" : status.message),
+                StateRestores.of(context.change())
+                        .filter(restore -> end == ChangeEnded.End.APPLIED)
+                        .map(RestoreSource::label));
     }
 
     private static Optional<String> merge(ChangeContext context, int round) {

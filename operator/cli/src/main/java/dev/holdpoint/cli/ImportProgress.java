@@ -9,7 +9,7 @@ import dev.holdpoint.review.text.Sentences;
 import java.io.PrintWriter;
 import java.time.Duration;
 
-/** Follows an import until its review is published or it is refused, and tells the user what comes next. */
+/** Follows an import or a restore until its review is published or it is refused, and tells the user what comes next. */
 final class ImportProgress {
     private static final Duration POLL = Duration.ofMillis(500);
 
@@ -40,7 +40,7 @@ final class ImportProgress {
         if (!ChangeState.isOpen(change)) {
             throw new UserError(
                     Exit.REFUSED,
-                    "nothing was imported; " + id + " is " + ChangeState.phase(change) + "."
+                    "nothing was " + verb(change) + "; " + id + " is " + ChangeState.phase(change) + "."
                             + ChangeState.reasons(change));
         }
         if (ChangeState.needsAdministrator(change)) {
@@ -57,6 +57,10 @@ final class ImportProgress {
         return Exit.DONE;
     }
 
+    private static String verb(InfrastructureChange change) {
+        return change.getSpec().source.state.restore == null ? "imported" : "restored";
+    }
+
     private void awaiting(InfrastructureChange change, String id) {
         int required = change.getStatus().plan.required;
         PullRequestStatus pullRequest = change.getStatus().pullRequest;
@@ -65,7 +69,7 @@ final class ImportProgress {
                         ? Sentences.visible(pullRequest.url)
                         : RoundDerivation.folder(change) + "REVIEW.md on the branch "
                                 + RoundDerivation.branch(change)));
-        out.println("The state is imported after " + required + (required == 1 ? " approval" : " approvals")
+        out.println("The state is " + verb(change) + " after " + required + (required == 1 ? " approval" : " approvals")
                 + ": holdpoint approve " + id + " --as NAME");
     }
 }

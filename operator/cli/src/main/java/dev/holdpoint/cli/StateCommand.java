@@ -8,11 +8,13 @@ import picocli.CommandLine.Spec;
 /** The commands for a stack's state. */
 @Command(
         mixinStandardHelpOptions = true,
-        description = "Inspects, imports and exports the state of a stack.",
+        description = "Inspects, restores, unlocks, imports and exports the state of a stack.",
         subcommands = {
             StateListCommand.class,
             StateShowCommand.class,
             StateDiffCommand.class,
+            StateRestoreCommand.class,
+            StateUnlockCommand.class,
             StateImportCommand.class,
             StatePullCommand.class,
             StateOpenCommand.class

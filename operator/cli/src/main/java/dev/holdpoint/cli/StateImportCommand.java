@@ -81,10 +81,7 @@ public final class StateImportCommand implements Callable<Integer> {
     }
 
     private InfrastructureChange open(StateClient cluster, StateFile state) {
-        String user = cluster.user();
-        if (user.startsWith("system:serviceaccount:" + Namespaces.AGENTS + ":")) {
-            throw new UserError(Exit.REFUSED, user + " is an agent, and agents may not import state");
-        }
+        String user = StateChanges.person(cluster, "import");
         StackState target = ClusterOptions.stack(cluster, stack);
         if (target.getStatus() != null && target.getStatus().current != null) {
             throw new UserError(
@@ -93,7 +90,7 @@ public final class StateImportCommand implements Callable<Integer> {
                             + "). Import into a new stack, or add single resources with `import` blocks.");
         }
         InfrastructureChange change = change(user, state.digest());
-        Optional<InfrastructureChange> earlier = earlier(cluster, change);
+        Optional<InfrastructureChange> earlier = StateChanges.earlier(cluster, change, name != null);
         if (earlier.isPresent()) {
             return earlier.get();
         }
@@ -101,37 +98,6 @@ public final class StateImportCommand implements Callable<Integer> {
         cluster.dryRun(change);
         change.getSpec().source.state = cluster.upload(stack, state.bytes(), HybridCipher.toward(cluster.statesKey()));
         return cluster.create(change);
-    }
-
-    /**
-     * The open change of an earlier run with the same state. Where such a change is over or refused, {@code change} takes the
-     * next free name and supersedes it.
-     */
-    private Optional<InfrastructureChange> earlier(StateClient cluster, InfrastructureChange change) {
-        String first = change.getMetadata().getName();
-        for (int attempt = 2; ; attempt++) {
-            Optional<InfrastructureChange> found =
-                    cluster.change(namespace, change.getMetadata().getName());
-            if (found.isEmpty() || (isSame(found.get(), change) && ChangeState.isOpen(found.get()))) {
-                return found;
-            }
-            if (name != null) {
-                throw new UserError(
-                        Exit.BAD_INPUT,
-                        "the change " + namespace + "/" + name + " already exists; choose another --name");
-            }
-            change.getSpec().supersedes =
-                    isSame(found.get(), change) ? change.getMetadata().getName() : null;
-            change.getMetadata().setName(first + "-" + attempt);
-        }
-    }
-
-    private static boolean isSame(InfrastructureChange found, InfrastructureChange wanted) {
-        ChangeSpec spec = found.getSpec();
-        return spec.source.state != null
-                && spec.source.state.digest.equals(wanted.getSpec().source.state.digest)
-                && spec.stacks.equals(wanted.getSpec().stacks)
-                && spec.requester.equals(wanted.getSpec().requester);
     }
 
     private InfrastructureChange change(String user, String digest) {

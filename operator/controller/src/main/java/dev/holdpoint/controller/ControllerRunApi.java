@@ -20,6 +20,7 @@ import dev.holdpoint.reconcile.context.ChangeBranch;
 import dev.holdpoint.reconcile.context.ChangeContext;
 import dev.holdpoint.reconcile.context.ChangeContextLoader;
 import dev.holdpoint.reconcile.context.StateImports;
+import dev.holdpoint.reconcile.context.StateRestores;
 import dev.holdpoint.reconcile.context.StateView;
 import dev.holdpoint.reconcile.context.UpstreamOutputs;
 import dev.holdpoint.reconcile.runs.Assignments;
@@ -137,7 +138,8 @@ final class ControllerRunApi implements RunApi {
             case RENDER ->
                 plan.map(p -> Assignments.render(context, ports.plans().bytes(p), lock(p)));
             case APPLY ->
-                plan.map(p -> Assignments.apply(context, standing, ports.plans().bytes(p), lock(p), state(context)));
+                plan.map(p -> Assignments.apply(context, standing, ports.plans().bytes(p), lock(p), state(context))
+                        .replacing(StateRestores.replaced(context, ports.stateStore())));
         };
     }
 

@@ -4,6 +4,7 @@ import dev.holdpoint.api.ChangeStatus;
 import dev.holdpoint.api.Counts;
 import dev.holdpoint.api.FindingStatus;
 import dev.holdpoint.api.PlanStatus;
+import dev.holdpoint.api.StateSource;
 import dev.holdpoint.core.approval.ApprovalStatement;
 import dev.holdpoint.core.approval.Origin;
 import dev.holdpoint.core.approval.Parsed;
@@ -56,7 +57,7 @@ final class PlanReport {
         plan.expires = template.expires().toString();
         status.plan = plan;
         status.tier = plan.tier;
-        status.summary = sources.change().getSpec().source.state == null ? summary(template.actions()) : "state import";
+        status.summary = summary(sources.change().getSpec().source.state, template.actions());
         status.approvals = "0/" + plan.required;
         status.findings = findings(preview.derived().verdict().findings());
     }
@@ -136,7 +137,10 @@ final class PlanReport {
     }
 
     /** {@code +3 ~1 -0}; a replacement counts on both sides, a forgotten thing as gone. */
-    private static String summary(ApprovalStatement.Actions a) {
+    private static String summary(StateSource state, ApprovalStatement.Actions a) {
+        if (state != null) {
+            return state.restore == null ? "state import" : "state restore";
+        }
         return "+" + (a.create() + a.replace()) + " ~" + a.update() + " -" + (a.delete() + a.replace() + a.forget());
     }
 

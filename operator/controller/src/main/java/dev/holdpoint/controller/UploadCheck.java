@@ -2,6 +2,7 @@ package dev.holdpoint.controller;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import dev.holdpoint.api.StateSource;
+import dev.holdpoint.core.flow.Objection;
 import dev.holdpoint.core.flow.SourceStatus;
 import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.reconcile.Caches;
@@ -9,11 +10,13 @@ import dev.holdpoint.reconcile.Ports;
 import dev.holdpoint.reconcile.context.ChangeBranch;
 import dev.holdpoint.reconcile.context.ChangeContext;
 import dev.holdpoint.reconcile.context.StateImports;
+import dev.holdpoint.reconcile.context.StateRestores;
+import dev.holdpoint.reconcile.context.StateView;
 import dev.holdpoint.review.derive.ImportDerivation;
 import java.util.List;
 import java.util.Optional;
 
-/** Refuses an import whose upload is unusable, before it gets a branch or a plan. */
+/** Refuses an import or a restore whose state is unusable, before it gets a branch or a plan. */
 final class UploadCheck {
     private static final int MAX_CACHED = 1000;
 
@@ -31,11 +34,15 @@ final class UploadCheck {
     ChangeBranch.Found checked(ChangeContext context, ChangeBranch.Found branch) {
         return StateImports.source(context)
                 .filter(upload -> branch.source() instanceof SourceStatus.Unbuilt)
-                .flatMap(upload -> problem(context, upload))
-                .map(why -> StateImports.objection(
-                        why + ".", "Withdraw this change and run `holdpoint state import` again."))
+                .flatMap(upload -> problem(context, upload).map(why -> objection(upload, why + ".")))
                 .map(objection -> ChangeBranch.Found.only(new SourceStatus.Refused(List.of(objection))))
                 .orElse(branch);
+    }
+
+    private static Objection objection(StateSource source, String why) {
+        return source.restore == null
+                ? StateImports.objection(why, "Withdraw this change and run `holdpoint state import` again.")
+                : StateRestores.objection(why, "Withdraw this change, and choose a state from `holdpoint state list`.");
     }
 
     private Optional<String> problem(ChangeContext context, StateSource upload) {
@@ -45,13 +52,22 @@ final class UploadCheck {
         }
         byte[] state;
         try {
-            state = ports.stateStore().uploaded(context.stack(), upload);
+            state = StateImports.plannedState(context, ports.stateStore()).orElseThrow();
         } catch (Stalled e) {
             return Optional.of(e.getMessage());
         }
-        Optional<String> problem = ports.rounds().managed(state).isEmpty()
-                ? Optional.of(ImportDerivation.NOT_A_STATE)
-                : ImportDerivation.problem(state);
+        Optional<String> problem;
+        if (ports.rounds().managed(state).isEmpty()) {
+            problem = Optional.of(
+                    upload.restore == null
+                            ? ImportDerivation.NOT_A_STATE
+                            : upload.restore.label() + " is not a valid state");
+        } else if (upload.restore != null
+                && new StateView(context.state()).current().isPresent()) {
+            problem = StateRestores.problem(context, state);
+        } else {
+            problem = ImportDerivation.problem(state);
+        }
         problems.put(context.uid(), problem);
         return problem;
     }

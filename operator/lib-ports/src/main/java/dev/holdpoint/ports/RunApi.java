@@ -72,6 +72,7 @@ public interface RunApi {
      * @param environment what the engine's environment holds for its cloud; for plan and apply
      * @param reader reads the repository and can push nothing; for the sidecar of an apply, which keeps it in memory alone
      * @param inputs variables and secrets; for plan and apply
+     * @param replaced for the apply run of a restore, the current state; {@code state} is then the one that replaces it
      */
     record Assignment(
             String engine,
@@ -86,7 +87,8 @@ public interface RunApi {
             int limitSeconds,
             Map<String, String> environment,
             Optional<GitLogin> reader,
-            RunInputs inputs) {
+            RunInputs inputs,
+            Optional<byte[]> replaced) {
         public Assignment {
             files = Map.copyOf(files);
             environment = Map.copyOf(environment);
@@ -119,7 +121,8 @@ public interface RunApi {
                     limitSeconds,
                     environment,
                     reader,
-                    RunInputs.NONE);
+                    RunInputs.NONE,
+                    Optional.empty());
         }
 
         /** An assignment without a cloud, and without Git. */
@@ -146,8 +149,7 @@ public interface RunApi {
                     plan,
                     limitSeconds,
                     Map.of(),
-                    Optional.empty(),
-                    RunInputs.NONE);
+                    Optional.empty());
         }
 
         /** The same with this environment for the cloud. */
@@ -165,7 +167,8 @@ public interface RunApi {
                     limitSeconds,
                     cloud,
                     reader,
-                    inputs);
+                    inputs,
+                    replaced);
         }
 
         /** The same with what reads the repository. */
@@ -183,7 +186,8 @@ public interface RunApi {
                     limitSeconds,
                     environment,
                     Optional.of(login),
-                    inputs);
+                    inputs,
+                    replaced);
         }
 
         /** The same with another dependency lock. */
@@ -201,7 +205,8 @@ public interface RunApi {
                     limitSeconds,
                     environment,
                     reader,
-                    inputs);
+                    inputs,
+                    replaced);
         }
 
         /** The same with these variables and secrets. */
@@ -219,7 +224,27 @@ public interface RunApi {
                     limitSeconds,
                     environment,
                     reader,
-                    given);
+                    given,
+                    replaced);
+        }
+
+        /** The same with the state that a restore replaces. */
+        public Assignment replacing(Optional<byte[]> current) {
+            return new Assignment(
+                    engine,
+                    engineVersion,
+                    engineSha256,
+                    stackPath,
+                    files,
+                    manifest,
+                    lockFile,
+                    state,
+                    plan,
+                    limitSeconds,
+                    environment,
+                    reader,
+                    inputs,
+                    current);
         }
     }
 

@@ -14,6 +14,7 @@ import java.util.TreeMap;
  * @param state how the registered state moved, if the run could say
  * @param mergeCommit where its edits reached the base branch
  * @param message for people; cut to one line
+ * @param restoredFrom for a state restore, which applies no commit: "serial 7" or "candidate ID"
  */
 public record ChangeEnded(
         End end,
@@ -21,7 +22,8 @@ public record ChangeEnded(
         Optional<Order> order,
         Optional<StateMove> state,
         Optional<String> mergeCommit,
-        String message)
+        String message,
+        Optional<String> restoredFrom)
         implements Fact {
     private static final int MAX_MESSAGE = 2000;
 
@@ -79,6 +81,17 @@ public record ChangeEnded(
                 .strip();
     }
 
+    /** The end of a change that restores no state. */
+    public ChangeEnded(
+            End end,
+            Subject subject,
+            Optional<Order> order,
+            Optional<StateMove> state,
+            Optional<String> mergeCommit,
+            String message) {
+        this(end, subject, order, state, mergeCommit, message, Optional.empty());
+    }
+
     static ChangeEnded read(FactReader in) {
         End end = End.ofPhase(in.text("Phase"))
                 .orElseThrow(() -> new IllegalArgumentException("its Phase is no end of a change"));
@@ -93,7 +106,8 @@ public record ChangeEnded(
                         .map(lineage -> new StateMove(
                                 lineage, in.number("State-Serial-Before"), in.number("State-Serial-After"))),
                 in.optional("Merge-Commit"),
-                in.text("Message"));
+                in.text("Message"),
+                in.optional("State-Restored-From"));
     }
 
     @Override
@@ -119,6 +133,7 @@ public record ChangeEnded(
             fields.put("State-Serial-After", Long.toString(it.serialAfter()));
         });
         mergeCommit.ifPresent(it -> fields.put("Merge-Commit", it));
+        restoredFrom.ifPresent(it -> fields.put("State-Restored-From", it));
         fields.put("Message", message);
         return fields;
     }

@@ -20,10 +20,12 @@ public final class StateUploads {
     private static final String CONTEXT = "import";
 
     private final ByteSecrets secrets;
+    private final RestoreSources restores;
     private final Cipher cipher;
 
     public StateUploads(KubernetesClient client, Cipher cipher) {
         this.secrets = new ByteSecrets(client, Namespaces.STATE, "holdpoint.dev/candidate");
+        this.restores = new RestoreSources(client);
         this.cipher = cipher;
     }
 
@@ -38,6 +40,9 @@ public final class StateUploads {
 
     /** See {@link StateStore#uploaded}. */
     byte[] load(String stack, StateSource source) {
+        if (source.restore != null) {
+            return restores.load(stack, source, cipher);
+        }
         Pattern own = Pattern.compile(Pattern.quote(prefix(stack)) + "-[a-z0-9]+-[0-9]+");
         if (!source.secrets.stream().allMatch(own.asMatchPredicate())) {
             throw new Stalled("spec.source.state.secrets names a Secret that is not an upload for the stack " + stack);

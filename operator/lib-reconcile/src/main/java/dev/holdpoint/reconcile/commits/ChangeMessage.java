@@ -51,7 +51,11 @@ public final class ChangeMessage {
                 + change.getMetadata().getUid()
                 + (change.getSpec().source.state == null
                         ? ""
-                        : "\nHoldpoint-State-SHA256: " + change.getSpec().source.state.digest);
+                        : "\nHoldpoint-State-SHA256: " + change.getSpec().source.state.digest)
+                + (change.getSpec().source.state == null || change.getSpec().source.state.restore == null
+                        ? ""
+                        : "\nHoldpoint-State-Restore: "
+                                + claim(change.getSpec().source.state.restore.label(), TITLE));
     }
 
     /** One printable line; characters that hide or turn text become question marks. */

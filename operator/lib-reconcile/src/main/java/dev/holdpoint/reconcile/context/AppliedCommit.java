@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The commit last applied to a stack, as the ledger records it. A state import counts as an apply; a failed apply does not. */
+/** The commit last applied to a stack, as the ledger records it. A state import counts as an apply; a restore and a failed apply do not. */
 public record AppliedCommit(String changeCommit, Optional<String> mergeCommit) {
     /** By stack name. A stack that was never applied is absent. */
     public static Map<String, AppliedCommit> byStack(History history) {
@@ -21,7 +21,9 @@ public record AppliedCommit(String changeCommit, Optional<String> mergeCommit) {
     static Map<String, AppliedCommit> byStack(History history, List<Proven> entries) {
         Map<String, AppliedCommit> last = new HashMap<>();
         for (Proven entry : entries) {
-            if (entry.fact() instanceof ChangeEnded ended && ended.end() == ChangeEnded.End.APPLIED) {
+            if (entry.fact() instanceof ChangeEnded ended
+                    && ended.end() == ChangeEnded.End.APPLIED
+                    && ended.restoredFrom().isEmpty()) {
                 ended.order()
                         .flatMap(order -> history.approval(order.place()))
                         .ifPresent(approved -> last.put(

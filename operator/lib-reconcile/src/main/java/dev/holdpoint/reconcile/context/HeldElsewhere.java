@@ -1,6 +1,8 @@
 package dev.holdpoint.reconcile.context;
 
+import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.StackState;
+import dev.holdpoint.api.StateSource;
 import dev.holdpoint.api.StateVersion;
 import dev.holdpoint.core.flow.Objection;
 import dev.holdpoint.core.plan.Address;
@@ -10,6 +12,7 @@ import dev.holdpoint.ports.StateHead;
 import dev.holdpoint.reconcile.Ports;
 import dev.holdpoint.review.derive.ImportDerivation;
 import dev.holdpoint.review.derive.Preview;
+import dev.holdpoint.review.derive.RestoreFindings;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -45,12 +48,16 @@ public final class HeldElsewhere {
                 .map(StateHead::lineage);
         return ports.stateStore().all().stream()
                 .filter(other -> !other.getSpec().stack.equals(context.stack()))
-                .flatMap(other -> in(other, imported, lineage))
+                .flatMap(other -> in(context.change(), other, imported, lineage))
                 .toList();
     }
 
     /** @param lineage of the uploaded state; empty for {@code import} blocks */
-    private Stream<Objection> in(StackState other, Map<String, ResourceIdentity> imported, Optional<String> lineage) {
+    private Stream<Objection> in(
+            InfrastructureChange change,
+            StackState other,
+            Map<String, ResourceIdentity> imported,
+            Optional<String> lineage) {
         Optional<StateVersion> version = new StateView(other).current();
         if (version.isEmpty()) {
             return Stream.empty();
@@ -79,9 +86,23 @@ public final class HeldElsewhere {
                         .limit(1)
                         // Instance keys may be secret.
                         .map(Address::configured)
-                        .map(there -> lineage.isPresent()
-                                ? inUpload(Address.configured(one.getKey()), stack, there)
-                                : inImportBlock(one.getKey(), stack, there)));
+                        .map(there -> objection(change, one.getKey(), stack, there)));
+    }
+
+    private static Objection objection(InfrastructureChange change, String address, String stack, String there) {
+        StateSource source = change.getSpec().source.state;
+        if (source == null) {
+            return inImportBlock(address, stack, there);
+        }
+        return source.restore == null
+                ? inUpload(Address.configured(address), stack, there)
+                : new Objection(
+                        RestoreFindings.RULE.name(),
+                        Address.configured(address),
+                        "the restore would track it again, and the stack " + stack + " manages it now, as " + there
+                                + ".",
+                        "Restore a later version, or first remove the resource from " + stack
+                                + " with a `removed` block.");
     }
 
     private static Objection inUpload(String address, String stack, String there) {

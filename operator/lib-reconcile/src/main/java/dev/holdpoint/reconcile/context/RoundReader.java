@@ -61,7 +61,8 @@ public final class RoundReader {
         Optional<StateVersion> current = state.current();
         memoryBudget.enter(length.get()
                 + PACKED * Objects.requireNonNullElse(plan.getSpec().size, 0L)
-                + current.map(version -> version.size).orElse(0L));
+                + (StateRestores.of(context.change()).isPresent() ? 2 : 1)
+                        * current.map(version -> version.size).orElse(0L));
         Optional<byte[]> json = renders.find(context.uid(), plan.getSpec().round, plan.getSpec().digest);
         if (json.isEmpty()) {
             return Optional.empty();
@@ -81,7 +82,8 @@ public final class RoundReader {
                 standing.changeCommit(),
                 StateImports.plannedState(context, ports.stateStore()),
                 state.established(),
-                standing.findings(context, plan)));
+                standing.findings(context, plan),
+                StateRestores.replaced(context, ports.stateStore())));
     }
 
     /** What is put before the reviewers, derived from these sources. */

@@ -1,5 +1,6 @@
 package dev.holdpoint.reconcile.context;
 
+import dev.holdpoint.api.RestoreSource;
 import dev.holdpoint.api.StateSource;
 import dev.holdpoint.core.flow.Objection;
 import dev.holdpoint.ports.StateStore;
@@ -20,14 +21,17 @@ public final class StateImports {
         return Optional.ofNullable(context.change().getSpec().source.state);
     }
 
-    /** The state that the change is planned against: the upload of an import, otherwise the stack's current state. */
+    /** The state that the change is planned against: the one that it imports or restores, otherwise the current one. */
     public static Optional<byte[]> plannedState(ChangeContext context, StateStore stateStore) {
         return source(context)
-                .map(upload -> stateStore.uploaded(context.stack(), upload))
+                .map(source -> {
+                    byte[] stored = stateStore.uploaded(context.stack(), source);
+                    return source.restore == null ? stored : StateRestores.renumbered(context, stored);
+                })
                 .or(() -> new StateView(context.state()).current().map(stateStore::bytes));
     }
 
-    /** The digest of {@link #plannedState}, for a role that cannot read Secrets. */
+    /** The digest of {@link #plannedState}, for a role that cannot read Secrets. A restore has {@link StateRestores#fits}. */
     public static Optional<String> plannedDigest(ChangeContext context) {
         return source(context)
                 .map(upload -> upload.digest)
@@ -41,8 +45,13 @@ public final class StateImports {
         }
         List<Objection> found = new ArrayList<>();
         String requester = context.change().getSpec().requester;
-        if (context.settings().roster().content().agents().stream()
-                .anyMatch(agent -> agent.account().equals(requester))) {
+        boolean byAgent = context.settings().roster().content().agents().stream()
+                .anyMatch(agent -> agent.account().equals(requester));
+        Optional<RestoreSource> restore = StateRestores.of(context.change());
+        if (restore.isPresent()) {
+            return StateRestores.objections(context, restore.get(), byAgent);
+        }
+        if (byAgent) {
             found.add(objection(
                     requester + " is an agent, and agents may not import state.",
                     "Ask a person on the roster to run `holdpoint state import`."));

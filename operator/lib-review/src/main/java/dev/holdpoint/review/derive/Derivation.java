@@ -1,6 +1,7 @@
 package dev.holdpoint.review.derive;
 
 import dev.holdpoint.api.PolicySpec;
+import dev.holdpoint.core.plan.RegisteredState;
 import dev.holdpoint.core.plan.ResourceIdentity;
 import dev.holdpoint.core.verdict.catalog.Catalog;
 import java.util.List;
@@ -22,6 +23,9 @@ public interface Derivation {
 
     /** Addresses of the managed things in a state as {@code state pull} prints it; empty when it cannot be read. */
     Optional<Set<String>> managed(byte[] state);
+
+    /** The parsed state; empty when it cannot be read. */
+    Optional<RegisteredState> state(byte[] state);
 
     /** What stands at these addresses, where it can be told from others; empty when the state cannot be read. */
     Optional<Map<String, ResourceIdentity>> resources(byte[] state);

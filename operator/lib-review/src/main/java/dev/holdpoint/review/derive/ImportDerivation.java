@@ -24,6 +24,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Derives verdict and review of a state import. The plan of an import is never applied, so its findings neither refuse the
@@ -82,13 +83,16 @@ public final class ImportDerivation {
         StateHead head = StateHead.read(state).orElseThrow();
         Set<String> managed = derivation.managed(state).orElseThrow();
         UnaryOperator<String> scrub = derivation.scrub(new KnownSecrets(
-                List.of(state),
+                Stream.concat(Stream.of(state), sources.replaced().stream()).toList(),
                 Optional.of(sources.planJson()),
                 PlanBundle.read(sources.planFile())
                         .flatMap(plan -> StaticScan.sensitive(
                                         sources.tree(),
                                         sources.settings().stack().getSpec())
                                 .map(plan.secrets()::and))));
+        if (change.getSpec().source.state.restore != null) {
+            return RestoreDerivation.of(sources, planned, derivation, scrub);
+        }
         Finding finding = RULE.ask(Tier.HIGH)
                 .saw("imports a state with " + managed.size() + (managed.size() == 1 ? " resource" : " resources")
                         + " at serial " + head.serial() + ".")
@@ -126,7 +130,7 @@ public final class ImportDerivation {
         return counts;
     }
 
-    private static Subject subject(RoundSources sources, UnaryOperator<String> scrub) {
+    static Subject subject(RoundSources sources, UnaryOperator<String> scrub) {
         InfrastructureChange change = sources.change();
         return new Subject(
                 change.getMetadata().getNamespace(),

@@ -9,6 +9,7 @@ import dev.holdpoint.core.plan.EffectCounts;
 import dev.holdpoint.core.plan.Plan;
 import dev.holdpoint.core.plan.PlanContents;
 import dev.holdpoint.core.plan.PlanReading;
+import dev.holdpoint.core.plan.RegisteredState;
 import dev.holdpoint.core.plan.ResourceIdentity;
 import dev.holdpoint.core.plan.StateReading;
 import dev.holdpoint.core.verdict.Verdict;
@@ -90,6 +91,11 @@ public final class PlanDerivation implements Derivation {
     @Override
     public Catalog catalog(List<PolicySpec> policies) {
         return EffectivePolicies.catalog(catalog, policies);
+    }
+
+    @Override
+    public Optional<RegisteredState> state(byte[] state) {
+        return formats.state(state) instanceof StateReading.Sound(var sound) ? Optional.of(sound) : Optional.empty();
     }
 
     @Override

@@ -28,6 +28,7 @@ import java.util.Optional;
  * @param state bytes of the registered state that the plan was made against; empty when there was none
  * @param established whether the stack's state ever held a managed resource
  * @param findings about the change's commits; they join those of the static scan
+ * @param replaced for a restore, the current state; {@code state} is then the one that replaces it
  */
 public record RoundSources(
         InfrastructureChange change,
@@ -44,4 +45,42 @@ public record RoundSources(
         String changeCommit,
         Optional<byte[]> state,
         boolean established,
-        List<ScanFinding> findings) {}
+        List<ScanFinding> findings,
+        Optional<byte[]> replaced) {
+
+    /** For a change that restores no state. */
+    public RoundSources(
+            InfrastructureChange change,
+            SettingsInForce settings,
+            GuardLifts lifts,
+            List<SignedAutoApprovalRule> standing,
+            List<String> remarks,
+            InfrastructurePlan plan,
+            byte[] planFile,
+            byte[] planJson,
+            Tree tree,
+            Optional<Tree> baseTree,
+            String base,
+            String changeCommit,
+            Optional<byte[]> state,
+            boolean established,
+            List<ScanFinding> findings) {
+        this(
+                change,
+                settings,
+                lifts,
+                standing,
+                remarks,
+                plan,
+                planFile,
+                planJson,
+                tree,
+                baseTree,
+                base,
+                changeCommit,
+                state,
+                established,
+                findings,
+                Optional.empty());
+    }
+}

@@ -1,11 +1,12 @@
 package dev.holdpoint.runner.gate;
 
 import dev.holdpoint.api.ChangeStatus;
+import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.OrderStatus;
+import dev.holdpoint.api.OutcomeStatus;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.PolicySpec;
 import dev.holdpoint.api.StackState;
-import dev.holdpoint.api.StateSource;
 import dev.holdpoint.api.StateVersion;
 import dev.holdpoint.core.apply.ApplyOrder;
 import dev.holdpoint.core.apply.ApplyOutcome;
@@ -82,18 +83,18 @@ final class OrderGate implements ApplyGate {
         }
     }
 
-    /** The plan of an import is never applied: its order consists of storing the approved state. */
+    /** The plan of an import or a restore is never applied: its order consists of storing the approved state. */
     private Opening proceed() {
         if (!observation.isImport()) {
             return new Opening.Go(held.getStatus().lock.order, held.getStatus().lock.fence);
         }
         byte[] state = assignment.state().orElseThrow();
         if (!waits.retry(() -> store(state))) {
-            return stop("the imported state was not stored: this pod lost the state lock");
+            return stop("the approved state was not stored: this pod lost the state lock");
         }
-        waits.retry(() -> finish(
-                new ApplyOutcome.Applied(0, StateHead.read(state).orElseThrow().serial())));
-        return new Opening.Stop("the state is imported; an import runs no apply");
+        waits.retry(() -> finish(new ApplyOutcome.Applied(
+                serialBefore, StateHead.read(state).orElseThrow().serial())));
+        return new Opening.Stop("the state is stored; an import or a restore runs no apply");
     }
 
     /** Why the engine may not start; empty when the order is claimed and everything held twice. */
@@ -229,11 +230,11 @@ final class OrderGate implements ApplyGate {
         if (held == null) {
             return isConcluded();
         }
-        boolean imported = isImported();
+        Optional<OutcomeStatus> stored = storedByOrder();
         long serialAfter =
                 new StateView(held).current().map((StateVersion v) -> v.serial).orElse(0L);
-        if (imported) {
-            parts.outcomes().imported(subject, serialAfter);
+        if (stored.isPresent()) {
+            parts.outcomes().stored(subject, stored.get());
         } else {
             // After a restart the sidecar knows neither plan nor state, so it cannot tell what is secret in a message.
             UnaryOperator<String> scrub = resumed ? words -> WITHHELD : scrub();
@@ -252,18 +253,13 @@ final class OrderGate implements ApplyGate {
         return true;
     }
 
-    /** Read from the StackState, because the write may be one whose answer was lost, or one from before a restart. */
-    private boolean isImported() {
-        StateSource upload = observation.change().getSpec().source.state;
-        if (upload == null) {
-            return false;
+    private Optional<OutcomeStatus> storedByOrder() {
+        InfrastructureChange change = observation.change();
+        if (change.getSpec().source.state == null) {
+            return Optional.empty();
         }
         held = ports.stateStore().find(subject.stack()).filter(this::isMine).orElse(held);
-        return new StateView(held)
-                .current()
-                .filter(current ->
-                        current.digest.equals(upload.digest) && current.fence.equals(held.getStatus().lock.fence))
-                .isPresent();
+        return StoredByOrder.outcome(change, held);
     }
 
     private Optional<UnaryOperator<String>> reviewRedactor() {

@@ -18,6 +18,7 @@ import dev.holdpoint.reconcile.context.ChangeContext;
 import dev.holdpoint.reconcile.context.ChangeContextLoader;
 import dev.holdpoint.reconcile.context.RoundJudge;
 import dev.holdpoint.reconcile.context.StateImports;
+import dev.holdpoint.reconcile.context.StateRestores;
 import dev.holdpoint.reconcile.context.StateView;
 import dev.holdpoint.review.derive.Preview;
 import dev.holdpoint.review.derive.RoundSources;
@@ -78,7 +79,7 @@ final class OrderObservation {
         };
     }
 
-    /** Whether the change, as last read by {@link #look}, imports a state. */
+    /** Whether the change, as last read by {@link #look}, imports or restores a state. */
     boolean isImport() {
         return isImport;
     }
@@ -127,7 +128,8 @@ final class OrderObservation {
                 standing.get().changeCommit(),
                 assignment.state(),
                 new StateView(context.state()).established(),
-                standing.get().findings(context, plan.get()));
+                standing.get().findings(context, plan.get()),
+                assignment.replaced());
         return judged(context, standing.get(), sources);
     }
 
@@ -145,9 +147,10 @@ final class OrderObservation {
     private Optional<String> stateProblem(ChangeContext context) {
         Optional<String> registered = StateImports.plannedDigest(context);
         Optional<String> served = assignment.state().map(Sha256::of).map(Sha256::hex);
-        return registered.equals(served)
-                ? Optional.empty()
-                : Optional.of("the state that came to this pod is not the registered one");
+        boolean fits = StateRestores.of(context.change()).isPresent()
+                ? StateRestores.fits(context, assignment.state(), assignment.replaced())
+                : registered.equals(served) && assignment.replaced().isEmpty();
+        return fits ? Optional.empty() : Optional.of("the state that came to this pod is not the registered one");
     }
 
     private Look judged(ChangeContext context, ChangeBranch.Standing standing, RoundSources sources) {

@@ -93,13 +93,8 @@ final class OutcomeReporter {
         });
     }
 
-    /** Writes that the state of an import is stored; safe to repeat. */
-    void imported(GateSubject subject, long serial) {
-        OutcomeStatus status = new OutcomeStatus();
-        status.result = OutcomeResult.Applied;
-        status.serialBefore = 0L;
-        status.serialAfter = serial;
-        status.message = "state imported at serial " + serial;
+    /** Writes that the state of an import or a restore is stored; safe to repeat. */
+    void stored(GateSubject subject, OutcomeStatus status) {
         write(subject, Phase.Applying, Actor.HOLDPOINT, status.message, s -> {
             s.phase = Phase.Applied;
             s.outcome = status;

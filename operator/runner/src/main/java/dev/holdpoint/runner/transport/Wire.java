@@ -47,10 +47,13 @@ final class Wire {
     private static final int STALLED = 7;
     private static final int UNPLANNED = 8;
 
+    /** An assignment followed by the state that it replaces. All other assignments keep their format across an upgrade. */
+    private static final int RESTORE = 9;
+
     private Wire() {}
 
     static void write(Assignment assignment, OutputStream out) throws IOException {
-        FrameWriter frame = new FrameWriter(out, ASSIGNMENT);
+        FrameWriter frame = new FrameWriter(out, assignment.replaced().isPresent() ? RESTORE : ASSIGNMENT);
         frame.text(assignment.engine());
         frame.text(assignment.engineVersion());
         frame.text(assignment.engineSha256());
@@ -73,6 +76,9 @@ final class Wire {
             frame.text(reader.url());
             frame.text(reader.user());
             frame.text(reader.secret());
+        }
+        if (assignment.replaced().isPresent()) {
+            frame.maybe(assignment.replaced());
         }
         frame.end();
     }
@@ -103,7 +109,8 @@ final class Wire {
 
     static Assignment readAssignment(InputStream in) throws IOException {
         FrameReader frame = new FrameReader(in);
-        if (frame.kind() != ASSIGNMENT) {
+        int kind = frame.kind();
+        if (kind != ASSIGNMENT && kind != RESTORE) {
             throw new MalformedMessage("this is no assignment");
         }
         String engine = frame.text(MAX_WORD);
@@ -122,6 +129,7 @@ final class Wire {
                 // A token may be longer than any word.
                 ? Optional.of(new GitLogin(frame.text(MAX_WORD), frame.text(MAX_WORD), frame.text(MAX_TEXT)))
                 : Optional.empty();
+        Optional<byte[]> replaced = kind == RESTORE ? frame.maybe(MAX_BLOB) : Optional.empty();
         frame.end();
         return new Assignment(
                 engine,
@@ -136,7 +144,8 @@ final class Wire {
                 seconds,
                 environment,
                 reader,
-                inputs);
+                inputs,
+                replaced);
     }
 
     private static List<String> words(FrameReader frame) throws IOException {

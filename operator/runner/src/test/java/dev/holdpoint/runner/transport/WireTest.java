@@ -41,13 +41,23 @@ class WireTest {
                     List.of("b.tfvars", "a.tfvars"),
                     Map.of("size", "3"),
                     new SecretValues(Map.of("password", "one"), Map.of("TOKEN", "two\nlines")),
-                    List.of("terraform_data.web[\"a b\"]", "terraform_data.db")));
+                    List.of("terraform_data.web[\"a b\"]", "terraform_data.db")),
+            Optional.empty());
 
     @Test
     void an_assignment_arrives_as_it_was_sent() throws IOException {
         assertThat(Wire.readAssignment(in(bytes(ASSIGNMENT))))
                 .usingRecursiveComparison()
                 .isEqualTo(ASSIGNMENT);
+    }
+
+    @Test
+    void the_assignment_of_a_restore_arrives_with_the_state_that_it_replaces() throws IOException {
+        Assignment restore = ASSIGNMENT.replacing(Optional.of(new byte[] {4, 5}));
+
+        assertThat(Wire.readAssignment(in(bytes(restore))))
+                .usingRecursiveComparison()
+                .isEqualTo(restore);
     }
 
     @Test

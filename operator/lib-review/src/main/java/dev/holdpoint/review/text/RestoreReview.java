@@ -1,0 +1,218 @@
+package dev.holdpoint.review.text;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.holdpoint.core.approval.Quorum;
+import dev.holdpoint.core.digest.Sha256;
+import dev.holdpoint.core.plan.RestoreEffects.Difference;
+import dev.holdpoint.core.plan.RestoreEffects.Kind;
+import dev.holdpoint.core.verdict.Finding;
+import dev.holdpoint.core.verdict.Verdict;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * {@code REVIEW.md} and {@code plan.json} of a state restore. Both show addresses and attribute names, and no values. All
+ * arguments are already redacted.
+ *
+ * @param pending the plan of the base branch against the restored state
+ */
+public record RestoreReview(
+        Subject subject,
+        Target target,
+        List<Difference> differences,
+        PendingChanges pending,
+        Verdict verdict,
+        Quorum quorum,
+        List<String> remarks) {
+
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    /** Seven lists of this size leave room for the description and the instructions. */
+    private static final int LIST_CHARACTERS = 6_000;
+
+    private static final int ATTRIBUTES = 8;
+
+    /**
+     * @param source such as "serial 7"
+     * @param currentSerial empty when a candidate becomes the stack's first state
+     * @param digest of the state as it will be stored, with the new serial
+     */
+    public record Target(
+            String stack, String source, String lineage, Optional<Long> currentSerial, long serial, Sha256 digest) {}
+
+    /** @param forgeReviews whether the pull request's review buttons count */
+    public byte[] markdown(boolean forgeReviews) {
+        LimitedPage page = new LimitedPage(Review.LIMIT);
+        long forgotten = differences.stream().filter(Difference::forgets).count();
+        page.add("## State restore: " + MarkdownText.code(target.stack()) + " from " + target.source() + ", "
+                + count(forgotten, "resource") + " forgotten\n\n");
+        page.add((isRefused() ? "**Refused.**" : requirement()) + " Change "
+                + MarkdownText.code(subject.namespace() + "/" + subject.name()) + ", round " + subject.round()
+                + ".\n\nThe restore stores this state under a new serial and changes no infrastructure.\n");
+        remarks.stream()
+                .filter(remark -> !HowToApprove.shows(remark))
+                .forEach(remark -> page.add(LimitedPage.note(remark)));
+        page.add("\n| Lineage | Current serial | New serial | SHA-256 of the new state |\n|---|---|---|---|\n| "
+                + MarkdownText.cell(target.lineage()) + " | "
+                + target.currentSerial().map(String::valueOf).orElse("none") + " | " + target.serial() + " | `"
+                + target.digest().hex() + "` |\n");
+        page.add("\n### Findings\n\n");
+        page.items(verdict.findings().stream().map(RestoreReview::line).toList(), LIST_CHARACTERS, "findings");
+        differences(page);
+        nextPlan(page);
+        page.add(isRefused() ? "\n### What to do\n\n" : "\n### Before you approve\n\n");
+        verdict.findings().stream()
+                .filter(finding ->
+                        finding.severity() == verdict.findings().getFirst().severity())
+                .flatMap(finding -> finding.remedy().stream())
+                .distinct()
+                .forEach(step -> page.add("- " + step + "\n"));
+        page.add(ReviewClosing.description(subject.requester(), subject.title() + "\n\n" + subject.reasoning()));
+        if (!isRefused()) {
+            page.add(new HowToApprove(subject, quorum, forgeReviews, remarks).markdown(""));
+        }
+        return page.toString().getBytes(StandardCharsets.UTF_8);
+    }
+
+    private boolean isRefused() {
+        return verdict instanceof Verdict.Refused;
+    }
+
+    private String requirement() {
+        return "Requires " + count(quorum.required(), "approval") + " (tier " + word(verdict.tier()) + ")"
+                + (quorum.signedTags() > 0 ? ", at least " + quorum.signedTags() + " by signed tag" : "")
+                + (quorum.hardwareTouch() ? ", one with a security key" : "") + ".";
+    }
+
+    private static String line(Finding finding) {
+        return "- " + (finding.address().isEmpty() ? "" : MarkdownText.code(finding.address()) + ": ")
+                + MarkdownText.words(finding.saw(), 400) + "\n";
+    }
+
+    private void differences(LimitedPage page) {
+        Set<String> created = pending.changes().stream()
+                .filter(change -> change.effect().equals("create"))
+                .map(PendingChanges.Change::address)
+                .collect(Collectors.toSet());
+        for (Kind kind : Kind.values()) {
+            List<String> lines = differences.stream()
+                    .filter(one -> one.kind() == kind)
+                    .map(one -> "- " + MarkdownText.code(one.address()) + detail(one, created) + "\n")
+                    .toList();
+            if (!lines.isEmpty()) {
+                page.add("\n### " + heading(kind) + "\n\n").items(lines, LIST_CHARACTERS, "resources");
+            }
+        }
+    }
+
+    private static String heading(Kind kind) {
+        return switch (kind) {
+            case FORGOTTEN ->
+                "Forgotten\n\nOnly the current state has these resources. They keep running, and nothing manages them.";
+            case SWAPPED ->
+                "Forgotten and swapped\n\nThe restored state has another object at these addresses, or no ID proves"
+                        + " that it is the same one. The current object keeps running, and nothing manages it.";
+            case MOVED -> "Moved\n\nThe restored state has these resources at other addresses.";
+            case REVIVED ->
+                "Tracked again\n\nOnly the restored state has these resources. The engine will assume that they exist"
+                        + " until a refresh shows otherwise.";
+            case REVERTED ->
+                "Other attributes\n\nThe state's record of these attributes changes; the resources do not.";
+        };
+    }
+
+    private static String detail(Difference one, Set<String> created) {
+        return switch (one.kind()) {
+            case FORGOTTEN, SWAPPED ->
+                created.contains(one.address()) ? ": **the next apply would create it a second time**" : "";
+            case MOVED -> " to " + MarkdownText.code(one.movedTo().orElseThrow());
+            case REVIVED -> created.contains(one.address()) ? ": not found; the next apply would create it" : "";
+            case REVERTED ->
+                ": "
+                        + one.attributes().stream()
+                                .limit(ATTRIBUTES)
+                                .map(MarkdownText::code)
+                                .collect(Collectors.joining(", "))
+                        + (one.attributes().size() > ATTRIBUTES
+                                ? " and " + (one.attributes().size() - ATTRIBUTES) + " more"
+                                : "");
+        };
+    }
+
+    private void nextPlan(LimitedPage page) {
+        page.add("\n### Next plan\n\n");
+        if (pending.changes().isEmpty()) {
+            page.add("**No changes.** The configuration on the base branch matches the restored state.\n");
+            return;
+        }
+        long destructive = pending.destructive();
+        page.add((destructive > 0 ? "> [!CAUTION]" : "> [!WARNING]")
+                + "\n> **The configuration on the base branch does not match the restored state: "
+                + count(pending.changes().size(), "change")
+                + (destructive > 0 ? ", destroying or replacing " + count(destructive, "resource") : "")
+                + ".** The restore applies none of these changes; they appear in the next change's plan.\n\n");
+        page.items(
+                pending.changes().stream()
+                        .sorted(Comparator.comparing(change -> !PendingChanges.isDestructive(change)))
+                        .map(change -> "- " + change.effect() + " " + MarkdownText.code(change.address()) + "\n")
+                        .toList(),
+                LIST_CHARACTERS,
+                "changes");
+    }
+
+    /** Format {@code holdpoint.dev/plan/v1} without changes, and with {@code stateRestore}. */
+    public byte[] json() {
+        ObjectNode root = JSON.createObjectNode().put("format", "holdpoint.dev/plan/v1");
+        ArrayNode refusedBy = root.put("verdict", isRefused() ? "refused" : "humans")
+                .put("tier", word(verdict.tier()))
+                .putArray("refusedBy");
+        if (isRefused()) {
+            refusedBy.add(verdict.findings().getFirst().rule());
+        }
+        root.putArray("changes");
+        root.putArray("outputs");
+        ObjectNode restore = root.putObject("stateRestore")
+                .put("from", target.source())
+                .put("lineage", MarkdownText.line(target.lineage()))
+                .put("currentSerial", target.currentSerial().orElse(null))
+                .put("serial", target.serial())
+                .put("sha256", target.digest().hex());
+        ArrayNode resources = restore.putArray("resources");
+        for (Difference one : differences) {
+            ObjectNode item = resources
+                    .addObject()
+                    .put("address", MarkdownText.line(one.address()))
+                    .put("effect", word(one.kind()));
+            one.movedTo().ifPresent(address -> item.put("movedTo", MarkdownText.line(address)));
+            one.attributes()
+                    .forEach(name -> item.withArrayProperty("attributes").add(MarkdownText.line(name)));
+        }
+        ArrayNode next = restore.putArray("nextPlan");
+        pending.changes()
+                .forEach(change ->
+                        next.addObject().put("address", change.address()).put("effect", change.effect()));
+        try {
+            return (JSON.writerWithDefaultPrettyPrinter().writeValueAsString(root) + "\n")
+                    .getBytes(StandardCharsets.UTF_8);
+        } catch (JsonProcessingException e) {
+            throw new UncheckedIOException("writing to memory", e);
+        }
+    }
+
+    private static String word(Enum<?> constant) {
+        return constant.name().toLowerCase(Locale.ROOT);
+    }
+
+    private static String count(long number, String noun) {
+        return number + " " + noun + (number == 1 ? "" : "s");
+    }
+}

@@ -1,0 +1,49 @@
+package dev.holdpoint.runner.gate;
+
+import dev.holdpoint.api.InfrastructureChange;
+import dev.holdpoint.api.OutcomeResult;
+import dev.holdpoint.api.OutcomeStatus;
+import dev.holdpoint.api.StackState;
+import dev.holdpoint.api.StateSource;
+import dev.holdpoint.api.StateVersion;
+import dev.holdpoint.reconcile.context.StateView;
+import java.util.Objects;
+import java.util.Optional;
+
+/**
+ * Finds out whether an import or a restore has stored its state. It reads the StackState, because the write may be one whose
+ * answer was lost, or one from before a restart.
+ */
+final class StoredByOrder {
+
+    private StoredByOrder() {}
+
+    /**
+     * The outcome to report; empty when the state was not stored.
+     *
+     * @param held locked by this pod
+     */
+    static Optional<OutcomeStatus> outcome(InfrastructureChange change, StackState held) {
+        StateSource source = change.getSpec().source.state;
+        Optional<StateVersion> written =
+                new StateView(held).current().filter(current -> current.fence.equals(held.getStatus().lock.fence));
+        if (source.restore == null) {
+            return written.filter(current -> current.digest.equals(source.digest))
+                    .map(current -> applied(0, current.serial, "state imported at serial "));
+        }
+        // Only the gate can write this serial: the engine's backend accepts only serials above the restored one.
+        long before = Objects.requireNonNullElse(change.getStatus().plan.serial, 0L);
+        return written.filter(current -> current.serial == before + 1)
+                .map(current -> applied(
+                        before, current.serial, "state restored from " + source.restore.label() + " as serial "));
+    }
+
+    private static OutcomeStatus applied(long before, long after, String message) {
+        OutcomeStatus status = new OutcomeStatus();
+        status.result = OutcomeResult.Applied;
+        status.serialBefore = before;
+        status.serialAfter = after;
+        status.message = message + after;
+        return status;
+    }
+}
