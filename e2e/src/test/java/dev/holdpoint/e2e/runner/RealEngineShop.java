@@ -32,6 +32,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
@@ -44,6 +45,9 @@ final class RealEngineShop implements AutoCloseable {
     ShopAtWork roles;
     private final Path folder;
     private int changes;
+
+    /** The providers that runs get. */
+    Optional<Path> mirror = Optional.empty();
 
     RealEngineShop(Path folder) throws IOException {
         this(folder, spec -> {});
@@ -118,6 +122,11 @@ final class RealEngineShop implements AutoCloseable {
         roles.vote("ben", 1, "approve");
         roles.attest();
         roles.name(ShopAtWork.POD);
+        return runApply();
+    }
+
+    /** Starts the apply pod that the ledger names. */
+    Future<Integer> runApply() throws IOException {
         PlayedPod pod = pod(RunKind.APPLY, roles.assignment())
                 .sidecar(given -> roles.gate(
                         roles.with(world.ports().plans(), world.ports().stateStore()), given, () -> {}));
@@ -174,7 +183,11 @@ final class RealEngineShop implements AutoCloseable {
         if (Files.exists(root)) {
             Files.move(root, folder.resolve("ended-" + System.nanoTime()));
         }
-        return new PlayedPod(root, kind, given, new MemoryGate());
+        PlayedPod pod = new PlayedPod(root, kind, given, new MemoryGate());
+        if (mirror.isPresent()) {
+            Files.createSymbolicLink(pod.paths.providers(), mirror.get());
+        }
+        return pod;
     }
 
     @Override

@@ -72,6 +72,11 @@ public final class ChangeStatus {
     @JsonPropertyDescription("Set by the attestor when the quorum is reached.")
     public ApprovalStatus approval;
 
+    @Size(max = 64)
+    @JsonPropertyDescription(
+            "Recovery points of the databases, tables and buckets that the plan destroys. Set by the attestor.")
+    public List<RecoveryPointStatus> recoveryPoints;
+
     @JsonPropertyDescription("Set by the apply pod when it takes the lock.")
     public OrderStatus order;
 

@@ -89,6 +89,11 @@ public final class StackSpec {
     @JsonPropertyDescription("Lets one approval destroy the stack, including its data. Not allowed in production.")
     public DisposableSpec disposable;
 
+    @JsonPropertyDescription(
+            "Makes Holdpoint check for a recovery point before an RDS database, a DynamoDB table or an S3"
+                    + " bucket is destroyed. For these types it replaces the signed backup in a guard's lift.")
+    public RecoveryPointsSpec recoveryPoints;
+
     @JsonPropertyDescription("Minimum requirements that no policy can lower.")
     public FloorSpec floor;
 

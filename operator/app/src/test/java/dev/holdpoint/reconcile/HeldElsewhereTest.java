@@ -59,8 +59,9 @@ class HeldElsewhereTest {
                                             var actions,
                                             var none,
                                             var review,
-                                            var json)
-                            ? new Derived(verdict, quorum, cover, actions, imported, review, json)
+                                            var json,
+                                            var recovery)
+                            ? new Derived(verdict, quorum, cover, actions, imported, review, json, recovery)
                             : answer;
                 });
     }

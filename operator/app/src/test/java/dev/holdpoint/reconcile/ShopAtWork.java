@@ -74,7 +74,8 @@ public final class ShopAtWork {
         attestor = new AttestorWiring(
                 parts(when, world.attestorModules).with(ofAttestor),
                 any -> ledger(),
-                new PendingSettings(new CanonicalSettings(), world.shop.root()));
+                new PendingSettings(new CanonicalSettings(), world.shop.root()),
+                world.recoveryPoints);
     }
 
     private RoleDependencies parts(Instant when, Optional<ModuleDownloader> modules) {

@@ -17,6 +17,7 @@ import dev.holdpoint.api.PlanSpec;
 import dev.holdpoint.api.StackState;
 import dev.holdpoint.api.StackStateSpec;
 import dev.holdpoint.api.StackStateStatus;
+import dev.holdpoint.attestor.RecoveryPointLookups;
 import dev.holdpoint.core.ledger.ChangeEnded;
 import dev.holdpoint.core.ledger.Fact;
 import dev.holdpoint.core.ledger.History;
@@ -87,6 +88,9 @@ public final class ShopWorld implements AutoCloseable {
 
     /** The same for the attestor. An apply pod downloads none. */
     public Optional<ModuleDownloader> attestorModules = Optional.empty();
+
+    /** How attestors that are started from now on look up recovery points. */
+    public RecoveryPointLookups recoveryPoints = RecoveryPointLookups.none(CLOCK);
 
     /** What the roles' clock shows. */
     public Instant now = Shop.NOW;

@@ -43,12 +43,25 @@ public final class AttestorWiring {
     private final RunApi desk;
     private final ChangePoller watch;
 
+    /** Without access to a cloud. */
+    public AttestorWiring(
+            RoleDependencies parts, Function<ChangeRepository, Ledger> ledgers, PendingSettings pendingSettings) {
+        this(
+                parts,
+                ledgers,
+                pendingSettings,
+                RecoveryPointLookups.none(parts.ports().steady()));
+    }
+
     /**
      * @param ledgers that can append, with the attestor's key
      * @param pendingSettings says which settings are to be recorded
      */
     public AttestorWiring(
-            RoleDependencies parts, Function<ChangeRepository, Ledger> ledgers, PendingSettings pendingSettings) {
+            RoleDependencies parts,
+            Function<ChangeRepository, Ledger> ledgers,
+            PendingSettings pendingSettings,
+            RecoveryPointLookups recoveryPoints) {
         Ports ports = parts.ports();
         Changes changes = new Changes(parts.client());
         ChangeBranch branches = new ChangeBranch(new IntakeEdits(), parts.signatures(), ports);
@@ -64,6 +77,8 @@ public final class AttestorWiring {
         StatusWriter reporter = new StatusWriter(parts.client(), ports.clock(), eventRecorder::announce);
         LedgerAppendQueue turns = new LedgerAppendQueue(this::wake, this::exists, ports.steady());
         List<ApplyHold> holds = new ArrayList<>();
+        // Last, because it may take a backup.
+        holds.add(new RecoveryPointHold(recoveryPoints, ports.clock(), this::wake));
         Role role = new AttestRole(
                 observer,
                 new AttestPerformer(ports, ledgers, holds),

@@ -3,6 +3,7 @@ package dev.holdpoint.settings;
 import dev.holdpoint.api.ForgeReviews;
 import dev.holdpoint.api.GuardSpec;
 import dev.holdpoint.api.PolicySpec;
+import dev.holdpoint.api.RecoveryPointsSpec;
 import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.core.approval.Parsed;
 import dev.holdpoint.core.approval.Roster;
@@ -101,6 +102,11 @@ public record StackDocuments(
                 .ok()
                 .filter(spec -> spec.forgeReviews == ForgeReviews.Count)
                 .isPresent();
+    }
+
+    /** The signed stack's opt-in to recovery points. */
+    public Optional<RecoveryPointsSpec> recoveryPoints() {
+        return new CanonicalSettings().stack(stack).ok().map(spec -> spec.recoveryPoints);
     }
 
     /** What the policies and the stack's floor say; bad when one of them cannot be read. */

@@ -1,6 +1,8 @@
 package dev.holdpoint.app.main;
 
 import dev.holdpoint.attestor.AttestorWiring;
+import dev.holdpoint.attestor.RecoveryPointLookups;
+import dev.holdpoint.aws.recovery.AwsRecoveryPoints;
 import dev.holdpoint.core.approval.SshSigner;
 import dev.holdpoint.ports.Repository;
 import dev.holdpoint.ports.RunEndpoint;
@@ -33,7 +35,13 @@ final class AttestorCommand extends RoleCommand {
     Working assemble(RoleDependencies parts, Adapters adapters, RoleFiles files, RoleCredentials credentials) {
         SshSigner signer = files.signer(RoleFiles.KEY);
         AttestorWiring attestor = new AttestorWiring(
-                parts, repository -> adapters.ledger(repository, signer, serverTime()), adapters.pendingSettings());
+                parts,
+                repository -> adapters.ledger(repository, signer, serverTime()),
+                adapters.pendingSettings(),
+                // A lambda, so that the AWS classes load with the first lookup.
+                RecoveryPointLookups.inBackground(
+                        () -> AwsRecoveryPoints.ofPod(System.getenv()),
+                        parts.ports().steady()));
         return new Working(
                 Map.of("changes", attestor.reconciler()), attestor.desk(), attestor.watch(), attestor::pollSoon);
     }

@@ -20,8 +20,15 @@ import java.util.TreeMap;
  * @param place stack and number of the order
  * @param ballot how many people were needed, and who approved
  * @param review the text that they saw
+ * @param recovery the recovery points of the resources that the plan destroys, if the stack has Holdpoint check them
  */
-public record PlanApproved(ApprovalStatement template, String previewCommit, Place place, Tally ballot, Enclosed review)
+public record PlanApproved(
+        ApprovalStatement template,
+        String previewCommit,
+        Place place,
+        Tally ballot,
+        Enclosed review,
+        List<RecoveryEvidence> recovery)
         implements Fact {
     /** The template, not filled in. */
     public static final String TEMPLATE = "template.txt";
@@ -67,6 +74,7 @@ public record PlanApproved(ApprovalStatement template, String previewCommit, Pla
 
     /** @throws IllegalArgumentException if the review is not the one that the template names */
     public PlanApproved {
+        recovery = List.copyOf(recovery);
         FactReader.demand(
                 review.digest().equals(template.pins().review()),
                 "the review is not the one that the template names by Review-SHA256");
@@ -87,6 +95,15 @@ public record PlanApproved(ApprovalStatement template, String previewCommit, Pla
                 Enclosed.of(review));
     }
 
+    /** Without evidence of any hold. */
+    public PlanApproved(ApprovalStatement template, String previewCommit, Place place, Tally ballot, Enclosed review) {
+        this(template, previewCommit, place, ballot, review, List.of());
+    }
+
+    public PlanApproved withRecovery(List<RecoveryEvidence> evidence) {
+        return new PlanApproved(template, previewCommit, place, ballot, review, evidence);
+    }
+
     /** The digest of the bytes that may be applied. */
     public Sha256 plan() {
         return template.pins().plan();
@@ -101,7 +118,8 @@ public record PlanApproved(ApprovalStatement template, String previewCommit, Pla
                 in.text("Preview-Commit"),
                 new Place(in.text("Stack"), in.number("Order")),
                 new Tally(quorum, names.equals(NOBODY) ? List.of() : List.of(names.split(COMMA, -1)), cover(in)),
-                Enclosed.of(in.attachment(REVIEW)));
+                Enclosed.of(in.attachment(REVIEW)),
+                RecoveryEvidence.read(in));
     }
 
     private static Optional<AutoApproval> cover(FactReader in) {
@@ -143,12 +161,15 @@ public record PlanApproved(ApprovalStatement template, String previewCommit, Pla
     public Map<String, byte[]> attachments() {
         Map<String, byte[]> files = new TreeMap<>();
         files.put(TEMPLATE, template.render());
+        if (!recovery.isEmpty()) {
+            files.put(RecoveryEvidence.FILE, RecoveryEvidence.render(recovery));
+        }
         review.text().ifPresent(text -> files.put(REVIEW, text));
         return files;
     }
 
     @Override
     public Fact remembered() {
-        return new PlanApproved(template, previewCommit, place, ballot, review.named());
+        return new PlanApproved(template, previewCommit, place, ballot, review.named(), recovery);
     }
 }

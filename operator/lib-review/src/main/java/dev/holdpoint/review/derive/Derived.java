@@ -6,6 +6,7 @@ import dev.holdpoint.core.approval.Quorum;
 import dev.holdpoint.core.plan.ResourceIdentity;
 import dev.holdpoint.core.text.Frozen;
 import dev.holdpoint.core.verdict.Verdict;
+import dev.holdpoint.core.verdict.dataloss.RecoveryNeeds;
 import java.util.Map;
 import java.util.Optional;
 
@@ -19,6 +20,7 @@ import java.util.Optional;
  * @param imported the resources that the stack would import, by address; see {@code Plan.imported}
  * @param review {@code REVIEW.md}, at most 65,536 characters
  * @param planJson {@code plan.json}: redacted, machine-readable
+ * @param recovery the recovery points that the attestor must see before the plan is applied
  */
 public record Derived(
         Verdict verdict,
@@ -27,7 +29,20 @@ public record Derived(
         ApprovalStatement.Actions actions,
         Map<String, ResourceIdentity> imported,
         byte[] review,
-        byte[] planJson) {
+        byte[] planJson,
+        RecoveryNeeds recovery) {
+    /** For a plan that needs no recovery point. */
+    public Derived(
+            Verdict verdict,
+            Quorum quorum,
+            Optional<AutoApproval> cover,
+            ApprovalStatement.Actions actions,
+            Map<String, ResourceIdentity> imported,
+            byte[] review,
+            byte[] planJson) {
+        this(verdict, quorum, cover, actions, imported, review, planJson, RecoveryNeeds.NONE);
+    }
+
     public Derived {
         imported = Frozen.map(imported);
     }

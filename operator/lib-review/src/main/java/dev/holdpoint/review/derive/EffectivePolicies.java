@@ -8,6 +8,7 @@ import dev.holdpoint.api.HoldsKind;
 import dev.holdpoint.api.IntentKind;
 import dev.holdpoint.api.MassDestroySpec;
 import dev.holdpoint.api.PolicySpec;
+import dev.holdpoint.api.RecoveryPointsSpec;
 import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.api.Stage;
 import dev.holdpoint.api.StandingRuleSpec;
@@ -21,7 +22,9 @@ import dev.holdpoint.core.verdict.catalog.Holds;
 import dev.holdpoint.core.verdict.check.AutoApprovalRule;
 import dev.holdpoint.core.verdict.input.EffectivePolicy;
 import dev.holdpoint.core.verdict.input.Guard;
+import dev.holdpoint.core.verdict.input.RecoveryTerms;
 import dev.holdpoint.review.scan.StackPermits;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -49,7 +52,16 @@ public final class EffectivePolicies {
                         massDestroy(policies),
                         permits(stack.map(StackPermits::of)),
                         catalog(catalog, policies).readingOnce())
-                .living(stack.map(spec -> orEmpty(spec.gate)).orElse(List.of()));
+                .living(stack.map(spec -> orEmpty(spec.gate)).orElse(List.of()))
+                .recovering(stack.map(spec -> spec.recoveryPoints).flatMap(EffectivePolicies::recovery));
+    }
+
+    /** A file that no API server has validated may lack fields; the opt-in then has no effect. */
+    private static Optional<RecoveryTerms> recovery(RecoveryPointsSpec spec) {
+        String[] role = String.valueOf(spec.readRole).split(":", -1);
+        return spec.maxAgeHours == null || role.length != 6
+                ? Optional.empty()
+                : Optional.of(new RecoveryTerms(role[4], Duration.ofHours(spec.maxAgeHours), spec.backupRole != null));
     }
 
     /** With what the policies add. */

@@ -15,6 +15,7 @@ import dev.holdpoint.core.plan.StateReading;
 import dev.holdpoint.core.verdict.Verdict;
 import dev.holdpoint.core.verdict.catalog.Catalog;
 import dev.holdpoint.core.verdict.check.Checks;
+import dev.holdpoint.core.verdict.dataloss.RecoveryNeeds;
 import dev.holdpoint.core.verdict.input.CheckInput;
 import dev.holdpoint.core.verdict.input.EffectivePolicy;
 import dev.holdpoint.core.verdict.input.StateFacts;
@@ -222,6 +223,7 @@ public final class PlanDerivation implements Derivation {
                         counts.create(), counts.update(), counts.replace(), counts.delete(), counts.forget()),
                 seen.plan().imported(),
                 Review.of(model.on(evidence.settings().stack().getSpec())).getBytes(StandardCharsets.UTF_8),
-                PlanSummary.of(model));
+                PlanSummary.of(model),
+                RecoveryNeeds.of(seen).redacted(redactor::address, redactor::string));
     }
 }

@@ -114,6 +114,7 @@ public final class PullRequestText {
                 + state()
                 + PermissionText.of(change)
                 + ApplyProgressText.of(change)
+                + RecoveryPointText.of(status)
                 + (note.isEmpty() ? "" : "\n" + note + "\n")
                 + (review.isEmpty() ? findings() : "");
         if (review.isEmpty()) {

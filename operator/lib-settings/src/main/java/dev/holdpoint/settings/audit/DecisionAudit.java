@@ -94,7 +94,10 @@ public final class DecisionAudit {
             case ReviewWitnessed seen ->
                 roster.isEmpty() ? Optional.of("no roster was in force") : review(seen, roster.get(), time);
             case PlanApproved approved ->
-                roster.isEmpty() ? Optional.of("no roster was in force") : approval(approved, roster.get(), time);
+                roster.isEmpty()
+                        ? Optional.of("no roster was in force")
+                        : approval(approved, roster.get(), time)
+                                .or(() -> RecoveryAudit.problem(before, approved, time));
             case SettingsRecorded it -> Optional.empty();
             case PodIntended it -> Optional.empty();
             case ChangeRefused it -> Optional.empty();

@@ -23,7 +23,9 @@ final class StatefulDestroy implements Check {
                     + " deposed object is destroyed; or a resource is moved to an address of another type",
             "refuse. Ask, critical, if the guard was lifted for exactly this address before the change was opened,"
                     + " with a signed record of a restore-tested backup from the last three days that the plan does not"
-                    + " touch. Ask, high, for a revoked credential, a regenerated password or key, a move between other"
+                    + " touch. With `spec.recoveryPoints`, a recovery point that Holdpoint checks replaces that record for"
+                    + " RDS, DynamoDB and S3."
+                    + " Ask, high, for a revoked credential, a regenerated password or key, a move between other"
                     + " types than a type and its successor if neither stores data, and more new versions at once than"
                     + " `mass-destroy` allows. Ask, normal, while a non-production stack is marked `spec.disposable`",
             "Applying again creates an empty resource. The data is lost, often with its automatic backups.");
@@ -43,10 +45,14 @@ final class StatefulDestroy implements Check {
     @Override
     public List<Finding> judge(CheckInput seen) {
         Optional<LocalDate> disposable = seen.disposable();
+        RecoveryFindings recovery = new RecoveryFindings(seen);
         List<Finding> found = new ArrayList<>();
         for (ClassifiedChange one : seen.lost()) {
             if (one.facts().holds().stateful()) {
-                found.add(disposable.map(until -> givenUp(one, until)).orElseGet(() -> judged(seen, one)));
+                found.add(disposable
+                        .map(until -> givenUp(one, until))
+                        .or(() -> recovery.of(one))
+                        .orElseGet(() -> judged(seen, one)));
             }
         }
         found.addAll(writtenOver(seen));
@@ -159,6 +165,13 @@ final class StatefulDestroy implements Check {
     }
 
     private static Finding finding(ClassifiedChange one) {
+        return refusal(
+                one,
+                "Leave the resource in place. This plan cannot be approved, because no recent restore-tested backup is on record.");
+    }
+
+    /** @param last the last of the requester's steps, which says why the plan cannot be approved */
+    static Finding refusal(ClassifiedChange one, String last) {
         String first = switch (one.action().effect()) {
             case REPLACE_DESTROY_FIRST, REPLACE_CREATE_FIRST ->
                 "Revert the edit that forces the replacement"
@@ -179,6 +192,6 @@ final class StatefulDestroy implements Check {
                 .requester(
                         first,
                         "To migrate the data, create the new resource in one change, copy and verify the data, and remove the old one in a later change.",
-                        "Leave the resource in place. This plan cannot be approved, because no recent restore-tested backup is on record.");
+                        last);
     }
 }

@@ -19,6 +19,7 @@ import java.util.stream.Stream;
  * @param gate addresses of the resources that Holdpoint itself depends on, written as in a {@link Guard}
  * @param closed why nothing may be applied now; also empty if another component delays the apply until the window opens
  * @param disposable the last day on which the stack counts as disposable; empty if it never did, or no longer does
+ * @param recovery empty unless the stack lets Holdpoint check recovery points
  */
 public record EffectivePolicy(
         boolean production,
@@ -28,7 +29,8 @@ public record EffectivePolicy(
         Catalog catalog,
         List<String> gate,
         Optional<String> closed,
-        Optional<LocalDate> disposable) {
+        Optional<LocalDate> disposable,
+        Optional<RecoveryTerms> recovery) {
     public EffectivePolicy {
         guards = List.copyOf(guards);
         gate = List.copyOf(gate);
@@ -37,23 +39,37 @@ public record EffectivePolicy(
     /** At any time, and with a gate that lives elsewhere. */
     public EffectivePolicy(
             boolean production, List<Guard> guards, MassDestroy massDestroy, Permits permits, Catalog catalog) {
-        this(production, guards, massDestroy, permits, catalog, List.of(), Optional.empty(), Optional.empty());
+        this(
+                production,
+                guards,
+                massDestroy,
+                permits,
+                catalog,
+                List.of(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty());
+    }
+
+    /** With the stack's opt-in to recovery points. */
+    public EffectivePolicy recovering(Optional<RecoveryTerms> terms) {
+        return new EffectivePolicy(production, guards, massDestroy, permits, catalog, gate, closed, disposable, terms);
     }
 
     /** With what the gate lives on. */
     public EffectivePolicy living(List<String> on) {
-        return new EffectivePolicy(production, guards, massDestroy, permits, catalog, on, closed, disposable);
+        return new EffectivePolicy(production, guards, massDestroy, permits, catalog, on, closed, disposable, recovery);
     }
 
     /** At a moment at which nothing may be applied, for this reason. */
     public EffectivePolicy closed(String why) {
         return new EffectivePolicy(
-                production, guards, massDestroy, permits, catalog, gate, Optional.of(why), disposable);
+                production, guards, massDestroy, permits, catalog, gate, Optional.of(why), disposable, recovery);
     }
 
     /** With what the platform said of the stack's end, where that counts today. */
     public EffectivePolicy disposable(Optional<LocalDate> until) {
-        return new EffectivePolicy(production, guards, massDestroy, permits, catalog, gate, closed, until);
+        return new EffectivePolicy(production, guards, massDestroy, permits, catalog, gate, closed, until, recovery);
     }
 
     /** With these guards lifted, by name: for which addresses, and how. */
@@ -61,7 +77,7 @@ public record EffectivePolicy(
         List<Guard> now = guards.stream()
                 .map(guard -> guard.lifting(lifted.getOrDefault(guard.name(), Map.of())))
                 .toList();
-        return new EffectivePolicy(production, now, massDestroy, permits, catalog, gate, closed, disposable);
+        return new EffectivePolicy(production, now, massDestroy, permits, catalog, gate, closed, disposable, recovery);
     }
 
     /**

@@ -1,0 +1,2 @@
+/** Finds and takes snapshots and backups of RDS databases, DynamoDB tables and S3 buckets. */
+package dev.holdpoint.aws.recovery;
