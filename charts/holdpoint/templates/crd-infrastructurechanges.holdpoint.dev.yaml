@@ -989,6 +989,45 @@ spec:
                     maxLength: 1024
                     type: string
                 type: object
+              recoveryPoints:
+                description: "Recovery points of the databases, tables and buckets that the plan destroys. Set by the attestor."
+                items:
+                  properties:
+                    address:
+                      description: Address of the resource.
+                      maxLength: 512
+                      type: string
+                    arn:
+                      description: ARN of the snapshot or backup.
+                      maxLength: 512
+                      type: string
+                    message:
+                      description: "Why no recovery point is available, and what happens next."
+                      maxLength: 1024
+                      type: string
+                    round:
+                      description: The round whose plan destroys the resource.
+                      type: integer
+                    state:
+                      description: The apply starts only when every resource's state is Available.
+                      enum:
+                      - Available
+                      - InProgress
+                      - Missing
+                      - Unknown
+                      type: string
+                    taken:
+                      description: "The time of the data in the recovery point, in RFC 3339."
+                      maxLength: 20
+                      type: string
+                  required:
+                  - address
+                  - round
+                  - state
+                  type: object
+                maxItems: 64
+                type: array
+                x-kubernetes-list-type: atomic
               reviewAt:
                 description: "Where to review the change: the pull request's URL, or without a forge the branch."
                 maxLength: 1024
