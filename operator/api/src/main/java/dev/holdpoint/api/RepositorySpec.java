@@ -53,4 +53,8 @@ public final class RepositorySpec {
 
     @JsonPropertyDescription("The forge that hosts the repository. With it, every change gets a pull request.")
     public ForgeSpec forge;
+
+    @JsonPropertyDescription(
+            "A bucket for encrypted copies of the stacks' states. With it, no apply starts until the current state is copied.")
+    public StateCopiesSpec stateCopies;
 }

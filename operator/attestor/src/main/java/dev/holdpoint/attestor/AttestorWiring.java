@@ -2,6 +2,9 @@ package dev.holdpoint.attestor;
 
 import dev.holdpoint.api.ChangeRepository;
 import dev.holdpoint.api.InfrastructureChange;
+import dev.holdpoint.attestor.copies.CopyDependencies;
+import dev.holdpoint.attestor.copies.CopySchedule;
+import dev.holdpoint.attestor.copies.StateCopier;
 import dev.holdpoint.attestor.housekeeping.Confirmations;
 import dev.holdpoint.attestor.housekeeping.LateMerges;
 import dev.holdpoint.attestor.housekeeping.SettingsRecorder;
@@ -34,6 +37,7 @@ import dev.holdpoint.settings.PendingSettings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Executor;
 import java.util.function.Function;
 
 /** Constructs the attestor from its parts. */
@@ -62,6 +66,16 @@ public final class AttestorWiring {
             Function<ChangeRepository, Ledger> ledgers,
             PendingSettings pendingSettings,
             RecoveryPointLookups recoveryPoints) {
+        this(parts, ledgers, pendingSettings, recoveryPoints, Optional.empty());
+    }
+
+    /** @param copies without them, a repository that asks for state copies applies nothing */
+    public AttestorWiring(
+            RoleDependencies parts,
+            Function<ChangeRepository, Ledger> ledgers,
+            PendingSettings pendingSettings,
+            RecoveryPointLookups recoveryPoints,
+            Optional<CopyDependencies> copies) {
         Ports ports = parts.ports();
         Changes changes = new Changes(parts.client());
         ChangeBranch branches = new ChangeBranch(new IntakeEdits(), parts.signatures(), ports);
@@ -77,6 +91,9 @@ public final class AttestorWiring {
         StatusWriter reporter = new StatusWriter(parts.client(), ports.clock(), eventRecorder::announce);
         LedgerAppendQueue turns = new LedgerAppendQueue(this::wake, this::exists, ports.steady());
         List<ApplyHold> holds = new ArrayList<>();
+        StateCopier copier = new StateCopier(copies, parts.client(), ports.clock());
+        Executor copying = task -> Thread.ofPlatform().daemon().name("copies").start(task);
+        holds.add(new StateCopyHold(copier, copying, ports.clock(), ports.steady()));
         // Last, because it may take a backup.
         holds.add(new RecoveryPointHold(recoveryPoints, ports.clock(), this::wake));
         Role role = new AttestRole(
@@ -109,6 +126,7 @@ public final class AttestorWiring {
                 new Housekeeping.Task("ledgers", recording),
                 new Housekeeping.Task("merges", merges::clear),
                 new Housekeeping.Task("locks", locks::free),
+                new Housekeeping.Task("copies", new CopySchedule(parts.lister(), ports, copier, copying)),
                 new Housekeeping.Task("ends", ends),
                 new Housekeeping.Task("orphans", orphans::runsAndGrants));
         this.watch = new ChangePoller(

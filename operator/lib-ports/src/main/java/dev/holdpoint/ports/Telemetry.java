@@ -4,6 +4,7 @@ import dev.holdpoint.api.ChangeStatus;
 import dev.holdpoint.api.InfrastructureChange;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.OptionalInt;
 
 /**
@@ -19,6 +20,9 @@ public interface Telemetry {
 
     /** @param status the HTTP status; empty if no usable response arrived */
     default void forgeRequest(String method, OptionalInt status, Duration took) {}
+
+    /** The state copies of all stacks that have them, whenever that list changes. */
+    default void stateCopies(List<CopyHealth> stacks) {}
 
     /** The receiver of this process. */
     static Telemetry get() {

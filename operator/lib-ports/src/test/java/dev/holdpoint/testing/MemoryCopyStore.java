@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** A bucket in memory. {@code CopyStoreContract} keeps it in line with a real one. */
+/** A bucket in memory. {@code CopyStoreContractTest} keeps it in line with a real one. */
 public final class MemoryCopyStore implements CopyStore {
     private final List<Stored> versions = new ArrayList<>();
     private final Map<String, String> latest = new HashMap<>();

@@ -8,6 +8,7 @@ import dev.holdpoint.ports.Repository;
 import dev.holdpoint.ports.RunEndpoint;
 import dev.holdpoint.reconcile.RoleDependencies;
 import java.util.Map;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 
 /** The attestor: derives again, verifies votes, approves and records. */
@@ -41,7 +42,8 @@ final class AttestorCommand extends RoleCommand {
                 // A lambda, so that the AWS classes load with the first lookup.
                 RecoveryPointLookups.inBackground(
                         () -> AwsRecoveryPoints.ofPod(System.getenv()),
-                        parts.ports().steady()));
+                        parts.ports().steady()),
+                Optional.of(RoleCopyStores.dependencies(parts.client(), files, credentials, signer)));
         return new Working(
                 Map.of("changes", attestor.reconciler()), attestor.desk(), attestor.watch(), attestor::pollSoon);
     }

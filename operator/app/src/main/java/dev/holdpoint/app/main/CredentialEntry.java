@@ -158,6 +158,27 @@ final class CredentialEntry {
         return login().secret();
     }
 
+    /** The access key of a bucket. */
+    record BucketKey(String id, String secret) {
+        @Override
+        public String toString() {
+            return "an access key";
+        }
+    }
+
+    /** The key for state copies; empty if the entry has neither half of one. */
+    Optional<BucketKey> copiesKey() {
+        return has("copies-access-key-id") || has("copies-secret-access-key")
+                ? Optional.of(new BucketKey(plain("copies-access-key-id"), confidential("copies-secret-access-key")))
+                : Optional.empty();
+    }
+
+    String noCopiesKey() {
+        return "the attestor has no credentials for the bucket: add the keys " + prefix + "copies-access-key-id and "
+                + prefix + "copies-secret-access-key" + decryption.ending() + " to the Secret " + secret
+                + ", or give its service account an AWS role (docs/state-copies.md)";
+    }
+
     Optional<String> webhookSecret() {
         return has("webhook-secret") ? Optional.of(confidential("webhook-secret")) : Optional.empty();
     }

@@ -169,7 +169,7 @@ final class RoleCredentials implements GitLogins {
         return entry;
     }
 
-    private CredentialEntry entry(ChangeRepository repository) {
+    CredentialEntry entry(ChangeRepository repository) {
         List<CredentialEntry> entries = entries();
         return find(entries, repository)
                 .orElseThrow(() -> new Stalled("ChangeRepository " + name(repository)

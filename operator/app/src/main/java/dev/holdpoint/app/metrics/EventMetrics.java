@@ -6,6 +6,7 @@ import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.TierName;
 import dev.holdpoint.core.verdict.Severity;
 import dev.holdpoint.ports.ChangeObservation;
+import dev.holdpoint.ports.CopyHealth;
 import dev.holdpoint.ports.Telemetry;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Meter;
@@ -27,6 +28,7 @@ final class EventMetrics implements Telemetry {
             EnumSet.of(Phase.Applied, Phase.Failed, Phase.Withdrawn, Phase.Superseded, Phase.Expired);
     private static final Set<Phase> UNPLANNED = EnumSet.of(Phase.Pending, Phase.Open, Phase.Planning);
 
+    private final CopyMetrics copies;
     private final Counter alarms;
     private final Timer timeToPreview;
     private final Timer forgeTime;
@@ -37,6 +39,7 @@ final class EventMetrics implements Telemetry {
     private final Meter.MeterProvider<Counter> forgeRequests;
 
     EventMetrics(MeterRegistry registry) {
+        copies = new CopyMetrics(registry);
         alarms = Counter.builder("holdpoint_alarms_total")
                 .description("Events with the reason Alarm.")
                 .register(registry);
@@ -72,6 +75,11 @@ final class EventMetrics implements Telemetry {
         for (TierName tier : TierName.values()) {
             Stream.of("people", "rule").forEach(by -> approvals.withTags("tier", tier.name(), "approver", by));
         }
+    }
+
+    @Override
+    public void stateCopies(List<CopyHealth> stacks) {
+        copies.update(stacks);
     }
 
     @Override

@@ -76,6 +76,7 @@ public final class DoctorChecks {
         deployments(all);
         stateStore(all);
         KubeFailure.of("read the settings", () -> all.addAll(settings()));
+        all.addAll(CopyFindings.of(client));
         forges(all);
         readers(all);
         return all;

@@ -7,7 +7,7 @@ import java.util.Optional;
 
 /** The condition by which each stack shows the mode of the cluster hardening policies. */
 final class HardeningCondition {
-    private static final String TYPE = "ClusterHardening";
+    static final String TYPE = "ClusterHardening";
 
     private HardeningCondition() {}
 

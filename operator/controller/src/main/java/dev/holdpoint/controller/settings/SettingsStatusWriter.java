@@ -85,6 +85,12 @@ final class SettingsStatusWriter {
         }
     }
 
+    /** Other tasks, such as the drift check, write conditions of their own. */
+    private static boolean isOfOtherTask(Condition condition, List<Condition> own) {
+        return !List.of(HardeningCondition.TYPE, "HumansUnproven").contains(condition.getType())
+                && own.stream().noneMatch(it -> it.getType().equals(condition.getType()));
+    }
+
     /** Only what differs, so that a look at what stands as it stood costs nothing. */
     private <S extends SettingsStatus> void writeNews(
             CustomResource<?, S> object, Supplier<S> none, Word word, Predicate<S> more) {
@@ -94,8 +100,10 @@ final class SettingsStatusWriter {
         Long generation = object.getMetadata().getGeneration();
         String message = Excerpt.of(word.message(), MAX_MESSAGE);
         List<Condition> before = Optional.ofNullable(status.conditions).orElseGet(List::of);
-        List<Condition> after = word.conditions(message).stream()
+        List<Condition> own = word.conditions(message).stream()
                 .map(said -> said.after(before, generation, clock.instant()))
+                .toList();
+        List<Condition> after = Stream.concat(own.stream(), before.stream().filter(it -> isOfOtherTask(it, own)))
                 .toList();
         Long version = word.version().orElse(null);
         boolean news = more.test(status);

@@ -58,7 +58,7 @@ public final class S3CopyStore implements CopyStore, AutoCloseable {
                         s3.getObjectLockConfiguration(it -> it.bucket(bucket)).objectLockConfiguration()));
         if (lock.filter(it -> it.objectLockEnabled() == ObjectLockEnabled.ENABLED)
                 .isEmpty()) {
-            throw new Stalled("the bucket " + bucket + " has no object lock, so its copies could be deleted; enable"
+            throw new Stalled("the bucket " + bucket + " does not exist or has no object lock; enable"
                     + " object lock, or name a bucket that has it" + DOCS);
         }
     }

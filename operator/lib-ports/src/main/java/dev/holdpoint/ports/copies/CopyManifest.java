@@ -35,7 +35,7 @@ public record CopyManifest(
     static final String ENDING = ".manifest";
     static final int MAX_BYTES = 16 * 1024;
 
-    private static final String FORMAT = "holdpoint state copy v1";
+    private static final String FORMAT = "holdpoint copy v1";
     private static final ObjectMapper JSON = new ObjectMapper();
 
     /** The key of this manifest. */

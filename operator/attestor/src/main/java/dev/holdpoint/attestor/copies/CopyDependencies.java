@@ -1,0 +1,18 @@
+package dev.holdpoint.attestor.copies;
+
+import dev.holdpoint.api.ChangeRepository;
+import dev.holdpoint.ports.copies.CopyArchive;
+import dev.holdpoint.ports.copies.CopyStores;
+import dev.holdpoint.ports.copies.StoredStates;
+
+/** The adapters and keys with which the attestor copies states. */
+public record CopyDependencies(CopyStores stores, StoredStates states, CopyArchive.Keys keys) {
+    /**
+     * The repository's copies. Only the attestor's current key counts, so after a rotation each state is copied again.
+     *
+     * @param repository must be in force and have {@code spec.stateCopies}
+     */
+    public CopyArchive archive(ChangeRepository repository) {
+        return new CopyArchive(stores.of(repository), keys.signer().key()::equals);
+    }
+}
