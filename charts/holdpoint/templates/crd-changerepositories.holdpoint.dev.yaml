@@ -84,6 +84,53 @@ spec:
                 maxItems: 32
                 type: array
                 x-kubernetes-list-type: atomic
+              stateCopies:
+                description: "A bucket for encrypted copies of the stacks' states. With it, no apply starts until the current state is copied."
+                properties:
+                  bucket:
+                    description: Name of the bucket. It must have object lock enabled.
+                    maxLength: 63
+                    pattern: "^[a-z0-9][a-z0-9.-]{1,61}[a-z0-9]$"
+                    type: string
+                  caBundle:
+                    description: PEM certificates of the CA that signed the endpoint. They replace the public authorities.
+                    maxLength: 65536
+                    type: string
+                  drillHours:
+                    description: "Hours between restore drills of each stack. Default: 24."
+                    maximum: 720.0
+                    minimum: 1.0
+                    type: integer
+                  endpoint:
+                    description: "https://HOST or https://HOST:PORT of an S3-compatible store. Default: AWS."
+                    maxLength: 300
+                    pattern: "^https://[A-Za-z0-9.-]+(:[0-9]{1,5})?/?$"
+                    type: string
+                  lockMode:
+                    description: "Compliance (default): nobody can delete a locked copy. Governance: identities with a special permission can."
+                    enum:
+                    - Compliance
+                    - Governance
+                    type: string
+                  prefix:
+                    description: "Folder in the bucket, such as clusters/prod. Default: the bucket's root."
+                    maxLength: 256
+                    pattern: "^[A-Za-z0-9_-][A-Za-z0-9._-]*(/[A-Za-z0-9_-][A-Za-z0-9._-]*)*/?$"
+                    type: string
+                  region:
+                    description: The bucket's region. Most other stores than AWS accept us-east-1.
+                    maxLength: 63
+                    pattern: "^[a-z0-9][a-z0-9-]*$"
+                    type: string
+                  retentionDays:
+                    description: "Days for which each copy is locked. The current state is copied again when half of them have passed. Default: 30."
+                    maximum: 3650.0
+                    minimum: 1.0
+                    type: integer
+                required:
+                - bucket
+                - region
+                type: object
               url:
                 description: "The repository's https or ssh URL, without a user."
                 maxLength: 1024
@@ -102,7 +149,7 @@ spec:
             - version
             type: object
             x-kubernetes-validations:
-            - rule: self.version == oldSelf.version + 1 || (self.version == oldSelf.version && self.attestorKey == oldSelf.attestorKey && self.baseBranch == oldSelf.baseBranch && has(self.caBundle) == has(oldSelf.caBundle) && (!has(self.caBundle) || self.caBundle == oldSelf.caBundle) && has(self.forge) == has(oldSelf.forge) && (!has(self.forge) || self.forge == oldSelf.forge) && has(self.hostKey) == has(oldSelf.hostKey) && (!has(self.hostKey) || self.hostKey == oldSelf.hostKey) && self.operatorKey == oldSelf.operatorKey && self.url == oldSelf.url)
+            - rule: self.version == oldSelf.version + 1 || (self.version == oldSelf.version && self.attestorKey == oldSelf.attestorKey && self.baseBranch == oldSelf.baseBranch && has(self.caBundle) == has(oldSelf.caBundle) && (!has(self.caBundle) || self.caBundle == oldSelf.caBundle) && has(self.forge) == has(oldSelf.forge) && (!has(self.forge) || self.forge == oldSelf.forge) && has(self.hostKey) == has(oldSelf.hostKey) && (!has(self.hostKey) || self.hostKey == oldSelf.hostKey) && self.operatorKey == oldSelf.operatorKey && has(self.stateCopies) == has(oldSelf.stateCopies) && (!has(self.stateCopies) || self.stateCopies == oldSelf.stateCopies) && self.url == oldSelf.url)
               message: "holdpoint/S1: raise spec.version by one with every edit; within a version only signatures may change"
               reason: FieldValueForbidden
           status:
