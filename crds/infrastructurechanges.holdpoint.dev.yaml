@@ -1060,6 +1060,80 @@ spec:
                 description: Name of the stack.
                 maxLength: 63
                 type: string
+              staging:
+                description: Set by the attestor if the stack names a staging stack.
+                properties:
+                  appliedAt:
+                    description: "When staging applied them, in RFC 3339."
+                    maxLength: 40
+                    type: string
+                  change:
+                    description: "The change that applied the shared inputs in staging, as namespace/name."
+                    maxLength: 320
+                    type: string
+                  comparedWith:
+                    description: "Set if extraDestroys compares with the plan of this staging change, which is not applied yet."
+                    maxLength: 320
+                    type: string
+                  extraDestroys:
+                    description: The first 50 destroys and replacements of this plan that staging did not have.
+                    items:
+                      maxLength: 512
+                      type: string
+                    maxItems: 51
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  ignoredSkips:
+                    description: Why tags to skip staging do not count.
+                    items:
+                      maxLength: 512
+                      type: string
+                    maxItems: 16
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  message:
+                    description: The state in a sentence.
+                    maxLength: 1024
+                    type: string
+                  round:
+                    description: The round that this describes.
+                    minimum: 1.0
+                    type: integer
+                  skippedBy:
+                    description: The people who signed to skip staging. Two are needed.
+                    items:
+                      maxLength: 63
+                      type: string
+                    maxItems: 16
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  soakEnds:
+                    description: "When the soak ends, in RFC 3339."
+                    maxLength: 40
+                    type: string
+                  stack:
+                    description: Name of the staging stack.
+                    maxLength: 63
+                    type: string
+                  state:
+                    description: "NotNeeded, Passed and Skipped let the plan be applied once it is approved."
+                    enum:
+                    - Invalid
+                    - NotNeeded
+                    - Passed
+                    - Skipped
+                    - Soaking
+                    - Waiting
+                    type: string
+                  untested:
+                    description: The first 50 changed inputs that staging does not use.
+                    items:
+                      maxLength: 512
+                      type: string
+                    maxItems: 51
+                    type: array
+                    x-kubernetes-list-type: atomic
+                type: object
               summary:
                 description: "Planned effects, as +create ~update -delete."
                 maxLength: 64

@@ -4,6 +4,7 @@ import dev.holdpoint.ports.RunKind;
 import dev.holdpoint.ports.RunRequest;
 import dev.holdpoint.ports.Runs;
 import dev.holdpoint.testing.Shop;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -19,6 +20,9 @@ final class PendingRuns implements Runs {
     private final Map<Key, Observation> jobs = new ConcurrentHashMap<>();
     private final List<RunRequest> waiting = new ArrayList<>();
     private Optional<String> pod = Optional.empty();
+
+    /** The creation time of Jobs. A test that moves the clock far must move this too, or its Jobs are overdue. */
+    Instant created = Shop.NOW;
 
     private static Key key(RunRequest run) {
         return new Key(run.kind(), run.asker(), run.change().uid, run.round());
@@ -43,7 +47,7 @@ final class PendingRuns implements Runs {
                         run.attempt(),
                         pod,
                         ended,
-                        Shop.NOW,
+                        created,
                         Optional.of(run.settings().hex()),
                         Optional.empty(),
                         unstarted,

@@ -61,6 +61,9 @@ public final class ChangeStatus {
     @JsonPropertyDescription("Set if the change has capabilities that a person must allow before it is planned.")
     public PermissionStatus permission;
 
+    @JsonPropertyDescription("Set by the attestor if the stack names a staging stack.")
+    public StagingStatus staging;
+
     @Size(max = 64)
     @JsonPropertyDescription(
             "Set if the edits affect several stacks. Each then has a change of its own, and this one has no plan.")

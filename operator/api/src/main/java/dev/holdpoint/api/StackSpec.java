@@ -164,6 +164,9 @@ public final class StackSpec {
     @JsonPropertyDescription("Names of the stacks that may read this stack's outputs.")
     public List<@Size(max = 63) String> outputConsumers;
 
+    @JsonPropertyDescription("The stack that must apply shared files, modules and provider versions before this one.")
+    public StagingSpec staging;
+
     @JsonPropertyDescription("Set if path is a Terragrunt unit.")
     public TerragruntSpec terragrunt;
 }

@@ -121,7 +121,7 @@ final class AttestRole implements Role {
         }
         String message = outcome.trouble().orElse(decision.because()) + aboutReviews(seen) + evaluation(seen);
         Actor next = outcome.until().isPresent()
-                ? Actor.HOLDPOINT
+                ? outcome.awaited()
                 : outcome.trouble().isPresent() ? Actor.PLATFORM : decision.next();
         reporter.report(change, next, message, status -> {
             votes(status, seen);

@@ -10,6 +10,7 @@ import dev.holdpoint.core.ledger.PodIntended;
 import dev.holdpoint.core.ledger.Proven;
 import dev.holdpoint.core.ledger.ReviewWitnessed;
 import dev.holdpoint.core.ledger.SettingsRecorded;
+import dev.holdpoint.core.ledger.StagingRecord;
 import dev.holdpoint.core.ledger.VoteRecorded;
 import java.time.temporal.ChronoUnit;
 
@@ -47,7 +48,8 @@ final class LedgerTable {
             case PlanApproved approved ->
                 change(approved.template()) + ", plan " + runConfig(approved.plan()) + ": order "
                         + approved.place().order() + " of " + approved.place().stack() + ", by "
-                        + by(approved.ballot());
+                        + by(approved.ballot())
+                        + approved.staging().map(StagingRecord::words).orElse("");
             case ChangeRefused refused ->
                 refused.subject().change() + " round " + refused.subject().round()
                         + refused.plan()

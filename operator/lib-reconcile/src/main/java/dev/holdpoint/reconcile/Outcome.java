@@ -1,6 +1,7 @@
 package dev.holdpoint.reconcile;
 
 import dev.holdpoint.api.ChangeStatus;
+import dev.holdpoint.core.flow.Actor;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -12,9 +13,24 @@ import java.util.function.Consumer;
  * @param trouble a message that replaces the decision's if the step failed; otherwise empty
  * @param until when to retry, if only time must pass
  * @param isAlarm whether the failure raises an alarm
+ * @param awaited who must act until the retry
  */
 public record Outcome(
-        Optional<Consumer<ChangeStatus>> edit, Optional<String> trouble, Optional<Instant> until, boolean isAlarm) {
+        Optional<Consumer<ChangeStatus>> edit,
+        Optional<String> trouble,
+        Optional<Instant> until,
+        boolean isAlarm,
+        Actor awaited) {
+
+    public Outcome(
+            Optional<Consumer<ChangeStatus>> edit, Optional<String> trouble, Optional<Instant> until, boolean isAlarm) {
+        this(edit, trouble, until, isAlarm, Actor.HOLDPOINT);
+    }
+
+    /** Nothing was done, and somebody must act elsewhere. Holdpoint checks again at that moment. */
+    public static Outcome awaits(Actor actor, String why, Instant recheck) {
+        return new Outcome(Optional.empty(), Optional.of(why), Optional.of(recheck), false, actor);
+    }
     /** Done outside; the next pass sees it. */
     public static final Outcome DONE = new Outcome(Optional.empty(), Optional.empty(), Optional.empty(), false);
 

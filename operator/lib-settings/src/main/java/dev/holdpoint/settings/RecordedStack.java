@@ -29,7 +29,8 @@ public record RecordedStack(String name, long version, StackSpec spec) {
         return last.values().stream().map(RecordedStack::read).toList();
     }
 
-    private static RecordedStack read(SettingsDocument document) {
+    /** @throws Stalled if it cannot be read */
+    public static RecordedStack read(SettingsDocument document) {
         return switch (new CanonicalSettings().stack(document)) {
             case Parsed.Ok<StackSpec>(var spec) ->
                 new RecordedStack(document.id().name(), document.id().version(), spec);

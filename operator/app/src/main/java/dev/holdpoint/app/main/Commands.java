@@ -7,6 +7,7 @@ import dev.holdpoint.cli.PoliciesCommand;
 import dev.holdpoint.cli.ReviewCommand;
 import dev.holdpoint.cli.ScanCommand;
 import dev.holdpoint.cli.SettingsCommand;
+import dev.holdpoint.cli.SkipStagingCommand;
 import dev.holdpoint.cli.StateCommand;
 import dev.holdpoint.cli.VerifyCommand;
 import dev.holdpoint.cli.VoteCommand;
@@ -59,6 +60,7 @@ final class Commands {
         list("approve", "Signs an approval of a change and pushes it.", () -> new VoteCommand("approve"));
         list("reject", "Signs a rejection of a change and pushes it.", () -> new VoteCommand("reject"));
         list("withdraw", "Signs the withdrawal of your vote and pushes it.", () -> new VoteCommand("withdraw"));
+        list("skip-staging", "Signs that a change need not wait for staging.", () -> new SkipStagingCommand());
         list("why", "Says what a change is waiting for.", () -> new WhyCommand());
         list("check", "Checks a plan without a cluster.", () -> new CheckCommand());
         list("review", "Prints the review of a plan as Markdown.", () -> new ReviewCommand());

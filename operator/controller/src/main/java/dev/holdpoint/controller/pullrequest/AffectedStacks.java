@@ -10,6 +10,7 @@ import dev.holdpoint.reconcile.context.ChangeContext;
 import dev.holdpoint.reconcile.context.PullRequestAuthors;
 import dev.holdpoint.review.scan.StaticScan;
 import dev.holdpoint.settings.RecordedStack;
+import dev.holdpoint.settings.StagingSettings;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -60,7 +61,12 @@ final class AffectedStacks {
                 .map(stack -> taken(context, stack, all, List.of(baseHead, source), edited))
                 .sorted(Comparator.comparing((Affected it) ->
                                 !PullRequestAuthors.arePlanned(it.stack().spec()))
-                        .thenComparing(it -> !it.editable()))
+                        .thenComparing(it -> !it.editable())
+                        // Stacks that are planned one after another must start with staging.
+                        .thenComparingInt(
+                                it -> new StagingSettings(context.history().proven())
+                                        .chain(it.stack().name(), it.stack().spec())
+                                        .rank()))
                 .toList();
     }
 

@@ -27,6 +27,7 @@ import dev.holdpoint.settings.ApplyPreconditions;
 import dev.holdpoint.settings.LiftHistory;
 import dev.holdpoint.settings.RosterFloor;
 import dev.holdpoint.settings.SettingsVerifier;
+import dev.holdpoint.settings.StagingSettings;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.Collection;
@@ -271,7 +272,11 @@ public final class SettingsReporter {
     private Word inForce(HasMetadata object, Ground ground) {
         Optional<String> problem = switch (object) {
             case ChangePolicy policy -> unreadable.problem(policy).map(why -> "nothing passes: " + why);
-            case InfrastructureStack stack -> missingState(stack, ground.history());
+            case InfrastructureStack stack ->
+                missingState(stack, ground.history())
+                        .or(() -> new StagingSettings(ground.history().proven())
+                                .problem(stack.getMetadata().getName(), stack.getSpec())
+                                .map(why -> "its changes wait: " + why));
             case HasMetadata other -> Optional.empty();
         };
         return problem.map(why -> Word.notInForce(Optional.of(version(object)), why))

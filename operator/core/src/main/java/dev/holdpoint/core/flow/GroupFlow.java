@@ -5,8 +5,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -44,9 +46,28 @@ public record GroupFlow(List<GroupMember> members) {
      * @param reads by stack, the stacks whose outputs it reads
      */
     public static Set<String> upstreams(String stack, Collection<String> group, Map<String, List<String>> reads) {
-        return reachable(stack, reads).stream()
+        return upstreams(stack, group, reads, Map.of());
+    }
+
+    /**
+     * The same, where a stack also follows its staging stack. That order wins if staging reads the stack's outputs.
+     *
+     * @param staging by stack, the staging stack that it names
+     */
+    public static Set<String> upstreams(
+            String stack, Collection<String> group, Map<String, List<String>> reads, Map<String, String> staging) {
+        Map<String, List<String>> follows = new HashMap<>(reads);
+        staging.forEach((later, first) -> follows.merge(
+                later,
+                List.of(first),
+                (one, other) -> Stream.concat(one.stream(), other.stream()).toList()));
+        Comparator<String> inCycle = Comparator.comparingInt(
+                        (String name) -> StagingChain.of(name, it -> Optional.ofNullable(staging.get(it)))
+                                .rank())
+                .thenComparing(Comparator.naturalOrder());
+        return reachable(stack, follows).stream()
                 .filter(group::contains)
-                .filter(other -> !reachable(other, reads).contains(stack) || other.compareTo(stack) < 0)
+                .filter(other -> !reachable(other, follows).contains(stack) || inCycle.compare(other, stack) < 0)
                 .collect(Collectors.toSet());
     }
 
@@ -67,8 +88,11 @@ public record GroupFlow(List<GroupMember> members) {
      */
     public Optional<Hold> beforeOrder(String stack) {
         boolean started = members.stream().anyMatch(it -> STARTED.contains(it.progress()));
+        Optional<GroupMember> own =
+                members.stream().filter(it -> it.stack().equals(stack)).findFirst();
         List<GroupMember> unready = members.stream()
                 .filter(it -> !started && !it.stack().equals(stack) && !isReady(it))
+                .filter(it -> !own.flatMap(GroupMember::skips).equals(Optional.of(it.stack())))
                 .toList();
         if (!unready.isEmpty()) {
             return Optional.of(hold("approved; no stack is applied until all are approved: ", unready));
@@ -77,7 +101,11 @@ public record GroupFlow(List<GroupMember> members) {
                 upstreams(stack).filter(it -> it.progress() != Progress.APPLIED).toList();
         return before.isEmpty()
                 ? Optional.empty()
-                : Optional.of(hold("approved; applied after the stacks whose outputs it reads: ", before));
+                : Optional.of(hold(
+                        own.filter(GroupMember::readsOutputs).isPresent()
+                                ? "approved; applied after the stacks whose outputs it reads: "
+                                : "approved; staging goes first: ",
+                        before));
     }
 
     private static boolean isReady(GroupMember member) {

@@ -9,8 +9,21 @@ import java.util.Set;
  *
  * @param upstreams the stacks of the group that are applied before this one
  * @param applied when its apply succeeded
+ * @param readsOutputs whether it reads outputs of one of its upstreams, which may also be its staging stack only
+ * @param skips the staging stack that two people let it skip
  */
-public record GroupMember(String stack, Progress progress, Set<String> upstreams, Optional<Instant> applied) {
+public record GroupMember(
+        String stack,
+        Progress progress,
+        Set<String> upstreams,
+        Optional<Instant> applied,
+        boolean readsOutputs,
+        Optional<String> skips) {
+
+    /** A stack without a staging stack. */
+    public GroupMember(String stack, Progress progress, Set<String> upstreams, Optional<Instant> applied) {
+        this(stack, progress, upstreams, applied, !upstreams.isEmpty(), Optional.empty());
+    }
 
     public GroupMember {
         upstreams = Set.copyOf(upstreams);
@@ -18,7 +31,7 @@ public record GroupMember(String stack, Progress progress, Set<String> upstreams
 
     /** Whether its plan is put off until the stacks that it reads are applied. */
     public boolean isDeferred() {
-        return progress == Progress.UNPLANNABLE && !upstreams.isEmpty();
+        return progress == Progress.UNPLANNABLE && readsOutputs;
     }
 
     /** How far the stack's change has come. */

@@ -21,6 +21,7 @@ import java.util.TreeMap;
  * @param ballot how many people were needed, and who approved
  * @param review the text that they saw
  * @param recovery the recovery points of the resources that the plan destroys, if the stack has Holdpoint check them
+ * @param staging present if the stack names a staging stack, or is one
  */
 public record PlanApproved(
         ApprovalStatement template,
@@ -28,7 +29,8 @@ public record PlanApproved(
         Place place,
         Tally ballot,
         Enclosed review,
-        List<RecoveryEvidence> recovery)
+        List<RecoveryEvidence> recovery,
+        Optional<StagingRecord> staging)
         implements Fact {
     /** The template, not filled in. */
     public static final String TEMPLATE = "template.txt";
@@ -97,11 +99,15 @@ public record PlanApproved(
 
     /** Without evidence of any hold. */
     public PlanApproved(ApprovalStatement template, String previewCommit, Place place, Tally ballot, Enclosed review) {
-        this(template, previewCommit, place, ballot, review, List.of());
+        this(template, previewCommit, place, ballot, review, List.of(), Optional.empty());
     }
 
     public PlanApproved withRecovery(List<RecoveryEvidence> evidence) {
-        return new PlanApproved(template, previewCommit, place, ballot, review, evidence);
+        return new PlanApproved(template, previewCommit, place, ballot, review, evidence, staging);
+    }
+
+    public PlanApproved with(StagingRecord evidence) {
+        return new PlanApproved(template, previewCommit, place, ballot, review, recovery, Optional.of(evidence));
     }
 
     /** The digest of the bytes that may be applied. */
@@ -119,7 +125,8 @@ public record PlanApproved(
                 new Place(in.text("Stack"), in.number("Order")),
                 new Tally(quorum, names.equals(NOBODY) ? List.of() : List.of(names.split(COMMA, -1)), cover(in)),
                 Enclosed.of(in.attachment(REVIEW)),
-                RecoveryEvidence.read(in));
+                RecoveryEvidence.read(in),
+                StagingRecord.read(in));
     }
 
     private static Optional<AutoApproval> cover(FactReader in) {
@@ -154,6 +161,7 @@ public record PlanApproved(
             fields.put(STANDING_VERSION, Long.toString(cover.version()));
             fields.put(STANDING_UNTIL, cover.until().toString());
         });
+        staging.ifPresent(it -> it.addFields(fields));
         return fields;
     }
 
@@ -165,11 +173,12 @@ public record PlanApproved(
             files.put(RecoveryEvidence.FILE, RecoveryEvidence.render(recovery));
         }
         review.text().ifPresent(text -> files.put(REVIEW, text));
+        staging.ifPresent(it -> it.addAttachments(this, files));
         return files;
     }
 
     @Override
     public Fact remembered() {
-        return new PlanApproved(template, previewCommit, place, ballot, review.named(), recovery);
+        return new PlanApproved(template, previewCommit, place, ballot, review.named(), recovery, staging);
     }
 }

@@ -101,6 +101,7 @@ public final class ChangeBranch {
                                 : "includes unapplied commits"));
             }
             baseTree.ifPresent(before -> remarks.addAll(ModuleUpdates.between(before, tree, context.stackPath())));
+            remarks.addAll(0, StagingRemarks.of(context, this, plan));
             remarks.addAll(context.remarks(plan));
             return remarks;
         }

@@ -4,12 +4,14 @@ import dev.holdpoint.api.ChangeStatus;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.PullRequestSource;
+import dev.holdpoint.api.StagingState;
 import dev.holdpoint.core.flow.GroupFlow;
 import dev.holdpoint.core.flow.GroupMember;
 import dev.holdpoint.core.flow.GroupMember.Progress;
 import dev.holdpoint.core.ledger.History;
 import dev.holdpoint.reconcile.Changes;
 import dev.holdpoint.reconcile.Withdrawals;
+import dev.holdpoint.review.text.StagingText;
 import dev.holdpoint.settings.RecordedStack;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.time.Instant;
@@ -90,7 +92,12 @@ public record ChangeGroup(List<String> stacks, List<InfrastructureChange> change
 
     /** The group's schedule. The order of applies comes from the signed stacks in the ledger. */
     public GroupFlow flow(History history) {
-        Map<String, List<String>> reads = RecordedStack.besides("", history.proven()).stream()
+        List<RecordedStack> recorded = RecordedStack.besides("", history.proven());
+        Map<String, String> staging = recorded.stream()
+                .filter(stack ->
+                        stack.spec().staging != null && skips(stack.name()).isEmpty())
+                .collect(Collectors.toMap(RecordedStack::name, stack -> stack.spec().staging.stack));
+        Map<String, List<String>> reads = recorded.stream()
                 .filter(stack -> stack.spec().upstreams != null)
                 .collect(Collectors.toMap(
                         RecordedStack::name,
@@ -101,9 +108,19 @@ public record ChangeGroup(List<String> stacks, List<InfrastructureChange> change
                 .map(stack -> new GroupMember(
                         stack,
                         find(stack).map(ChangeGroup::progress).orElse(Progress.PLANNING),
-                        GroupFlow.upstreams(stack, stacks, reads),
-                        find(stack).flatMap(ChangeGroup::appliedAt)))
+                        GroupFlow.upstreams(stack, stacks, reads, staging),
+                        find(stack).flatMap(ChangeGroup::appliedAt),
+                        !GroupFlow.upstreams(stack, stacks, reads).isEmpty(),
+                        skips(stack)))
                 .toList());
+    }
+
+    /** The status only lifts the group's order. The attestor verifies the signatures before it numbers an order. */
+    private Optional<String> skips(String stack) {
+        return find(stack)
+                .flatMap(change -> StagingText.current(change.getStatus()))
+                .filter(staging -> staging.state == StagingState.Skipped)
+                .map(staging -> staging.stack);
     }
 
     public static Progress progress(InfrastructureChange change) {

@@ -86,7 +86,10 @@ public final class RoundDerivation {
      * would end while nothing may be applied ends after that, or what people approved could never be.
      */
     public static Instant expires(RoundSources sources) {
-        return expires(sources.settings().policySpecs(), publishedAt(sources));
+        // A soak must not use up the time that people have to approve.
+        return expires(
+                sources.settings().policySpecs(),
+                publishedAt(sources).plus(Soak.of(sources.settings().stack().getSpec())));
     }
 
     static Instant expires(List<PolicySpec> policies, Instant published) {

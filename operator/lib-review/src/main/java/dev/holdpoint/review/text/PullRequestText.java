@@ -113,6 +113,7 @@ public final class PullRequestText {
         String head = marker()
                 + state()
                 + PermissionText.of(change)
+                + StagingText.of(change)
                 + ApplyProgressText.of(change)
                 + RecoveryPointText.of(status)
                 + (note.isEmpty() ? "" : "\n" + note + "\n")

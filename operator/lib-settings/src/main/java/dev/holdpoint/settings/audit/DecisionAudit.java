@@ -162,7 +162,9 @@ public final class DecisionAudit {
     private Optional<String> approval(PlanApproved approved, Roster roster, Instant time) {
         return switch (quorum(approved, roster, time)) {
             case Parsed.Bad<Quorum>(var reason) -> Optional.of(reason);
-            case Parsed.Ok<Quorum>(var quorum) -> ballot(approved, quorum, roster, time);
+            case Parsed.Ok<Quorum>(var quorum) ->
+                ballot(approved, quorum, roster, time)
+                        .or(() -> new StagingAudit(before, roster, time).problem(approved));
         };
     }
 

@@ -1,0 +1,98 @@
+package dev.holdpoint.core.ledger;
+
+import dev.holdpoint.core.approval.SettingsDocument;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * An order that went to an apply pod, and so may have changed its stack.
+ *
+ * @param settings the signed stack when the order was numbered
+ * @param entry the number of its last ledger entry
+ * @param time of that entry: the end, or without one the start
+ */
+public record StackApply(PlanApproved approved, SettingsDocument settings, Result result, long entry, Instant time) {
+
+    /** How the apply ended. */
+    public enum Result {
+        /** The ledger has no end yet. */
+        RUNNING,
+        /** The apply pod reported success. The ledger records that only after the merge. */
+        UNMERGED,
+        APPLIED,
+        FAILED
+    }
+
+    /** The applies of a stack, oldest first. A restore from before the opt-in is left out: it would look like an apply. */
+    public static List<StackApply> of(List<Proven> entries, String stack) {
+        SettingsDocument settings = null;
+        Map<PlanApproved.Place, StackApply> numbered = new HashMap<>();
+        SortedMap<Long, StackApply> started = new TreeMap<>();
+        for (Proven proven : entries) {
+            Fact fact = proven.fact();
+            if (fact instanceof SettingsRecorded(var document)
+                    && document.id().kind().equals("InfrastructureStack")
+                    && document.id().name().equals(stack)) {
+                settings = document;
+            } else if (fact instanceof PlanApproved approved
+                    && settings != null
+                    && approved.place().stack().equals(stack)) {
+                numbered.put(approved.place(), new StackApply(approved, settings, Result.RUNNING, 0, Instant.EPOCH));
+            } else if (fact instanceof PodIntended(var place, var pod) && numbered.containsKey(place)) {
+                started.put(place.order(), numbered.get(place).at(proven, Result.RUNNING));
+            } else if (fact instanceof ChangeEnded ended) {
+                ended.order()
+                        .map(ChangeEnded.Order::place)
+                        .filter(numbered::containsKey)
+                        .ifPresent(place -> started.computeIfPresent(
+                                place.order(),
+                                (order, apply) -> apply.ended(proven, ended.end())
+                                        .filter(it -> it.isStateOnly() || ended.restoredFrom().isEmpty())
+                                        .orElse(null)));
+            }
+        }
+        return List.copyOf(started.values());
+    }
+
+    /** Empty if the engine never started: a change that is being applied can only succeed or fail. */
+    private Optional<StackApply> ended(Proven proven, ChangeEnded.End end) {
+        return switch (end) {
+            case APPLIED -> Optional.of(at(proven, Result.APPLIED));
+            case FAILED -> Optional.of(at(proven, Result.FAILED));
+            case WITHDRAWN, SUPERSEDED, EXPIRED -> Optional.empty();
+        };
+    }
+
+    private StackApply at(Proven proven, Result now) {
+        return new StackApply(
+                approved, settings, now, proven.entry().number(), proven.entry().time());
+    }
+
+    public StackApply unmerged() {
+        return new StackApply(approved, settings, Result.UNMERGED, entry, time);
+    }
+
+    public boolean succeeded() {
+        return result == Result.APPLIED || result == Result.UNMERGED;
+    }
+
+    /** Whether it is known to have stored a state without applying the configuration. */
+    public boolean isStateOnly() {
+        return approved.staging().filter(StagingRecord::stateOnly).isPresent();
+    }
+
+    /** As namespace/name. */
+    public String change() {
+        return approved.template().subject().namespace() + "/"
+                + approved.template().subject().name();
+    }
+
+    public String commit() {
+        return approved.template().subject().changeCommit();
+    }
+}
