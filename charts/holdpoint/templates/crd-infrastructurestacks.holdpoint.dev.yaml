@@ -604,6 +604,22 @@ spec:
                 - Production
                 - Staging
                 type: string
+              staging:
+                description: "The stack that must apply shared files, modules and provider versions before this one."
+                properties:
+                  soak:
+                    description: "How long the inputs must have been applied there: one number and a unit, such as 30m, 12h or 2d. At most 14d. Default: no wait."
+                    maxLength: 4
+                    pattern: "^([1-9][0-9]{0,2}[sm]|([1-9][0-9]?|[12][0-9]{2})h|([1-9]|1[0-4])d)$"
+                    type: string
+                  stack:
+                    description: Name of an InfrastructureStack of the same repository.
+                    maxLength: 63
+                    pattern: "^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$"
+                    type: string
+                required:
+                - stack
+                type: object
               terragrunt:
                 description: Set if path is a Terragrunt unit.
                 properties:

@@ -52,7 +52,8 @@ public record StackApply(PlanApproved approved, SettingsDocument settings, Resul
                         .ifPresent(place -> started.computeIfPresent(
                                 place.order(),
                                 (order, apply) -> apply.ended(proven, ended.end())
-                                        .filter(it -> it.isStateOnly() || ended.restoredFrom().isEmpty())
+                                        .filter(it -> it.isStateOnly()
+                                                || ended.restoredFrom().isEmpty())
                                         .orElse(null)));
             }
         }
