@@ -90,3 +90,17 @@ groups:
     annotations:
       summary: Retention does not run, so old plans are not deleted.
       description: Read `kubectl logs -n holdpoint-system deploy/retention`.
+  - alert: HoldpointStackDrifted
+    expr: max by (stack) (holdpoint_drift_resources) > 0
+    for: 15m
+    labels: {severity: warning}
+    annotations:
+      summary: Resources of the stack {{ $labels.stack }} differ from its configuration.
+      description: Read the stack's drift issue, or `kubectl describe infrastructurestack {{ $labels.stack }}`.
+  - alert: HoldpointDriftUnknown
+    expr: max by (stack) (holdpoint_drift_unknown) > 0
+    for: 2h
+    labels: {severity: warning}
+    annotations:
+      summary: The drift check of the stack {{ $labels.stack }} fails or does not run.
+      description: Read the condition Drifted in `kubectl describe infrastructurestack {{ $labels.stack }}`.

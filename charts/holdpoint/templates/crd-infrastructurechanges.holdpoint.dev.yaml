@@ -282,6 +282,9 @@ spec:
                     - ref
                     - sequence
                     type: object
+                  reapply:
+                    description: "True for a change without edits that applies the base branch again, to correct drift."
+                    type: boolean
                   state:
                     description: A state to import or restore. Set by `holdpoint state import` and `holdpoint state restore`.
                     properties:
@@ -335,7 +338,7 @@ spec:
                 type: object
                 x-kubernetes-validations:
                 - message: "holdpoint/F1: a change has one source; give exactly one of source.git (a pushed branch), source.files (inline edits) or source.state (an import)"
-                  rule: "(has(self.git) ? 1 : 0) + (has(self.files) ? 1 : 0) + (has(self.state) ? 1 : 0) + (has(self.pullRequest) ? 1 : 0) + (has(self.unapplied) ? 1 : 0) <= 1"
+                  rule: "(has(self.git) ? 1 : 0) + (has(self.files) ? 1 : 0) + (has(self.state) ? 1 : 0) + (has(self.pullRequest) ? 1 : 0) + (has(self.unapplied) ? 1 : 0) + (has(self.reapply) ? 1 : 0) <= 1"
                   reason: FieldValueForbidden
                 - message: "holdpoint/F1: inline edits hold 256 KiB in all; push a branch with the edits and name it in source.git"
                   rule: "!has(self.files) || self.files.map(f, size(f.?content.orValue('')) + size(f.?contentBase64.orValue(''))).sum() <= 350000"

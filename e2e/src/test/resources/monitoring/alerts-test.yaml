@@ -77,3 +77,17 @@ tests:
     - {labels: '{alertname="HoldpointForgeErrors",role="operator"}', value: 1}
     - {labels: '{alertname="HoldpointStorageNearlyFull"}', value: 1}
     - {labels: '{alertname="HoldpointRetentionSilent"}', value: 1}
+
+- name: lasting drift and failing drift checks are reported, and a check that recovers is not
+  interval: 1m
+  input_series:
+  - {series: 'holdpoint_drift_resources{stack="shop"}', values: '2x130'}
+  - {series: 'holdpoint_drift_resources{stack="web"}', values: '0x130'}
+  - {series: 'holdpoint_drift_unknown{stack="shop"}', values: '0x60 1x70'}
+  - {series: 'holdpoint_drift_unknown{stack="web"}', values: '1x130'}
+  promql_expr_test:
+  - expr: 'count by (alertname, stack) (ALERTS{alertstate="firing", alertname=~".*Drift.*"})'
+    eval_time: 125m
+    exp_samples:
+    - {labels: '{alertname="HoldpointStackDrifted",stack="shop"}', value: 1}
+    - {labels: '{alertname="HoldpointDriftUnknown",stack="web"}', value: 1}

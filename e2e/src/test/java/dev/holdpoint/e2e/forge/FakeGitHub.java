@@ -47,6 +47,7 @@ final class FakeGitHub implements AutoCloseable {
         routes = Stream.of(
                         apps.routes(),
                         new FakeGitHubPulls(state, json).routes(),
+                        new FakeIssues(server).gitHubRoutes(),
                         new FakeGitHubRepos(state, json, apps).routes())
                 .flatMap(List::stream)
                 .toList();

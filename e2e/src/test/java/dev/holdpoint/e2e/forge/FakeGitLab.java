@@ -79,6 +79,7 @@ final class FakeGitLab implements AutoCloseable {
         new FakeGitLabMergeRequests(this).addRoutes();
         new FakeGitLabSettings(this).addRoutes();
         pipelines.addRoutes();
+        new FakeIssues(server).addRoutes(this);
     }
 
     /** @param line the method and a pattern of the path below {@code /api/v4}

@@ -31,8 +31,10 @@ import java.util.stream.Collectors;
 
 /** A repository on the fake GitHub. The operator and the attestor have exactly the permissions that docs/forges.md lists. */
 final class GitHubRepository implements HostedRepository {
-    private static final Set<String> OPERATOR_APP = Set.of("contents:write", "pull_requests:write", "checks:write");
-    private static final Set<String> OPERATOR_TOKEN = Set.of("contents:write", "pull_requests:write", "statuses:write");
+    private static final Set<String> OPERATOR_APP =
+            Set.of("contents:write", "pull_requests:write", "checks:write", "issues:write");
+    private static final Set<String> OPERATOR_TOKEN =
+            Set.of("contents:write", "pull_requests:write", "statuses:write", "issues:write");
     private static final Set<String> ATTESTOR = Set.of("contents:write", "pull_requests:read");
 
     /** The time that a person needs for one action. */

@@ -25,6 +25,7 @@ final class ChangeRules {
     /** F1: a spec has a source or names a resource to replace. */
     static final String ASKS_FOR_WORK = "has(self.source.git) || has(self.source.files) || has(self.source.state)"
             + " || has(self.source.pullRequest) || has(self.source.unapplied)"
+            + " || (has(self.source.reapply) && self.source.reapply)"
             + " || (has(self.replace) && size(self.replace) > 0)";
 
     /** F2: legal edges only, starting at Pending; ends stay. */

@@ -10,7 +10,8 @@ import java.util.List;
 @JsonInclude(JsonInclude.Include.NON_NULL)
 @ValidationRule(
         value = "(has(self.git) ? 1 : 0) + (has(self.files) ? 1 : 0) + (has(self.state) ? 1 : 0)"
-                + " + (has(self.pullRequest) ? 1 : 0) + (has(self.unapplied) ? 1 : 0) <= 1",
+                + " + (has(self.pullRequest) ? 1 : 0) + (has(self.unapplied) ? 1 : 0)"
+                + " + (has(self.reapply) ? 1 : 0) <= 1",
         message =
                 "holdpoint/F1: a change has one source; give exactly one of source.git (a pushed branch), source.files (inline edits) or source.state (an import)")
 @ValidationRule(
@@ -35,4 +36,7 @@ public final class ChangeSource {
 
     @JsonPropertyDescription("Unapplied commits on the base branch. Set by the operator.")
     public UnappliedSource unapplied;
+
+    @JsonPropertyDescription("True for a change without edits that applies the base branch again, to correct drift.")
+    public Boolean reapply;
 }

@@ -23,6 +23,9 @@ public class SettingsStatus {
     @JsonPropertyDescription("Conditions that follow kstatus. Ready means that the settings are in force.")
     public List<Condition> conditions;
 
+    @JsonPropertyDescription("On an InfrastructureStack with spec.drift only: the latest drift check.")
+    public DriftStatus drift;
+
     @Size(max = 3)
     @JsonPropertyDescription(
             "On a ChangeRepository only: the latest check of each forge account and of the branch protection. Shown by holdpoint doctor.")

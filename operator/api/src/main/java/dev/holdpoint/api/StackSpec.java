@@ -167,6 +167,9 @@ public final class StackSpec {
     @JsonPropertyDescription("The stack that must apply shared files, modules and provider versions before this one.")
     public StagingSpec staging;
 
+    @JsonPropertyDescription("Plans the stack on a schedule with its read-only identity, and reports drift.")
+    public DriftSpec drift;
+
     @JsonPropertyDescription("Set if path is a Terragrunt unit.")
     public TerragruntSpec terragrunt;
 }

@@ -1,6 +1,7 @@
 package dev.holdpoint.controller;
 
 import dev.holdpoint.api.InfrastructureChange;
+import dev.holdpoint.controller.drift.DriftDetector;
 import dev.holdpoint.controller.housekeeping.OutputPublisher;
 import dev.holdpoint.controller.housekeeping.StaleRefCollector;
 import dev.holdpoint.controller.pullrequest.HeadWait;
@@ -43,6 +44,7 @@ public final class ControllerWiring {
     private final Consumer<Executor> intake;
     private final RunApi desk;
     private final BaseBranchWatcher baseBranches;
+    private final DriftDetector drift;
     private final Runnable settingsMoved;
     private final ChangePoller watch;
     private final ForgePoller poller;
@@ -72,8 +74,9 @@ public final class ControllerWiring {
                 observer, performer, reporter, successions, merges, pullRequestRole.splitter(), ports.clock());
         this.reconciler = new ChangeReconciler(
                 new GroupWakes(new BudgetedRole(role, rounds.memoryBudget()), changes, this::wake), changes);
-        this.desk =
-                new ControllerRunApi(ports, changes, branches, new RunApiDependencies(renders, reports, this::wake));
+        this.drift = new DriftDetector(parts, changes, rounds.memoryBudget());
+        this.desk = drift.before(
+                new ControllerRunApi(ports, changes, branches, new RunApiDependencies(renders, reports, this::wake)));
 
         this.baseBranches = new BaseBranchWatcher(parts.client(), parts.ports(), unapplied);
 
@@ -98,6 +101,7 @@ public final class ControllerWiring {
                 new Housekeeping.Task("next-runs", next::tend),
                 new Housekeeping.Task("pull-requests", () -> takeInPullRequests(Thread::startVirtualThread)),
                 new Housekeeping.Task("outputs", new OutputPublisher(parts.lister(), parts.ports())::publish),
+                new Housekeeping.Task("drift", drift::stepSoon),
                 // Last: nobody waits for it, and a Git server may be slow.
                 new Housekeeping.Task("left-refs", left::remove));
         this.settingsMoved = () -> {
@@ -149,6 +153,11 @@ public final class ControllerWiring {
     /** Opens changes for unapplied commits. {@link #watch} runs it after each poll. */
     public BaseBranchWatcher baseBranches() {
         return baseBranches;
+    }
+
+    /** Checks stacks for drift. {@link #watch} runs it after each poll. */
+    public DriftDetector drift() {
+        return drift;
     }
 
     /** What this role's run pods talk to. */

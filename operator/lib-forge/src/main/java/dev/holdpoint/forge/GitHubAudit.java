@@ -64,6 +64,8 @@ public final class GitHubAudit implements ForgeAudit {
         if (account != Account.READER) {
             granted.properties().stream()
                     .filter(has -> !has.getValue().asText().equals(READ) && !WRITE.equals(needed.get(has.getKey())))
+                    // Needed only if a stack has drift checks, whose status reports a refusal.
+                    .filter(has -> account != Account.OPERATOR || !has.getKey().equals("issues"))
                     .forEach(has -> problems.add(new Problem(
                             false,
                             "the App has the permission " + has.getKey() + ": "

@@ -7,6 +7,7 @@ import dev.holdpoint.api.PullRequestState;
 import dev.holdpoint.core.approval.ForgeReview;
 import dev.holdpoint.core.text.Excerpt;
 import dev.holdpoint.ports.Forge;
+import dev.holdpoint.ports.ForgeIssues;
 import dev.holdpoint.ports.Unavailable;
 import java.time.Clock;
 import java.time.Duration;
@@ -257,6 +258,11 @@ public final class GitHubForge implements Forge {
     @Override
     public List<ForgeReview> reviews(long number) {
         return GitHubReviews.read(api, address(), number);
+    }
+
+    @Override
+    public ForgeIssues issues() {
+        return new GitHubIssues(api);
     }
 
     @Override

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.holdpoint.api.PullRequestState;
 import dev.holdpoint.core.approval.ForgeReview;
 import dev.holdpoint.ports.Forge;
+import dev.holdpoint.ports.ForgeIssues;
 import dev.holdpoint.ports.Unavailable;
 import java.time.Clock;
 import java.time.Instant;
@@ -236,6 +237,11 @@ public final class GitLabForge implements Forge {
     @Override
     public Set<Long> pushers(PullRequest pullRequest) {
         return pushers.of(pullRequest.number());
+    }
+
+    @Override
+    public ForgeIssues issues() {
+        return new GitLabIssues(project);
     }
 
     @Override

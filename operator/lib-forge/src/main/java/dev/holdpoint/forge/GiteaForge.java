@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.holdpoint.api.PullRequestState;
 import dev.holdpoint.core.approval.ForgeReview;
 import dev.holdpoint.ports.Forge;
+import dev.holdpoint.ports.ForgeIssues;
 import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.ports.Unavailable;
 import java.time.Clock;
@@ -273,6 +274,11 @@ public final class GiteaForge implements Forge {
         return all(repo + "/pulls/" + number + "/reviews").stream()
                 .flatMap(json -> GiteaJson.review(json, address(), number).stream())
                 .toList();
+    }
+
+    @Override
+    public ForgeIssues issues() {
+        return new GiteaIssues(api, repo, this::self, this::all);
     }
 
     @Override

@@ -84,6 +84,9 @@ public interface Forge {
      */
     Activity activity(Optional<Instant> since);
 
+    /** The issues that this account opened. */
+    ForgeIssues issues();
+
     /**
      * A pull request.
      *

@@ -10,9 +10,11 @@ import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -29,8 +31,27 @@ public final class Changes {
 
     private volatile Optional<Supplier<Stream<InfrastructureChange>>> index = Optional.empty();
 
+    private final Map<String, InfrastructureChange> unstored = new ConcurrentHashMap<>();
+
     public Changes(KubernetesClient client) {
         this.client = client;
+    }
+
+    /**
+     * Makes {@link #byUid} and {@link #absent} know a change that exists only in this process, so that its runs get their providers and
+     * are not removed as orphans. No reconciler sees it.
+     */
+    public void addUnstored(InfrastructureChange change) {
+        unstored.put(change.getMetadata().getUid(), change);
+    }
+
+    public void removeUnstored(String uid) {
+        unstored.remove(uid);
+    }
+
+    /** Every change with at least its stack, phase and next actor. Sends no request once there is an informer. */
+    public void eachOutline(Consumer<InfrastructureChange> look) {
+        index.ifPresentOrElse(outlines -> outlines.get().forEach(look), () -> each(look));
     }
 
     /** From now on, an informer's {@link PrunedItemStore outlines} say which changes to read. Listing thousands takes a minute. */
@@ -61,6 +82,7 @@ public final class Changes {
     /** Those of the UIDs that belong to no change. The API server confirms each absence. */
     public Set<String> absent(Set<String> uids) {
         Set<String> absent = new TreeSet<>(uids);
+        absent.removeAll(unstored.keySet());
         if (!absent.isEmpty()) {
             outlines().forEach(change -> absent.remove(change.getMetadata().getUid()));
         }
@@ -130,7 +152,7 @@ public final class Changes {
                         .map(ResourceID::fromResource))
                 .flatMap(place -> find(place.getNamespace().orElseThrow(), place.getName()))
                 .filter(change -> uid.equals(change.getMetadata().getUid()));
-        return known.isPresent() ? known : search(uid);
+        return known.or(() -> Optional.ofNullable(unstored.get(uid))).or(() -> search(uid));
     }
 
     private Optional<InfrastructureChange> search(String uid) {

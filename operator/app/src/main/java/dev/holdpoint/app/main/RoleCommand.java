@@ -1,5 +1,6 @@
 package dev.holdpoint.app.main;
 
+import dev.holdpoint.api.InfrastructureStack;
 import dev.holdpoint.api.StackState;
 import dev.holdpoint.app.metrics.RoleMetrics;
 import dev.holdpoint.core.digest.Sha256;
@@ -153,6 +154,7 @@ abstract class RoleCommand implements Callable<Integer> {
                     forges.lead();
                     metrics.leading();
                     if (asker.equals(RunEndpoint.OPERATOR)) {
+                        metrics.drift(() -> parts.lister().list(InfrastructureStack.class));
                         metrics.inventory(
                                 working.changes()::known, () -> parts.lister().list(StackState.class));
                     }

@@ -1,6 +1,7 @@
 package dev.holdpoint.app.metrics;
 
 import dev.holdpoint.api.InfrastructureChange;
+import dev.holdpoint.api.InfrastructureStack;
 import dev.holdpoint.api.StackState;
 import dev.holdpoint.ports.Telemetry;
 import io.fabric8.kubernetes.client.http.Interceptor;
@@ -55,6 +56,12 @@ public final class RoleMetrics {
             Supplier<? extends Collection<StackState>> states) {
         InventoryMetrics gauges = new InventoryMetrics(process.registry());
         process.beforeScrape(() -> gauges.update(changes.get(), states.get(), Instant.now()));
+    }
+
+    /** Exports the results of drift checks. As with {@link #inventory}, only the leading operator may call this. */
+    public void drift(Supplier<? extends Collection<InfrastructureStack>> stacks) {
+        DriftMetrics gauges = new DriftMetrics(process.registry());
+        process.beforeScrape(() -> gauges.update(stacks.get(), Instant.now()));
     }
 
     /** The SDK asks for percentiles and some seventy buckets per timer. A count and a sum are enough. */

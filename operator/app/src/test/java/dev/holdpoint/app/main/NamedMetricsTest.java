@@ -11,6 +11,7 @@ import dev.holdpoint.api.LockStatus;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.StackState;
 import dev.holdpoint.api.StackStateStatus;
+import dev.holdpoint.app.metrics.DriftMetricsTest;
 import dev.holdpoint.app.metrics.ProcessMetrics;
 import dev.holdpoint.app.metrics.RoleMetrics;
 import dev.holdpoint.kubernetes.storage.StorageUsage;
@@ -78,6 +79,7 @@ class NamedMetricsTest {
         state.getStatus().lock.since = Instant.EPOCH.toString();
         state.getStatus().unmerged = 1L;
         metrics.inventory(List::of, () -> List.of(state));
+        metrics.drift(() -> List.of(DriftMetricsTest.drifted("shop", Instant.EPOCH)));
         metrics.sdk().finishedReconciliation(state, Map.of());
 
         FindingStatus finding = new FindingStatus();

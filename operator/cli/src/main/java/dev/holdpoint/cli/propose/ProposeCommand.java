@@ -78,6 +78,12 @@ public final class ProposeCommand implements Callable<Integer> {
     private List<String> replace = new ArrayList<>();
 
     @Option(
+            names = "--reapply",
+            description = "propose no edits, and apply the base branch to --stack again to correct drift;"
+                    + " needs no checkout")
+    private boolean reapply;
+
+    @Option(
             names = "--base",
             paramLabel = "REVISION",
             description = "compare with this revision, instead of fetching the base branch")
@@ -103,11 +109,30 @@ public final class ProposeCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         return UserError.reported(spec, () -> {
+            if (reapply) {
+                return reapply();
+            }
             WorkingTree tree = WorkingTree.around(folder);
             try (KubernetesClient client = options.client()) {
                 return propose(client, tree);
             }
         });
+    }
+
+    private int reapply() {
+        if (stackName == null || base != null) {
+            throw new UserError(Exit.BAD_INPUT, "--reapply needs --stack NAME, and takes no --base");
+        }
+        try (KubernetesClient client = options.client()) {
+            Reapply asked = Reapply.of(
+                    stackName, list(client, InfrastructureStack.class), list(client, ChangeRepository.class));
+            StateClient cluster = new StateClient(client);
+            title = Objects.requireNonNullElse(title, Reapply.TITLE);
+            InfrastructureChange change = open(client, asked.spec(cluster.user(), replace, expected), Optional.empty());
+            say("Change: " + namespace + "/" + change.getMetadata().getName() + " for the stack " + stackName);
+            return report(
+                    new ProposalProgress(cluster, asked.onForge()).follow(change, Duration.ofSeconds(wait)), List.of());
+        }
     }
 
     private int propose(KubernetesClient client, WorkingTree tree) {
@@ -184,7 +209,7 @@ public final class ProposeCommand implements Callable<Integer> {
                 Exit.BAD_INPUT,
                 "the checkout has no edits since " + base + ". "
                         + (edits.untracked().isEmpty()
-                                ? "To only replace a resource, give --replace and --stack."
+                                ? "To only replace a resource, give --replace and --stack. To correct drift, give --reapply and --stack."
                                 : "A new file such as "
                                         + Sentences.visible(edits.untracked().getFirst())
                                         + " counts after `git add`."));

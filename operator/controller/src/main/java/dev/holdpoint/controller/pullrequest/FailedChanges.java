@@ -21,7 +21,8 @@ final class FailedChanges {
                 && authorsKnown
                 && source.pullRequest == null
                 && source.state == null
-                && source.unapplied == null;
+                && source.unapplied == null
+                && source.reapply == null;
     }
 
     /** The retry keeps the failed change's words, and its declarations unless the command has its own. */

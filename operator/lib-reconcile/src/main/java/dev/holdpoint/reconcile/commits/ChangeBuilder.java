@@ -96,7 +96,7 @@ public final class ChangeBuilder {
         }
     }
 
-    /** A state import, a change for unapplied commits and one that only replaces resources edit no file. */
+    /** A state import, a reapply, a change for unapplied commits and one that only replaces resources edit no file. */
     private Edits edits(ChangeSource source, BaseBranch target, Refs refs) {
         if (source.git == null && source.files == null) {
             return new Edits(new TreeMap<>(), Optional.empty(), Set.of(), List.of());

@@ -1,5 +1,6 @@
 package dev.holdpoint.review.derive;
 
+import dev.holdpoint.api.DriftReport;
 import dev.holdpoint.api.PolicySpec;
 import dev.holdpoint.core.plan.RegisteredState;
 import dev.holdpoint.core.plan.ResourceIdentity;
@@ -17,6 +18,9 @@ import java.util.function.UnaryOperator;
 public interface Derivation {
     /** Derives. Evidence that cannot be read is a refusal with a finding, never an exception and never a yes. */
     Derived derive(Evidence evidence);
+
+    /** The drifted resources of a plan, redacted. Throws {@code Stalled} if the plan is unreadable or incomplete. */
+    DriftReport drift(PlanDrift plan, List<PolicySpec> policies);
 
     /** Takes out of an engine's words what is known to be secret; of words that cannot be judged nothing is left. */
     UnaryOperator<String> scrub(KnownSecrets known);

@@ -1,5 +1,6 @@
 package dev.holdpoint.review.derive;
 
+import dev.holdpoint.api.DriftReport;
 import dev.holdpoint.api.PolicySpec;
 import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.core.approval.ApprovalStatement;
@@ -82,6 +83,11 @@ public final class PlanDerivation implements Derivation {
             case PlanReading.Sound(var plan) ->
                 withPlan(evidence, bundle, terms, BundleEvidence.masking(plan, bundle.masked(evidence.state())), place);
         };
+    }
+
+    @Override
+    public DriftReport drift(PlanDrift plan, List<PolicySpec> policies) {
+        return plan.report(formats, catalog(policies));
     }
 
     @Override

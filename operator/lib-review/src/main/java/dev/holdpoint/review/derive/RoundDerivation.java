@@ -1,5 +1,6 @@
 package dev.holdpoint.review.derive;
 
+import dev.holdpoint.api.DriftReport;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.PlanSpec;
 import dev.holdpoint.api.PolicySpec;
@@ -128,6 +129,11 @@ public final class RoundDerivation {
     /** See {@link Derivation#catalog}. */
     public Catalog catalog(List<PolicySpec> policies) {
         return derivation.catalog(policies);
+    }
+
+    /** See {@link Derivation#drift}. */
+    public DriftReport drift(PlanDrift plan, List<PolicySpec> policies) {
+        return derivation.drift(plan, policies);
     }
 
     /** See {@link Derivation#problem}. */

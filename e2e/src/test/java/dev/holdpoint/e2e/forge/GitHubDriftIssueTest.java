@@ -1,0 +1,8 @@
+package dev.holdpoint.e2e.forge;
+
+@InPodLane
+class GitHubDriftIssueTest extends DriftIssueContract {
+    GitHubDriftIssueTest() {
+        super(GitHubRepository::withApps);
+    }
+}
