@@ -144,6 +144,28 @@ spec:
                 required:
                 - until
                 type: object
+              drift:
+                description: "Plans the stack on a schedule with its read-only identity, and reports drift."
+                properties:
+                  ignore:
+                    description: "Addresses, exact or with *, of resources whose differences are not drift."
+                    items:
+                      maxLength: 512
+                      type: string
+                    maxItems: 64
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  interval:
+                    description: "Time between checks in minutes, hours or days, such as 30m, 6h or 1d."
+                    maxLength: 4
+                    pattern: "^[1-9][0-9]{0,2}[mhd]$"
+                    type: string
+                  issue:
+                    description: "Set to false to open no issue on the forge, for example in a public repository."
+                    type: boolean
+                required:
+                - interval
+                type: object
               engine:
                 description: The Terraform or OpenTofu version that runs use.
                 properties:
@@ -759,6 +781,133 @@ spec:
                 x-kubernetes-list-type: map
                 x-kubernetes-list-map-keys:
                 - type
+              drift:
+                description: "On an InfrastructureStack with spec.drift only: the latest drift check."
+                properties:
+                  checkedAt:
+                    description: "When the latest check ended, in RFC 3339 format."
+                    maxLength: 32
+                    type: string
+                  failures:
+                    description: How many checks in a row have failed.
+                    type: integer
+                  issue:
+                    description: The issue on the forge.
+                    properties:
+                      number:
+                        description: The issue's number; absent if there never was one.
+                        type: integer
+                      open:
+                        description: Whether Holdpoint left the issue open.
+                        type: boolean
+                      pending:
+                        description: True until the forge shows the latest check.
+                        type: boolean
+                      problem:
+                        description: Why the issue could not be written. Holdpoint retries.
+                        maxLength: 1024
+                        type: string
+                      url:
+                        description: The issue's web page.
+                        maxLength: 1024
+                        type: string
+                    type: object
+                  observedGeneration:
+                    description: The generation that was checked.
+                    type: integer
+                  order:
+                    description: The stack's last order at that time.
+                    type: integer
+                  report:
+                    description: The findings of the latest check that did not fail.
+                    properties:
+                      checkedAt:
+                        description: "The time of the check, in RFC 3339 format."
+                        maxLength: 32
+                        type: string
+                      commit:
+                        description: "The commit that was planned: the one last applied to the stack."
+                        maxLength: 64
+                        type: string
+                      counts:
+                        description: What an apply would do to all of them.
+                        properties:
+                          create:
+                            description: Resources to create.
+                            minimum: 0.0
+                            type: integer
+                          delete:
+                            description: Resources to destroy.
+                            minimum: 0.0
+                            type: integer
+                          forget:
+                            description: Resources to remove from the state without destroying them.
+                            minimum: 0.0
+                            type: integer
+                          imports:
+                            description: Resources to import.
+                            minimum: 0.0
+                            type: integer
+                          move:
+                            description: Resources that get another address.
+                            minimum: 0.0
+                            type: integer
+                          noop:
+                            description: Unchanged resources.
+                            minimum: 0.0
+                            type: integer
+                          read:
+                            description: Data sources to read during the apply.
+                            minimum: 0.0
+                            type: integer
+                          replace:
+                            description: Resources to replace.
+                            minimum: 0.0
+                            type: integer
+                          update:
+                            description: Resources to update in place.
+                            minimum: 0.0
+                            type: integer
+                        type: object
+                      resources:
+                        description: "The first 50 of them, those changed outside Holdpoint first."
+                        items:
+                          properties:
+                            action:
+                              description: "What an apply would do, such as update, create or replace."
+                              maxLength: 16
+                              type: string
+                            address:
+                              description: "The resource's address, redacted as in a review."
+                              maxLength: 256
+                              type: string
+                            cause:
+                              description: "ChangedOutside or DeletedOutside if the refresh found that. Other if the desired values changed, for example through a variable, a data source or another resource."
+                              enum:
+                              - ChangedOutside
+                              - DeletedOutside
+                              - Other
+                              type: string
+                          type: object
+                        maxItems: 50
+                        type: array
+                        x-kubernetes-list-type: atomic
+                      total:
+                        description: The number of resources that differ.
+                        type: integer
+                      unappliedCommits:
+                        description: Later commits of the base branch that change the stack's inputs. They are not drift.
+                        type: integer
+                    type: object
+                  result:
+                    description: The result of the latest check.
+                    enum:
+                    - Clean
+                    - Drifted
+                    - Failed
+                    - NeverApplied
+                    type: string
+                type: object
               forgeAudits:
                 description: "On a ChangeRepository only: the latest check of each forge account and of the branch protection. Shown by holdpoint doctor."
                 items:
