@@ -381,7 +381,7 @@ spec:
             type: object
             x-kubernetes-validations:
             - message: "holdpoint/F1: a change needs edits or a replacement; give exactly one of spec.source.git (a pushed branch) and spec.source.files (inline edits), or spec.replace (resource addresses)"
-              rule: has(self.source.git) || has(self.source.files) || has(self.source.state) || has(self.source.pullRequest) || has(self.source.unapplied) || (has(self.replace) && size(self.replace) > 0)
+              rule: has(self.source.git) || has(self.source.files) || has(self.source.state) || has(self.source.pullRequest) || has(self.source.unapplied) || (has(self.source.reapply) && self.source.reapply) || (has(self.replace) && size(self.replace) > 0)
               reason: FieldValueForbidden
             - message: "holdpoint/F1: a state import replaces no resource; leave out replace"
               rule: '!has(self.source.state) || !has(self.replace) || size(self.replace) == 0'
