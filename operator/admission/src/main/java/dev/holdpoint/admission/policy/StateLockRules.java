@@ -3,6 +3,7 @@ package dev.holdpoint.admission.policy;
 import dev.holdpoint.admission.policy.AdmissionPolicy.Named;
 import dev.holdpoint.admission.policy.AdmissionPolicy.Resources;
 import dev.holdpoint.admission.policy.AdmissionPolicy.Validation;
+import dev.holdpoint.api.RecoveredStack;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -20,8 +21,20 @@ final class StateLockRules {
 
     private StateLockRules() {}
 
-    /** L2: the holder writes; the attestor tidies up behind runs that are gone; nobody else. */
-    static AdmissionPolicy holder() {
+    /**
+     * A recovery locks a StackState that has no state, stores one, and releases the lock. The names of its Secrets mark the
+     * state, so that the roles can compare it with the digest that people signed.
+     */
+    private static String recovers(PolicyValues values) {
+        return Cel.installer(values) + " && variables.holder == '" + RecoveredStack.LOCK_HOLDER + "' && "
+                + same("unmerged") + " && (oldObject.?status.?current.hasValue()"
+                + " ? !object.?status.?lock.hasValue() && " + same("lineage", "current", "established")
+                + " : object.?status.?current.?secrets.orValue([]).all(s, s.startsWith('"
+                + RecoveredStack.SECRET_PREFIX + "')))";
+    }
+
+    /** L2: the holder writes; the attestor tidies up behind runs that are gone; the installer recovers; nobody else. */
+    static AdmissionPolicy holder(PolicyValues values) {
         return AdmissionPolicy.always(
                 "l2",
                 "anyone else, and another stack's run, writing lock or state",
@@ -44,6 +57,7 @@ final class StateLockRules {
                                         + same("fence", "lastOrder", "lineage", "current", "established")
                                         + " && (!object.?status.?lock.hasValue() || " + same("lock") + ")"
                                         + " && (!object.?status.?unmerged.hasValue() || " + same("unmerged") + ")"),
+                        new Named("recovers", recovers(values)),
                         new Named("said", confirmed("oldObject")),
                         new Named(
                                 "unlocks",
@@ -61,7 +75,7 @@ final class StateLockRules {
                                                 "ledger"))),
                 List.of(
                         new Validation(
-                                "variables.apply || variables.tidies || variables.unlocks",
+                                "variables.apply || variables.tidies || variables.unlocks || variables.recovers",
                                 "holdpoint/L2: lock and state are written by the apply pod that holds the lock, under its"
                                         + " stack's own account; the attestor may only clear the holder, clear unmerged"
                                         + " and raise the ledger head. To free a lock by force takes two people of the group"

@@ -16,6 +16,7 @@ import dev.holdpoint.cli.agent.AgentCommand;
 import dev.holdpoint.cli.init.InitCommand;
 import dev.holdpoint.cli.install.InstallCommand;
 import dev.holdpoint.cli.propose.ProposeCommand;
+import dev.holdpoint.cli.recover.RecoverCommand;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -53,6 +54,7 @@ final class Commands {
         list("test", "Runs the tests; --fast needs no cluster.", () -> new CloneOnly());
         list("dev", "The local cluster: up, down, status.", () -> new CloneOnly());
         list("install", "Installs or updates Holdpoint from the folder that init wrote.", () -> new InstallCommand());
+        list("recover", "Rebuilds all stacks on a new cluster from the state copies.", () -> new RecoverCommand());
         list("agent", "Issues an agent's kubeconfig.", () -> new AgentCommand());
         list("propose", "Opens a change with the edits of a checkout.", () -> new ProposeCommand());
         list("dist", "Builds a release: CLI archive, image, chart, SBOM.", () -> new CloneOnly());

@@ -19,7 +19,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import dev.holdpoint.cli.ShellWord;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -143,7 +145,8 @@ public final class InstallCommand implements Callable<Integer> {
         ClusterCheck check = new ClusterCheck(client, values, log::warn);
         log.ok(check.require());
         ClusterSettings stored = new ClusterSettings(client);
-        new FolderSignatures(values.rosterPin(), stored.inForce()).require(settings);
+        PendingRecovery recovery = new PendingRecovery(settings);
+        new FolderSignatures(values.rosterPin(), recovery.inForce(stored.inForce())).require(settings);
         log.ok(settings.documents().size() + " settings have their signatures");
         PrivateFolder local = privateFolder(values);
         RoleSecretFile keys = new RoleSecretFile(client, local.secrets(), new SettingsInput(spec));
@@ -178,7 +181,9 @@ public final class InstallCommand implements Callable<Integer> {
 
         log.await(ready::pods);
         log.ok("all pods are ready");
-        log.await(() -> ready.settings(settings));
+        Set<String> unrecovered = recovery.waiting(client);
+        FolderSettings usable = recovery.without(unrecovered);
+        log.await(() -> ready.settings(usable));
         log.ok("the settings are in force");
         acknowledgement.ifPresentOrElse(log::warn, () -> {
             log.await(() -> ready.canary(values.image()));
@@ -199,7 +204,11 @@ public final class InstallCommand implements Callable<Integer> {
                 forgeWorks
                         ? "Holdpoint is ready."
                         : "Holdpoint is installed. Correct the forge's settings first, as the warnings say.");
-        new NextSteps(client, settings, out).print(local, agent);
+        if (!unrecovered.isEmpty()) {
+            out.println("Stacks that wait for their state: " + unrecovered.size() + ". Run: holdpoint recover "
+                    + ShellWord.of(root) + " --state-key FILE");
+        }
+        new NextSteps(client, settings, out).print(local, agent, usable);
     }
 
     private static void createReleaseNamespace(KubernetesClient client) {
