@@ -78,8 +78,8 @@ class NamedCommandsTest {
 
     @Test
     void a_command_that_does_not_exist_is_seen() {
-        assertThat(unknown("type `holdpoint state list`, ./holdpoint sing or holdpoint settings burn"))
-                .containsExactly("holdpoint state list", "./holdpoint sing or", "holdpoint settings burn");
+        assertThat(unknown("type `holdpoint state shred`, ./holdpoint sing or holdpoint settings burn"))
+                .containsExactly("holdpoint state shred", "./holdpoint sing or", "holdpoint settings burn");
         assertThat(unknown("holdpoint verify names it; holdpoint settings sign; holdpoint inputs v1; .holdpoint is"))
                 .isEmpty();
     }
