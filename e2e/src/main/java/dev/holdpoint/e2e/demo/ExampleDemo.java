@@ -14,11 +14,12 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * The main job on the repository of {@code examples/shop}: import its state, review and apply an agent's change on Gitea, refuse
- * another. Every claim is checked where it happened: on the forge, in Git, in the API server.
+ * The main job on the repository of {@code examples/shop}: import its states, review an agent's change on Gitea, apply it to
+ * staging and then to production, refuse another. Every claim is checked where it happened: on the forge, in Git, in the API server.
  */
 public final class ExampleDemo {
     private static final String STACK = "prod";
+    private static final String STAGING = "staging";
     private static final String MODULE = "modules/service/main.tf";
     private static final String ROOT = "live/prod/main.tf";
     private static final Pattern MEMORY = Pattern.compile("memory_mb = (\\d+)");
@@ -31,7 +32,7 @@ public final class ExampleDemo {
     private final ChangeWatch changes;
     private final GiteaServer gitea;
     private final ExistingState existing;
-    private final String password;
+    private final ExampleShop shop;
     private final Map<String, String> pullRequests = new LinkedHashMap<>();
 
     public ExampleDemo(DemoSite site, ExampleShop shop, ExistingState existing, Show show) {
@@ -43,7 +44,7 @@ public final class ExampleDemo {
         this.changes = new ChangeWatch(admin, show);
         this.gitea = shop.gitea(site.cluster());
         this.existing = existing;
-        this.password = shop.databasePassword(STACK);
+        this.shop = shop;
     }
 
     /** Plays all steps and returns how many checks failed. */
@@ -55,9 +56,7 @@ public final class ExampleDemo {
                     .filter(it -> it.contains("/more-memory"))
                     .count();
             String suffix = earlier == 0 ? "" : "-" + (earlier + 1);
-            if (changes.state(STACK, ".current.serial").isEmpty()) {
-                importState("import-prod" + suffix);
-            }
+            importStates(suffix);
             sharedModule("more-memory" + suffix);
             destroyTheDatabase("clean-up" + suffix);
             audit();
@@ -67,31 +66,46 @@ public final class ExampleDemo {
         return show.failures();
     }
 
-    private void importState(String change) {
-        show.act("1. Import the existing state");
+    private void importStates(String suffix) {
+        Map<String, String> imports = new LinkedHashMap<>();
+        ExampleShop.STACKS.stream()
+                .filter(stack -> changes.state(stack, ".current.serial").isEmpty())
+                .forEach(stack -> imports.put(stack, "import-" + stack + suffix));
+        if (imports.isEmpty()) {
+            return;
+        }
+        show.act("1. Import the existing states");
         show.say("The team has run OpenTofu on " + site.gitUrl()
-                + " until now. Cleo moves the state of live/prod to Holdpoint.");
-        Path state = existing.pull(site.engine(), site.folder(), password);
+                + " until now. Cleo moves the states of live/prod and live/staging to Holdpoint.");
+        imports.forEach(this::openImport);
+        show.say(
+                "An import is tier high: it needs two approvals, one of them signed. Ada signs a tag, and Ben clicks Approve.");
+        for (String change : imports.values()) {
+            awaitComment(change, "Waiting for approval");
+            reviewers.approve("ada", change);
+            click("ben", change, admin.status(change, ".plan.head"));
+        }
+        imports.forEach((stack, change) -> {
+            changes.awaitEnd(change);
+            String serial = changes.state(stack, ".current.serial");
+            show.check("the state is imported into " + stack + ", at serial " + serial, !serial.isEmpty());
+        });
+    }
+
+    private void openImport(String stack, String change) {
+        Path state = existing.pull(site.engine(), site.folder(), stack, shop.databasePassword(stack));
         Command.Result imported = Command.of(
-                        site.holdpoint().toString(), "state", "import", STACK, state.toString(), "--name", change)
+                        site.holdpoint().toString(), "state", "import", stack, state.toString(), "--name", change)
                 .with(
                         "KUBECONFIG",
                         site.cluster().kubeconfig(ClientIdentity.of("cleo")).toString())
                 .within(ChangeWatch.PATIENCE)
                 .attempt();
-        show.typed("cleo", "holdpoint state import prod prod.tfstate --name " + change, imported.output());
+        show.typed(
+                "cleo", "holdpoint state import " + stack + " " + stack + ".tfstate --name " + change, imported.output());
         if (!imported.ok()) {
             throw new IllegalStateException("the import was not opened");
         }
-        awaitComment(change, "Waiting for approval");
-        show.say(
-                "An import is tier high: it needs two approvals, one of them signed. Ada signs a tag, and Ben clicks Approve.");
-        reviewers.approve("ada", change);
-        click("ben", change);
-        changes.awaitEnd(change);
-        show.check(
-                "the state is imported, at serial " + changes.state(STACK, ".current.serial"),
-                !changes.state(STACK, ".current.serial").isEmpty());
     }
 
     private void sharedModule(String change) {
@@ -108,26 +122,60 @@ public final class ExampleDemo {
                         "intent: {effects: [{effect: Update, atMost: 2}]}\n",
                         MODULE,
                         edited));
-        String comment = awaitComment(change, "Waiting for approval");
+        awaitComment(change, "Staging: not applied yet");
+        String comment = awaitComment(change, "One approval covers all plans");
+        String production = member(change, STACK);
+        String staging = member(change, STAGING);
+        // Reviewers are requested once the pull request's head has both reviews.
+        changes.await(
+                change,
+                "request reviewers",
+                () -> gitea.admin()
+                        .get(pull(change))
+                        .path("requested_reviewers")
+                        .findValuesAsText("login")
+                        .contains("ben"),
+                Set.of("Refused", "Failed"));
         show.typed(
                 "agent",
                 "kubectl get ichg",
                 agent.kubectl().attempt("get", "ichg", "-n", "holdpoint-agents").output());
         show.page("Holdpoint's comment on the pull request", comment);
         show.check(
-                "the plan changes the two services and nothing else",
-                admin.status(change, ".summary").equals("+0 ~2 -0"));
-        show.check("the review names the other stack that uses the module", comment.contains("staging"));
+                "each stack's plan changes the two services and nothing else",
+                admin.status(production, ".summary").equals("+0 ~2 -0")
+                        && admin.status(staging, ".summary").equals("+0 ~2 -0"));
+        show.check("production's review says that staging goes first", comment.contains("Staging first"));
 
-        show.act("3. A person approves on the forge");
-        click("cleo", change);
+        approveAndApply(change, staging, production);
+    }
+
+    private void approveAndApply(String change, String staging, String production) {
+        show.act("3. A person approves on the forge, and staging goes first");
+        String head = gitea.admin().get(pull(change)).at("/head/sha").asText();
+        click("cleo", change, head);
         awaitComment(change, "voter-in-chain");
         show.check(
                 "Cleo owns the agent, so her approval does not count",
-                changes.phase(change).equals("AwaitingApproval"));
-        click("ben", change);
-        changes.awaitEnd(change);
-        show.check("the plan is applied", changes.phase(change).equals("Applied"));
+                changes.phase(staging).equals("AwaitingApproval"));
+        click("ben", change, head);
+        changes.await(
+                production,
+                "wait for staging",
+                () -> admin.status(production, ".message").contains("staging goes first"),
+                Set.of("Applied", "Failed"));
+        show.typed(
+                "agent",
+                "kubectl get ichg " + staging + " " + production,
+                agent.kubectl()
+                        .attempt("get", "ichg", "-n", "holdpoint-agents", staging, production)
+                        .output());
+        changes.awaitEnd(staging);
+        changes.awaitEnd(production);
+        show.check(
+                "production waited, and was applied after staging",
+                admin.status(production, ".staging.change").endsWith("/" + staging));
+        changes.awaitPhase(change, "Superseded");
         show.check(
                 "the pull request shows as merged",
                 gitea.admin().get(pull(change)).path("merged").asBoolean());
@@ -137,7 +185,13 @@ public final class ExampleDemo {
                         .get(pull(change) + "/files")
                         .findValuesAsText("filename")
                         .equals(List.of(MODULE)));
-        reviewers.merged(change);
+        reviewers.merged(production);
+    }
+
+    /** The name of the change that plans one stack of the agent's change. */
+    private String member(String change, String stack) {
+        return admin.status(change, ".members[?(@.stack==\"" + stack + "\")].change")
+                .replaceFirst(".*/", "");
     }
 
     private void destroyTheDatabase(String change) {
@@ -156,7 +210,7 @@ public final class ExampleDemo {
         String comment = awaitComment(change, "**Refused**");
         show.page("Holdpoint's comment on the pull request", comment);
         show.check("the deletion guard refuses the plan", comment.contains("prod-database"));
-        show.check("the database password is masked", !comment.contains(password));
+        show.check("the database password is masked", !comment.contains(shop.databasePassword(STACK)));
         show.check(
                 "the state is unchanged",
                 changes.state(STACK, ".current.serial").equals(serial));
@@ -172,7 +226,7 @@ public final class ExampleDemo {
                     url + " (" + change + ") is readable without a login",
                     page.statusCode() == 200
                             && page.body().contains(change)
-                            && !page.body().contains(password));
+                            && !page.body().contains(shop.databasePassword(STACK)));
         });
     }
 
@@ -180,8 +234,8 @@ public final class ExampleDemo {
         return "/repos/" + ExampleShop.REPOSITORY + "/pulls/" + admin.status(change, ".pullRequest.number");
     }
 
-    private void click(String person, String change) {
-        gitea.user(person).review(pull(change), "APPROVED", admin.status(change, ".plan.head"), "");
+    private void click(String person, String change, String commit) {
+        gitea.user(person).review(pull(change), "APPROVED", commit, "");
         show.typed(person, "# clicks Approve on " + pullRequests.get(change), "");
     }
 
@@ -196,7 +250,8 @@ public final class ExampleDemo {
     }
 
     private String comment(String change) {
-        String id = admin.status(change, ".pullRequest.comment");
+        String member = member(change, STACK);
+        String id = admin.status(member.isEmpty() ? change : member, ".pullRequest.comment");
         return id.isEmpty()
                 ? ""
                 : gitea.admin()

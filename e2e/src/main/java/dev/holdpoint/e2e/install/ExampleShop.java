@@ -131,6 +131,10 @@ public final class ExampleShop {
         Map<String, String> values = new HashMap<>();
         values.put("forge", DemoSettings.scalar(gitea.host()));
         values.put("registry", DemoSettings.scalar(LocalRegistry.url(cluster)));
+        String firstCommit = Command.of("git", "rev-list", "--max-parents=0", "main")
+                .in(gitea.repositoryFolder("shop", "infra"))
+                .run();
+        values.put("baseline", DemoSettings.scalar(firstCommit.strip()));
         PEOPLE.forEach(person ->
                 values.put(person + "Id", Long.toString(gitea.user(person).id())));
         return values;

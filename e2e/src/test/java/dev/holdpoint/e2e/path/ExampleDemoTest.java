@@ -77,6 +77,7 @@ final class ExampleDemoTest {
             assertThat(transcript)
                     .contains(
                             "✓ the state is imported",
+                            "✓ production waited, and was applied after staging",
                             "✓ the pull request shows as merged",
                             "✓ the deletion guard refuses");
             aPersonsPullRequestIsAppliedAndMerged(
