@@ -10,7 +10,7 @@ import java.util.Optional;
 /**
  * Follows {@code spec.staging} through the signed stacks of a ledger.
  *
- * @param entries up to the moment that is asked about
+ * @param entries up to the moment in question
  */
 public record StagingSettings(List<Proven> entries) {
 
