@@ -5,9 +5,12 @@ import dev.holdpoint.cli.UserError;
 import java.io.IOException;
 import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.UUID;
 import java.util.function.UnaryOperator;
 
 /** Collects edits to the files of a folder, so that none is written unless all can be edited. */
@@ -48,6 +51,7 @@ final class ConfigFiles {
         try {
             String after = edit.apply(before);
             if (!after.equals(before)) {
+                refuseOutside(name);
                 changed.put(name, mark + after.replace("\n", lineEnd));
             }
         } catch (NotEditable e) {
@@ -55,6 +59,22 @@ final class ConfigFiles {
                     Exit.BAD_INPUT,
                     name + ": " + e.getMessage() + ". Nothing was written. Correct the file, or add this by hand:\n\n"
                             + edit.apply(""));
+        }
+    }
+
+    /** A link may lead to a person's global settings, and a cloned repository can bring such a link. */
+    private void refuseOutside(String name) {
+        Path existing = folder.toAbsolutePath().resolve(name);
+        while (!Files.exists(existing, LinkOption.NOFOLLOW_LINKS)) {
+            existing = existing.getParent();
+        }
+        try {
+            Path real = existing.toRealPath();
+            if (!real.startsWith(folder.toRealPath())) {
+                throw new NotEditable("a link leads out of the project, to " + real);
+            }
+        } catch (IOException e) {
+            throw new NotEditable("the link " + existing.getFileName() + " leads to no file");
         }
     }
 
@@ -66,11 +86,27 @@ final class ConfigFiles {
     void write(String name) {
         Path file = folder.resolve(name);
         try {
-            Files.createDirectories(file.toAbsolutePath().getParent());
-            Files.writeString(file, changed.get(name));
+            if (exists(name)) {
+                replace(file.toRealPath(), changed.get(name));
+            } else {
+                Files.createDirectories(file.toAbsolutePath().getParent());
+                Files.writeString(file, changed.get(name));
+            }
         } catch (IOException e) {
             throw new UserError(
                     Exit.BAD_INPUT, "cannot write " + file + "; check its folder and permissions, and run this again");
+        }
+    }
+
+    /** Writes a copy, which has the file's permissions, so that a full disk leaves the file whole. */
+    private static void replace(Path file, String text) throws IOException {
+        Path copy = file.resolveSibling(file.getFileName() + "." + UUID.randomUUID());
+        try {
+            Files.copy(file, copy, StandardCopyOption.COPY_ATTRIBUTES);
+            Files.writeString(copy, text);
+            Files.move(copy, file, StandardCopyOption.ATOMIC_MOVE);
+        } finally {
+            Files.deleteIfExists(copy);
         }
     }
 

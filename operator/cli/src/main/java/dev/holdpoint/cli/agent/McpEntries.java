@@ -1,7 +1,9 @@
 package dev.holdpoint.cli.agent;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.holdpoint.cli.hook.CodingAgent;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -31,14 +33,33 @@ record McpEntries(String program, Optional<Path> kubeconfig) {
                 .orElse(List.of("mcp"));
     }
 
+    /** An entry's own arguments, such as {@code -C} or those of a launcher, with another kubeconfig. */
+    private List<String> withKubeconfig(JsonNode existing) {
+        List<String> args = new ArrayList<>();
+        existing.forEach(arg -> args.add(arg.textValue()));
+        if (!existing.isArray() || args.contains(null) || !args.contains("mcp")) {
+            throw new ConfigFiles.NotEditable(
+                    "the args of the server holdpoint are not a list of strings with \"mcp\"");
+        }
+        List<String> own = args.subList(args.indexOf("mcp"), args.size());
+        own.removeIf(arg -> arg.startsWith("--kubeconfig="));
+        int old = own.indexOf("--kubeconfig");
+        if (old >= 0) {
+            own.subList(old, Math.min(old + 2, own.size())).clear();
+        }
+        own.addAll(
+                old >= 0 ? old : own.size(),
+                List.of("--kubeconfig", kubeconfig.orElseThrow().toString()));
+        return args;
+    }
+
     private String json(String text) {
         JsonConfig config = new JsonConfig(text);
-        boolean missing = config.at(SERVER).isMissingNode();
-        if (missing) {
+        if (config.at(SERVER).isMissingNode()) {
             config.set(SERVER + "/command", program);
-        }
-        if (missing || kubeconfig.isPresent()) {
             config.set(SERVER + "/args", args());
+        } else if (kubeconfig.isPresent()) {
+            config.set(SERVER + "/args", withKubeconfig(config.at(SERVER + "/args")));
         }
         return config.text();
     }
@@ -61,6 +82,15 @@ record McpEntries(String program, Optional<Path> kubeconfig) {
         if (!line.find()) {
             throw new ConfigFiles.NotEditable("[mcp_servers.holdpoint] does not have its args on one line");
         }
-        return text.substring(0, line.start(1)) + JsonConfig.literal(args()) + text.substring(line.end(1));
+        String args = JsonConfig.literal(withKubeconfig(tomlArray(line.group(1))));
+        return text.substring(0, line.start(1)) + args + text.substring(line.end(1));
+    }
+
+    private static JsonNode tomlArray(String text) {
+        try {
+            return new JsonConfig(text).at("");
+        } catch (ConfigFiles.NotEditable e) {
+            throw new ConfigFiles.NotEditable("the args of [mcp_servers.holdpoint] are not all in double quotes");
+        }
     }
 }

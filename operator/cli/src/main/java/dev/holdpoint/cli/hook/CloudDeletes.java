@@ -19,10 +19,12 @@ final class CloudDeletes {
     private static final Set<String> AWS_DELETES =
             Set.of("delete", "terminate", "purge", "deregister", "destroy", "deprovision");
 
-    /** After one of these words come names and search terms, or the command changes only the workstation. */
-    private static final Set<String> OTHER_VERBS = Set.of(("help find search list describe show get read ls cat cp"
-                    + " create update set ssh scp configurations components extension alias cache")
-            .split(" "));
+    /** After one of these words come names and search terms. */
+    private static final Set<String> OTHER_VERBS =
+            Set.of("help find list describe show get read ls cat cp create update set ssh scp".split(" "));
+
+    /** As the first group, these change only the workstation. Deeper down they are resources: {@code az vm extension}. */
+    private static final Set<String> LOCAL_GROUPS = Set.of("config", "components", "extension", "alias", "cache");
 
     private CloudDeletes() {}
 
@@ -78,6 +80,9 @@ final class CloudDeletes {
             return Optional.empty();
         }
         List<String> operands = arguments.operands(CloudDeletes::takesValue);
+        if (LOCAL_GROUPS.contains(at(operands, at(operands, 0).matches("alpha|beta") ? 1 : 0))) {
+            return Optional.empty();
+        }
         for (int i = 0; i < operands.size(); i++) {
             String word = operands.get(i);
             boolean inStorage = i > 0 && operands.get(i - 1).equals("storage");
@@ -91,7 +96,8 @@ final class CloudDeletes {
                     || (inStorage && word.equals("rsync") && arguments.has("--delete-unmatched-destination-objects"))) {
                 return deny(Kind.DELETE, program, "...", word);
             }
-            if (OTHER_VERBS.contains(word) || word.startsWith("get-") || word.startsWith("list-")) {
+            boolean searches = i > 0 && word.equals("search"); // `az search` is a service.
+            if (searches || OTHER_VERBS.contains(word) || word.startsWith("get-") || word.startsWith("list-")) {
                 break;
             }
         }

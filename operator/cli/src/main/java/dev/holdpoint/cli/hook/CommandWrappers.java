@@ -53,8 +53,8 @@ final class CommandWrappers {
             case "su", "script", "fish" -> valueOf(args, "-c", "-qc", "-qec", "-lc", "--command");
             case "nix-shell" -> valueOf(args, "--run", "--command");
             case "eval" -> script(args);
-            case "trap" -> List.of(new Script(at(after(args, ""), 0)));
-            case "watch" -> script(after(args, "-n --interval"));
+            case "trap" -> List.of(new Script(at(afterOptions(args, ""), 0)));
+            case "watch" -> script(afterOptions(args, "-n --interval"));
             case "ssh" -> ssh(args, input);
             case "xargs" -> xargs(args);
             case "find" -> find(args);
@@ -86,9 +86,19 @@ final class CommandWrappers {
 
     /** The words after the leading options and assignments. */
     private static List<String> after(List<String> args, String optionsWithValue) {
+        List<String> rest = afterOptions(args, optionsWithValue);
+        int next = 0;
+        while (ShellVariables.isAssignment(at(rest, next))) {
+            next++;
+        }
+        return afterOptions(startingAt(rest, next), optionsWithValue);
+    }
+
+    /** For a program that takes a script, which may itself start with an assignment. */
+    private static List<String> afterOptions(List<String> args, String optionsWithValue) {
         List<String> valued = List.of(optionsWithValue.split(" "));
         int next = 0;
-        while (at(args, next).startsWith("-") || ShellVariables.isAssignment(at(args, next))) {
+        while (at(args, next).startsWith("-")) {
             String option = args.get(next);
             // In a cluster such as -Eu, only the last letter can take the next word.
             boolean clustered = option.length() == 3
@@ -120,11 +130,14 @@ final class CommandWrappers {
 
     private static List<Started> ssh(List<String> args, List<String> input) {
         String valued = "-b -c -D -E -e -F -I -i -J -L -l -m -O -o -p -R -S -W -w";
-        List<String> remote = after(startingAt(after(args, valued), 1), valued);
+        List<String> remote = afterOptions(startingAt(afterOptions(args, valued), 1), valued);
         if (remote.isEmpty()) {
             return scripts(input);
         }
-        return isShell(remote.getFirst()) ? both(script(remote), words(remote)) : script(remote);
+        List<Started> started = isShell(remote.getFirst()) ? both(script(remote), words(remote)) : script(remote);
+        // A shell anywhere in the remote command may read the input, as in `cd infra && sudo bash -s`.
+        List<String> split = List.of(String.join(" ", remote).split("\\s+", -1));
+        return input.isEmpty() ? started : both(started, List.of(new Somewhere(split)));
     }
 
     private static List<Started> xargs(List<String> args) {
@@ -152,7 +165,22 @@ final class CommandWrappers {
     private static List<Started> afterVerb(List<String> args) {
         for (int i = 0; i < args.size(); i++) {
             if (RUN_VERBS.contains(args.get(i))) {
-                return List.of(new Somewhere(startingAt(args, i + 1)));
+                List<String> rest = startingAt(args, i + 1);
+                return both(List.of(new Somewhere(rest)), entrypointScript(rest));
+            }
+        }
+        return List.of();
+    }
+
+    /** In {@code --entrypoint sh IMAGE -c SCRIPT}, the image stands between the shell and its option. */
+    private static List<Started> entrypointScript(List<String> args) {
+        for (int i = 0; i < args.size(); i++) {
+            String word = args.get(i);
+            if (word.equals("--entrypoint") || word.startsWith("--entrypoint=")) {
+                String program = word.contains("=") ? word.substring(word.indexOf('=') + 1) : at(args, i + 1);
+                return isShell(program.substring(program.lastIndexOf('/') + 1))
+                        ? valueOf(startingAt(args, i), "-c", "-ec", "-lc", "-euc", "-exc")
+                        : List.of();
             }
         }
         return List.of();

@@ -166,7 +166,8 @@ final class ShellParser {
     private List<String> wordsUntil(String closing) {
         int start = in.position();
         List<String> read = new ArrayList<>();
-        while (skipBlanks()) {
+        // In a test's regular expression, as in ^(#|$), the sign starts no comment.
+        while ((closing.equals("]]") && in.peek() == '#') || skipBlanks()) {
             boolean isWord = words.atWord();
             String word = isWord ? words.whole() : String.valueOf(in.next());
             if (word.equals(closing) && isWord != closing.equals(")")) {

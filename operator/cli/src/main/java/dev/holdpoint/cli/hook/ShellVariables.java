@@ -39,7 +39,7 @@ final class ShellVariables {
         return end > 0 && (word.startsWith("=", end) || word.startsWith("+=", end));
     }
 
-    /** A variable that gets two values is unknown, because the hook does not follow conditions and loops. */
+    /** A variable that gets two values is unknown, because the hook does not follow conditions and loops. Adding words keeps it known. */
     void assign(String assignment) {
         int equals = assignment.indexOf('=');
         boolean appends = assignment.charAt(equals - 1) == '+';
@@ -47,7 +47,7 @@ final class ShellVariables {
         String value = assignment.substring(equals + 1);
         if (appends) {
             value = valueOf(name) + " " + value;
-        } else if (!values.getOrDefault(name, value).equals(value)) {
+        } else if (!values.getOrDefault(name, value).equals(value) && !value.startsWith(valueOf(name) + " ")) {
             value = unknown(name);
         }
         values.put(name, value.length() > LONGEST_VALUE ? unknown(name) : value);

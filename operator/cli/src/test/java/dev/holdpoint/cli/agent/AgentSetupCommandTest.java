@@ -7,6 +7,7 @@ import dev.holdpoint.cli.Cli;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -92,6 +93,62 @@ class AgentSetupCommandTest {
 
         put(".codex/config.toml", "mcp_servers = { other = { command = 'x' } }\n");
         assertThat(setup().output()).contains("Nothing was written", "[mcp_servers.holdpoint]");
+    }
+
+    @Test
+    void a_new_kubeconfig_keeps_the_other_arguments_of_the_server() throws IOException {
+        put(".mcp.json", """
+                {"mcpServers": {"holdpoint": {"command": "mise",
+                  "args": ["exec", "--", "holdpoint", "mcp", "--kubeconfig", "old", "-C", "infra"]}}}
+                """);
+        put(
+                ".codex/config.toml",
+                "[mcp_servers.holdpoint]\nargs = [\"mcp\", \"--kubeconfig=old\", \"-C\", \"infra\"]\n");
+        String kubeconfig =
+                Files.writeString(home.resolve("agent.kubeconfig"), "").toString();
+
+        assertThat(setup("--for=claude,codex", "--kubeconfig", kubeconfig).exit())
+                .isZero();
+
+        assertThat(at(".mcp.json", "/mcpServers/holdpoint/args"))
+                .map(JsonNode::asText)
+                .containsExactly("exec", "--", "holdpoint", "mcp", "--kubeconfig", kubeconfig, "-C", "infra");
+        assertThat(text(".codex/config.toml"))
+                .contains("args = [\"mcp\",\"-C\",\"infra\",\"--kubeconfig\",\"" + kubeconfig + "\"]");
+
+        put(".mcp.json", "{\"mcpServers\": {\"holdpoint\": {\"command\": \"./serve.sh\"}}}");
+        assertThat(setup("--for=claude", "--kubeconfig", kubeconfig).output())
+                .contains(".mcp.json: the args", "Nothing was written");
+    }
+
+    @Test
+    void a_link_out_of_the_project_or_to_no_file_is_refused() throws IOException {
+        Path global = Files.createDirectory(home.resolve(".claude"));
+        Files.createSymbolicLink(project.resolve(".claude"), global);
+        Cli outside = setup("--for=claude");
+        assertThat(outside.exit()).isEqualTo(2);
+        assertThat(outside.output()).contains(".claude/settings.json: a link leads out of the project");
+        assertThat(global).isEmptyDirectory();
+
+        Files.createSymbolicLink(project.resolve("AGENTS.md"), home.resolve("missing"));
+        assertThat(setup("--for=codex").output()).contains("AGENTS.md leads to no file");
+        assertThat(home.resolve("missing")).doesNotExist();
+    }
+
+    @Test
+    void a_link_inside_the_project_and_a_files_permissions_stay() throws IOException {
+        put("docs/agents.md", "# Ours\n");
+        Path target = project.resolve("docs/agents.md");
+        Files.setPosixFilePermissions(target, PosixFilePermissions.fromString("rw-rw----"));
+        Files.createSymbolicLink(project.resolve("AGENTS.md"), Path.of("docs/agents.md"));
+
+        assertThat(setup("--for=codex").exit()).isZero();
+
+        assertThat(project.resolve("AGENTS.md")).isSymbolicLink();
+        assertThat(text("docs/agents.md")).startsWith("# Ours\n").contains("holdpoint propose");
+        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(target)))
+                .isEqualTo("rw-rw----");
+        assertThat(target.getParent().toFile().list()).containsExactly("agents.md");
     }
 
     @Test
