@@ -39,7 +39,7 @@ record McpEntries(String program, Optional<Path> kubeconfig) {
         existing.forEach(arg -> args.add(arg.textValue()));
         if (!existing.isArray() || args.contains(null) || !args.contains("mcp")) {
             throw new ConfigFiles.NotEditable(
-                    "the args of the server holdpoint are not a list of strings with \"mcp\"");
+                    "the args of the server \"holdpoint\" are not a list of strings with \"mcp\"");
         }
         List<String> own = args.subList(args.indexOf("mcp"), args.size());
         own.removeIf(arg -> arg.startsWith("--kubeconfig="));
