@@ -60,11 +60,7 @@ final class ClusterSettingsOnClusterTest {
             Map<String, Pod> pods = new ConcurrentHashMap<>();
             place.admin().pods().inAnyNamespace().inform(new Recorder(pods));
             try (TunnelProxy proxy = new TunnelProxy(place.cluster().nodeAddress(), Map.of(git, git))) {
-                upgrade(
-                        place,
-                        Files.writeString(folder.resolve("values.yaml"), VALUES.replace("PROXY_URL", proxy.url())));
-                KeysOutsideTest.twoPeopleAcknowledge(place);
-                unpinRelease(place);
+                install(place, folder, proxy);
 
                 place.first();
 
@@ -85,6 +81,13 @@ final class ClusterSettingsOnClusterTest {
                         assertThat(pod.getMetadata().getAnnotations()).containsEntry("note", "$(POD_IP)");
                     });
         }
+    }
+
+    /** Upgrades to the values above, with this proxy and with the cluster's own CA as an extra one. */
+    static void install(TestInstallation place, Path folder, TunnelProxy proxy) throws IOException {
+        upgrade(place, Files.writeString(folder.resolve("values.yaml"), VALUES.replace("PROXY_URL", proxy.url())));
+        KeysOutsideTest.twoPeopleAcknowledge(place);
+        unpinRelease(place);
     }
 
     /** The policy is signed for the admission policies with the former values. */

@@ -79,6 +79,7 @@ class ConsoleOnClusterTest {
     private static void follow(TestInstallation place, String console) {
         String change = "/changes/" + TestInstallation.AGENTS + "/shown";
         shows(console + "/ledger", "Links and signatures verified");
+        place.first();
         place.ask(Asks.resource("shown"));
         shows(console + "/changes", change);
         shows(console + "/stacks", "/stacks/" + TestInstallation.STACK);

@@ -47,6 +47,10 @@ class ManyDeathsTest {
         try {
             place.ask(Asks.resourcesWithBarrier(name, Kills.MANY));
             for (Moment moment : Moment.values()) {
+                if (victim == Victim.API_SERVER && moment == Moment.ALL_VOTES) {
+                    // Each restart doubles the pause before the controllers reconnect, up to the stack's startSeconds.
+                    Troubles.awaitPodsStarting(place);
+                }
                 moment.vote(place, name);
                 if (plays(new Kill(moment, victim))) {
                     deaths.add(death(place, name, moment, victim));

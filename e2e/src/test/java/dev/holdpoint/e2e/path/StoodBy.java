@@ -35,7 +35,7 @@ final class StoodBy {
     /** One that is being started has said nothing yet, and the API server calls that a bad request. */
     private static String log(KubernetesClient admin, Pod pod) {
         try {
-            return admin.pods().resource(pod).getLog();
+            return admin.pods().resource(pod).inContainer("operator").getLog();
         } catch (KubernetesClientException e) {
             if (e.getCode() == HttpURLConnection.HTTP_BAD_REQUEST) {
                 return "";

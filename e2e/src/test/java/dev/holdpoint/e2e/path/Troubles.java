@@ -1,6 +1,8 @@
 package dev.holdpoint.e2e.path;
 
 import dev.holdpoint.e2e.cluster.TextFile;
+import io.fabric8.kubernetes.api.model.batch.v1.Job;
+import io.fabric8.kubernetes.api.model.batch.v1.JobBuilder;
 import java.nio.file.Path;
 
 /** What happens to a platform: its Git server is away or says no, its nodes are full. */
@@ -23,6 +25,48 @@ final class Troubles {
             meanwhile.run();
         } finally {
             TextFile.secret(settings, right);
+        }
+    }
+
+    /** Waits until the Job controller, the scheduler and the kubelet all act on a new Job. Its image does not exist. */
+    static void awaitPodsStarting(TestInstallation place) {
+        Job job = place.admin()
+                .resource(new JobBuilder()
+                        .withNewMetadata()
+                        .withNamespace("default")
+                        .withGenerateName("probe-")
+                        .endMetadata()
+                        .withNewSpec()
+                        .withNewTemplate()
+                        .withNewSpec()
+                        .withRestartPolicy("Never")
+                        .addNewContainer()
+                        .withName("probe")
+                        .withImage("absent")
+                        .withImagePullPolicy("Never")
+                        .endContainer()
+                        .endSpec()
+                        .endTemplate()
+                        .endSpec()
+                        .build())
+                .create();
+        try {
+            TestInstallation.until(
+                    () -> "the kubelet reports on the pod of a new Job",
+                    () -> place
+                            .admin()
+                            .pods()
+                            .inNamespace("default")
+                            .withLabel(
+                                    "batch.kubernetes.io/job-name",
+                                    job.getMetadata().getName())
+                            .list()
+                            .getItems()
+                            .stream()
+                            .anyMatch(pod ->
+                                    !pod.getStatus().getContainerStatuses().isEmpty()));
+        } finally {
+            place.admin().resource(job).delete();
         }
     }
 
