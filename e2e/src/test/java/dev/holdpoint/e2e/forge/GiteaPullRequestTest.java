@@ -3,7 +3,9 @@ package dev.holdpoint.e2e.forge;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdpoint.api.PullRequestState;
+import dev.holdpoint.e2e.cluster.Wait;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
@@ -51,6 +53,20 @@ class GiteaPullRequestTest extends PullRequestContract {
                 .as("references to the issue")
                 .isEmpty();
         assertThat(admin.get(repo + "/issues?state=all&mentioned_by=dora")).isEmpty();
+    }
+
+    @Test
+    void a_merge_that_gitea_detects_by_itself_keeps_the_pull_requests_files() throws IOException {
+        shop().published();
+        runApplyPod();
+
+        Wait.until("Gitea detects the merge", Duration.ofSeconds(60), () -> {
+            shop.roles.attest();
+            shop.roles.control();
+            return shop.page().state() == PullRequestState.Merged;
+        });
+
+        checkMergedPage();
     }
 
     @Test

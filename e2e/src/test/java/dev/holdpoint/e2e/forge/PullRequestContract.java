@@ -50,8 +50,13 @@ abstract class PullRequestContract extends OnForge {
         shop.roles.control();
     }
 
-    /** Carl approves, and the pod applies and ends. */
     void apply() {
+        runApplyPod();
+        settle();
+    }
+
+    /** Carl approves, and the pod applies and ends. */
+    void runApplyPod() {
         shop.approve("carl");
         shop.roles.attest();
         shop.roles.name(ShopAtWork.POD);
@@ -65,7 +70,6 @@ abstract class PullRequestContract extends OnForge {
         gate.finish(new ApplyOutcome.Applied(0, 0));
         shop.world.runs.pods.clear();
         shop.world.runs.sights.clear();
-        settle();
     }
 
     private void create(Consumer<ChangeSpec> edit) {

@@ -236,30 +236,26 @@ final class ControllerPerformer {
                         + context.change().getStatus().branch.changeCommit
                         + " by hand, with a merge commit and not squashed, and push that");
             case MergeOfChange.Merging.Draft draft ->
-                push(context, mergeMoves(context, context.repository().write(draft.commit())));
+                push(context, List.of(mergeMove(context, context.repository().write(draft.commit()))));
         };
     }
 
     /**
-     * A forge detects the merge only if the pull request's head is part of it, so the branch drops its preview in the same push.
-     * Done afterwards, Gitea would show the merged pull request without its edits. GitHub and GitLab need it in an earlier push, so there
-     * the merge is left to the next reconcile.
+     * A forge detects the merge only if the pull request's head is part of it. So the branch first drops its preview in a push of its
+     * own, and the next reconcile merges.
      */
-    private List<RefMove> mergeMoves(ChangeContext context, String merge) {
-        List<RefMove> moves = new ArrayList<>();
+    private RefMove mergeMove(ChangeContext context, String merge) {
         String edits = context.change().getStatus().branch.changeCommit;
-        context.refs()
+        Optional<String> preview = context.refs()
                 .at(context.branchRef())
-                .filter(head -> context.settings().hasForge() && !head.equals(edits))
-                .ifPresent(head -> moves.add(new RefMove(context.branchRef(), Optional.of(head), Optional.of(edits))));
-        if (HeadWait.isNeeded(context) && !moves.isEmpty()) {
-            return moves;
+                .filter(head -> context.settings().hasForge() && !head.equals(edits));
+        if (preview.isPresent()) {
+            return new RefMove(context.branchRef(), preview, Optional.of(edits));
         }
         Optional.ofNullable(context.change().getStatus().pullRequest)
                 .filter(pull -> pull.number != null && context.change().getSpec().source.pullRequest == null)
                 .ifPresent(pull -> heads.await(context, pull.number, edits));
-        moves.add(new RefMove(context.baseRef(), context.refs().at(context.baseRef()), Optional.of(merge)));
-        return moves;
+        return new RefMove(context.baseRef(), context.refs().at(context.baseRef()), Optional.of(merge));
     }
 
     private Outcome cleanUp(ChangeContext context) {

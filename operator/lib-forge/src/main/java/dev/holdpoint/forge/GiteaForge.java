@@ -136,6 +136,11 @@ public final class GiteaForge implements Forge {
     }
 
     @Override
+    public boolean hasProcessed(PullRequest pullRequest, String head) {
+        return new GiteaPushWait(api, repo).await(pullRequest.number(), head);
+    }
+
+    @Override
     public void close(long number) {
         api.send("PATCH", repo + "/pulls/" + number, Map.of("state", "closed"));
     }

@@ -1,7 +1,6 @@
 package dev.holdpoint.forge;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.holdpoint.ports.Stalled;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
@@ -43,27 +42,9 @@ final class GiteaPushers {
         }
         feeds.put(number, feed);
 
-        Set<Long> pushers = timeline(number);
-        pushers.addAll(feed.pushers());
+        Set<Long> pushers = new HashSet<>(feed.pushers());
+        new GiteaTimeline(api, repo).pushes(number).forEach(push -> pushers.add(JsonFields.number(push, "/user/id")));
         return pushers;
-    }
-
-    /** Asked without a page, Gitea sends the whole timeline, but does not promise to. Its total count is only that of the page. */
-    private Set<Long> timeline(long number) {
-        Set<Long> pushers = new HashSet<>();
-        String path = repo + "/issues/" + number + "/timeline";
-        for (int page = 1; page <= MAX_PAGES; page++) {
-            JsonNode rows = GiteaJson.list(
-                    api.get(page == 1 ? path : path + "?page=" + page).body());
-            if (rows.isEmpty()) {
-                return pushers;
-            }
-            rows.valueStream()
-                    .filter(row -> row.path("type").asText().equals("pull_push"))
-                    .forEach(row -> pushers.add(JsonFields.number(row, "/user/id")));
-        }
-        throw new Stalled("the timeline of pull request " + number + " has more than " + MAX_PAGES
-                + " pages; close it and open a new one");
     }
 
     /** Reads from the newest entry back to the branch's creation, or to the entries that were read before. */

@@ -45,6 +45,11 @@ public interface Forge {
      */
     Set<Long> pushers(PullRequest pullRequest);
 
+    /** Whether the forge has finished its background work on the push that made this commit the head. May block for a few seconds. */
+    default boolean hasProcessed(PullRequest pullRequest, String head) {
+        return pullRequest.headCommit().equals(head);
+    }
+
     void close(long number);
 
     /**

@@ -1,7 +1,7 @@
 package dev.holdpoint.controller.pullrequest;
 
-import dev.holdpoint.api.ForgeType;
 import dev.holdpoint.api.PullRequestState;
+import dev.holdpoint.ports.Forge;
 import dev.holdpoint.ports.Forges;
 import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.ports.Unavailable;
@@ -10,13 +10,12 @@ import dev.holdpoint.reconcile.context.ChangeContext;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Holds a merge back until the forge has processed the last push to the pull request's branch. GitHub and GitLab do that in the
- * background, and detect a merge only if the head that they have stored by then is among the merged commits.
+ * Holds a merge back until the forge has processed the last push to the pull request's branch. Forges do that in the background.
+ * After an earlier merge, GitHub and GitLab show the pull request as closed, and Gitea shows it without its files.
  */
 public final class HeadWait {
     private static final Logger LOG = LoggerFactory.getLogger(HeadWait.class);
@@ -33,20 +32,13 @@ public final class HeadWait {
         this.clock = clock;
     }
 
-    /** Whether the pull request's branch must be pushed before the base branch, and not together with it. */
-    public static boolean isNeeded(ChangeContext context) {
-        return context.settings().hasForge()
-                && Set.of(ForgeType.GitHub, ForgeType.GitLab)
-                        .contains(context.settings().repository().getSpec().forge.type);
-    }
-
     /**
      * Returns when the merge may be pushed: the pull request has this head or is not open, or the forge has had its time.
      *
      * @throws Unavailable until then
      */
     public void await(ChangeContext context, long number, String head) {
-        if (!isNeeded(context) || hasHead(context, number, head)) {
+        if (!context.settings().hasForge() || hasHead(context, number, head)) {
             return;
         }
         String key = context.uid() + " " + head;
@@ -56,15 +48,18 @@ public final class HeadWait {
             throw new Unavailable(
                     "applied; the merge waits until the forge has processed the push to the pull request's branch");
         }
-        LOG.warn("pull request {} may show as closed: the forge has not processed the push of {}", number, head);
+        LOG.warn(
+                "pull request {} may show as closed or empty: the forge has not processed the push of {}",
+                number,
+                head);
     }
 
     private boolean hasHead(ChangeContext context, long number, String head) {
         try {
-            return forges.of(context.settings().repository())
-                    .get(number)
+            Forge forge = forges.of(context.settings().repository());
+            return forge.get(number)
                     .filter(pull -> pull.state() == PullRequestState.Open)
-                    .map(pull -> pull.headCommit().equals(head))
+                    .map(pull -> forge.hasProcessed(pull, head))
                     .orElse(true);
         } catch (Unavailable | Stalled e) {
             LOG.info("pull request {} cannot be read before its merge: {}", number, e.getMessage());

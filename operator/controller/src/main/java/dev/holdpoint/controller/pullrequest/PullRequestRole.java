@@ -224,7 +224,7 @@ public final class PullRequestRole implements Role {
         }
         String note = "";
         if (status.phase == Phase.Applied) {
-            // The controller drops the preview when it merges. After a conflict, a person must merge without it too.
+            // The controller drops the preview before it merges. After a conflict, a person must merge without it too.
             String edits = status.branch.changeCommit;
             Optional<String> merge = OnBase.since(context, edits);
             if (context.refs()
