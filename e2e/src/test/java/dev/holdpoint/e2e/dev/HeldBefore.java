@@ -16,7 +16,7 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.TestWatcher;
 
 /**
- * What a long run saw to hold is not played again for the very same files. All of it takes three hours on two processors, which
+ * What a long run saw to hold is not played again for the very same files. All of it takes five hours on two processors, which
  * few machines have in one piece. The launcher names the book ({@code -Dholdpoint.held=FILE}) when nothing is uncommitted; without one
  * every test runs.
  */
