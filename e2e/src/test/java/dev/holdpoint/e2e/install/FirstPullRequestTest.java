@@ -97,8 +97,8 @@ class FirstPullRequestTest {
                 assertThat(comments(pull))
                         .anyMatch(comment -> comment.contains("Plan: 2 to add")
                                 && comment.contains("module.checkout.terraform_data.deployment"));
-                assertThat(installed)
-                        .contains("Holdpoint is ready.", commands.get(2), "create secret generic", "state import");
+                assertThat(installed).contains(commands.get(2), "create secret generic", "state import");
+                onlyTheSharedAccountIsReported(installed);
                 noKeyIsLeftBehind();
                 otherWorkloadsRun();
                 installAgainChangesNothing(commands.get(1));
@@ -180,6 +180,20 @@ class FirstPullRequestTest {
         return gitea.user("ada")
                 .get(REPOSITORY + "/issues/" + pull + "/comments")
                 .findValuesAsText("body");
+    }
+
+    /** The operator's first audit sees its right to push to the ledger only if the attestor has created that branch by then. */
+    private static void onlyTheSharedAccountIsReported(String installed) {
+        String ledger = "operator account: the account can push to holdpoint-ledger";
+        assertThat(installed.lines().filter(line -> line.startsWith("warn ChangeRepository infra, ")))
+                .isNotEmpty()
+                .allSatisfy(line -> assertThat(line)
+                        .containsAnyOf(
+                                ledger,
+                                "attestor account: the account can push to main",
+                                "attestor account: the token does not need write:issue"));
+        assertThat(installed)
+                .contains(installed.contains(ledger) ? "Correct the forge's settings" : "Holdpoint is ready.");
     }
 
     private void noKeyIsLeftBehind() throws IOException {
