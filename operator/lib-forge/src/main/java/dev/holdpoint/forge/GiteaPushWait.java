@@ -13,7 +13,7 @@ import java.util.List;
  * @param repo the repository's API path
  */
 record GiteaPushWait(RestClient api, String repo) {
-    /** Gitea usually needs about a second. Polling for that long saves each merge a retry and its status message. */
+    /** Polling here for up to five seconds saves a merge a retry and its status message. */
     private static final Duration INTERVAL = Duration.ofMillis(250);
 
     private static final int POLLS = 20;
