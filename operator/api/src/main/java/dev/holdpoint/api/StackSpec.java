@@ -172,4 +172,13 @@ public final class StackSpec {
 
     @JsonPropertyDescription("Set if path is a Terragrunt unit.")
     public TerragruntSpec terragrunt;
+
+    @JsonPropertyDescription("For an attribute that is sensitive only because jsonencode or yamlencode got a secret:"
+            + " Diff shows the changed parts that no secret flows into. By default the whole attribute is masked.")
+    public EncodedValues encodedValues;
+
+    @Size(max = 512)
+    @JsonPropertyDescription("Where the stack's state was before Holdpoint, such as a file or a backend's address."
+            + " While Holdpoint stores no state for the stack, it plans only a state import.")
+    public String existingState;
 }
