@@ -326,14 +326,22 @@ class InitOnGiteaTest {
                 gitea.token("reader"),
                 "nobody-here",
                 "@" + ada,
-                "");
+                "",
+                "123",
+                "123456789012",
+                "eu-west-1");
 
         refused(pc.type(Stream.concat(answers.stream(), Stream.of("")).toList(), flags), "cancelled");
         String said =
                 done(pc.type(Stream.concat(answers.stream(), Stream.of("y")).toList(), flags));
 
         assertThat(said)
-                .contains("does not accept the token", "must not get a token that can push", "has no user nobody-here");
+                .contains(
+                        "does not accept the token",
+                        "must not get a token that can push",
+                        "has no user nobody-here",
+                        "--aws-account takes an account ID",
+                        "AWS_REGION=eu-west-1");
         assertThat(pc.prompts.getFirst()).isEqualTo("Repository [" + url.replace(".git", "") + "]:");
         assertThat(pc.prompts)
                 .filteredOn(prompt -> prompt.contains("token"))

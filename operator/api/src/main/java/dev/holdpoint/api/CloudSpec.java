@@ -27,4 +27,9 @@ public final class CloudSpec {
     @Size(max = 32)
     @JsonPropertyDescription("Environment variables of apply runs.")
     public List<CloudVariable> apply;
+
+    @Size(max = 32)
+    @JsonPropertyDescription(
+            "Profiles that AWS provider blocks name. Each run gets an AWS config file with the roles of its phase.")
+    public List<AwsProfile> awsProfiles;
 }

@@ -62,7 +62,7 @@ final class AdoptModulesTest {
         assertThat(stack.reasons()).isEmpty();
         assertThat(stack.needs())
                 .extracting(need -> need.kind().word() + " " + need.name())
-                .containsExactly("credential aws", "tool python3");
+                .containsExactly("credential AWS_REGION", "credential aws", "tool python3");
         assertThat(out.resolve("prod.yaml"))
                 .content()
                 .contains("hashicorp/aws", "hashicorp/external", "moduleDownloads", "external: Ask");

@@ -42,7 +42,7 @@ final class AdoptSamplesTest {
             remote-state-role        | prod               | credential aws, state s3 quillfeather-states/depot.tfstate
             secret-from-environment  | dns                | secret edge_token
             symlinked-file           | live-prod          | credential aws
-            terragrunt-unit          | live-prod-inbox    | credential aws
+            terragrunt-unit          | live-prod-inbox    | credential AWS_REGION, credential aws
             version-with-v           | prod               | credential aws, module quillfeather/inbox/aws
             workspaces-and-var-files | app-prod, app-test | credential aws, workspace prod
             """)

@@ -19,6 +19,9 @@ public final class RunVariables {
     /** Present if the pod's cloud token is for Microsoft Entra ID. */
     public static final String AZURE = "HOLDPOINT_AZURE";
 
+    /** The text of the run's AWS config file. */
+    public static final String AWS_CONFIG = "HOLDPOINT_AWS_CONFIG";
+
     /** Set by the stack itself: the service account that the federated identity impersonates. */
     public static final String GOOGLE_SERVICE_ACCOUNT = "GOOGLE_SERVICE_ACCOUNT_EMAIL";
 

@@ -38,6 +38,10 @@ final class RunEnvironment implements AutoCloseable {
         if (given.containsKey(RunVariables.GOOGLE_PROVIDER)) {
             GoogleCredentialFile.write(paths, given).forEach(variables::putIfAbsent);
         }
+        if (given.containsKey(RunVariables.AWS_CONFIG)) {
+            Path file = Files.writeString(paths.run().resolve("aws-config"), variables.remove(RunVariables.AWS_CONFIG));
+            variables.put("AWS_CONFIG_FILE", file.toString());
+        }
         boolean ownSource = given.keySet().stream().anyMatch(name -> name.startsWith("ARM_OIDC_"));
         azure = given.containsKey(RunVariables.AZURE) && !ownSource
                 ? Optional.of(new AzureTokenServer(paths.cloudToken()))

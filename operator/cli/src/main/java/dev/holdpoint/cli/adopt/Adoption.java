@@ -40,7 +40,7 @@ public final class Adoption {
             throws IOException {
         Adoption adoption = new Adoption(index, notes);
         StackFiles files = new StackFiles(out);
-        List<StackDraft> drafts = adoption.drafts(options, files, spec -> {});
+        List<StackDraft> drafts = adoption.drafts(options, files, spec -> {}, (stack, spec, use) -> Optional.empty());
         Files.createDirectories(out);
         List<AdoptedStack> stacks = new ArrayList<>();
         for (StackDraft draft : drafts) {
@@ -74,9 +74,10 @@ public final class Adoption {
             Path out,
             List<String> notes,
             String heading,
-            Consumer<StackSpec> adjust) {
+            Consumer<StackSpec> adjust,
+            CloudUse.Identities identities) {
         Adoption adoption = new Adoption(index, notes);
-        List<DraftedStack> drafts = adoption.drafts(options, new StackFiles(out), adjust).stream()
+        List<DraftedStack> drafts = adoption.drafts(options, new StackFiles(out), adjust, identities).stream()
                 .map(draft -> new DraftedStack(
                         reported(draft, draft.name + ".yaml"),
                         draft.spec,
@@ -87,7 +88,8 @@ public final class Adoption {
                 adoption.report(drafts.stream().map(DraftedStack::stack).toList()), drafts);
     }
 
-    private List<StackDraft> drafts(AdoptOptions options, StackFiles files, Consumer<StackSpec> adjust) {
+    private List<StackDraft> drafts(
+            AdoptOptions options, StackFiles files, Consumer<StackSpec> adjust, CloudUse.Identities identities) {
         check(options, files);
         Map<String, Deployment> named = StackNames.of(deployments(), index.name(), files::pathOf);
         StackDrafter drafter = new StackDrafter(index, found, options, named);
@@ -96,6 +98,11 @@ public final class Adoption {
         StackLinks.connect(drafts);
         for (StackDraft draft : drafts) {
             adjust.accept(draft.spec);
+            if (draft.reasons.isEmpty()) {
+                draft.spec.cloud =
+                        identities.of(draft.name, draft.spec, draft.cloudUse).orElse(null);
+            }
+            CloudNeeds.report(draft);
             files.problem(draft.spec)
                     .ifPresent(problem -> draft.refuse(
                             "adopt-stack-invalid", problem + ". Correct the stack, or split the root module."));

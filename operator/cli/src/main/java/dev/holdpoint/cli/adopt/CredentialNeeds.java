@@ -6,11 +6,13 @@ import dev.holdpoint.core.scan.LoadedModules;
 import dev.holdpoint.core.scan.hcl.Attribute;
 import dev.holdpoint.core.scan.hcl.Body;
 import dev.holdpoint.core.scan.hcl.Expr;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -31,22 +33,6 @@ final class CredentialNeeds {
             "template",
             "time",
             "tls");
-
-    private static final Map<String, String> CLOUDS = Map.of(
-            "aws",
-            "aws",
-            "awscc",
-            "aws",
-            "google",
-            "google",
-            "google-beta",
-            "google",
-            "azurerm",
-            "azure",
-            "azuread",
-            "azure",
-            "azapi",
-            "azure");
 
     private static final Map<String, List<String>> ENVIRONMENT = Map.of(
             "cloudflare", List.of("CLOUDFLARE_API_TOKEN"),
@@ -74,17 +60,15 @@ final class CredentialNeeds {
                 .filter(provider -> signsIn(provider.body()))
                 .map(provider -> types.getOrDefault(provider.label(0), provider.label(0)))
                 .collect(Collectors.toSet());
+        Set<CloudUse.Cloud> clouds = EnumSet.noneOf(CloudUse.Cloud.class);
         for (ProviderSpec provider : Objects.requireNonNullElse(draft.spec.providers, List.<ProviderSpec>of())) {
             String type = RepoPaths.name(provider.source);
-            if (LOCAL.contains(type) || (signedIn.contains(type) && !CLOUDS.containsKey(type))) {
+            Optional<CloudUse.Cloud> cloud = CloudUse.Cloud.ofProvider(type);
+            cloud.ifPresent(clouds::add);
+            if (cloud.isPresent() || LOCAL.contains(type) || signedIn.contains(type)) {
                 continue;
             }
-            if (CLOUDS.containsKey(type)) {
-                draft.need(
-                        NeedKind.CREDENTIAL,
-                        CLOUDS.get(type),
-                        "Set cloud: a read-only role for plans and a role for applies.");
-            } else if (ENVIRONMENT.containsKey(type)) {
+            if (ENVIRONMENT.containsKey(type)) {
                 ENVIRONMENT
                         .get(type)
                         .forEach(name -> draft.need(NeedKind.CREDENTIAL, name, "Add it to " + AS_ENVIRONMENT));
@@ -95,6 +79,7 @@ final class CredentialNeeds {
                         "If this provider signs in by environment variables, add them to " + AS_ENVIRONMENT);
             }
         }
+        draft.cloudUse = CloudNeeds.read(draft, modules, types, clouds);
         for (String name : draft.deployment.environmentNames) {
             draft.need(
                     NeedKind.CREDENTIAL,

@@ -1,5 +1,6 @@
 package dev.holdpoint.cli.adopt;
 
+import dev.holdpoint.core.scan.RootFolders;
 import dev.holdpoint.core.scan.hcl.Body;
 import dev.holdpoint.core.scan.terragrunt.TerragruntUnit;
 import java.io.UncheckedIOException;
@@ -11,17 +12,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.regex.Pattern;
 
 /** Sorts the folders of a checkout into root modules, Terragrunt units, and folders that get no stack. */
 final class RootDiscovery {
     static final String UNIT_FILE = "terragrunt.hcl";
-
-    private static final Pattern MODULES =
-            Pattern.compile("(?is)(.*/)?((([^/]*[-_])?modules|module)(/.*)?|[^/]*[-_]module)");
-    /** Not "test" alone at the end of a path, which is a common name of an environment. */
-    private static final Pattern EXAMPLES =
-            Pattern.compile("(?is)(.*/)?((_?examples?|samples?|tests|testdata|fixtures?)(/.*)?|test/.*)");
 
     private static final Set<String> GENERATED =
             Set.of("node_modules", "cdktf.out", ".terragrunt-cache", ".terragrunt-stack", ".external_modules");
@@ -93,25 +87,25 @@ final class RootDiscovery {
     private void classify(Map<String, List<String>> files) {
         Set<String> examples = new TreeSet<>();
         units.forEach(unit ->
-                (EXAMPLES.matcher(unit).matches() && !unit.matches("(.*/)?test/.*") ? examples : roots).add(unit));
+                (RootFolders.isExampleOrTest(unit) && !unit.matches("(.*/)?test/.*") ? examples : roots).add(unit));
         modules.forEach((folder, module) -> {
             if (units.contains(folder)) {
                 return;
             }
-            if (unitSources.contains(folder)) {
+            if (RootFolders.isRolesModule(folder, index::has)) {
+                skipped.put(folder, "the roles of Holdpoint's runs");
+            } else if (unitSources.contains(folder)) {
                 skipped.put(folder, "the source of a Terragrunt unit");
-            } else if (module.backend()
-                    && !folder.matches("(?is)(.*/)?_?examples?(/.*)?")
-                    && !linkedTo.containsAll(files.get(folder))) {
+            } else if (module.backend() && !RootFolders.isExample(folder) && !linkedTo.containsAll(files.get(folder))) {
                 roots.add(folder);
             } else if (called.contains(folder) || linkedTo.containsAll(files.get(folder))) {
                 skipped.put(folder, "used by another configuration");
             } else if (module.empty()) {
                 skipped.put(folder, "only declares variables or settings");
-            } else if (MODULES.matcher(folder).matches()) {
+            } else if (RootFolders.isInModulesFolder(folder)) {
                 skipped.put(folder, "in a modules folder, without a backend");
             } else {
-                (EXAMPLES.matcher(folder).matches() ? examples : roots).add(folder);
+                (RootFolders.isExampleOrTest(folder) ? examples : roots).add(folder);
             }
         });
         // In a module's own repository, the examples are all that can be planned.

@@ -30,6 +30,8 @@ final class StackDraft {
     /** The types of the managed resources in the modules that were read. */
     final Set<String> resourceTypes = new TreeSet<>();
 
+    CloudUse cloudUse = CloudUse.NONE;
+
     private final Set<Need> needs =
             new TreeSet<>(Comparator.comparing(Need::kind).thenComparing(Need::name));
 

@@ -80,6 +80,11 @@ final class StaticValues {
         return Optional.of(all.toString());
     }
 
+    boolean isNull(Expr expr) {
+        return resolved(expr).orElse(null) instanceof Expr.Scalar scalar
+                && scalar.text().equals("null");
+    }
+
     /** The members of an object; empty if it is computed. */
     Optional<Map<String, Expr>> members(Expr expr) {
         return resolved(expr)

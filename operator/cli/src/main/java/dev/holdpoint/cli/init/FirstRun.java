@@ -108,7 +108,12 @@ final class FirstRun {
                 folder,
                 repository,
                 login,
-                new NewStacks.Template(ForgeSite.REPOSITORY, requesters, reviewsUnsafe.isEmpty(), downloads),
+                new NewStacks.Template(
+                        ForgeSite.REPOSITORY,
+                        requesters,
+                        reviewsUnsafe.isEmpty(),
+                        downloads,
+                        new CloudIdentities(context, folder, List.of())),
                 List.of());
     }
 
@@ -252,6 +257,7 @@ final class FirstRun {
             files.addSecret(Map.of(secrets.root().resolve(".gitignore"), "*\n"));
         }
         files.add(settings);
+        files.add(stacks.cloud().roles().files());
         files.add(
                 Map.of(folder.agents(), StarterFiles.agents(team.agents().keySet(), StarterValues.installers(values))));
         Path readme = folder.root().resolve("README.md");

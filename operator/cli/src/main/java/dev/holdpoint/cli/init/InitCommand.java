@@ -95,6 +95,7 @@ public final class InitCommand implements Callable<Integer> {
         return UserError.reported(spec, () -> {
             try {
                 ProxyProperties.of(environment).forEach(System.getProperties()::putIfAbsent);
+                options.cloud.check();
                 InstallFolder folder = new InstallFolder(root);
                 if (isWritten(folder)) {
                     addStacks(context, folder);
@@ -180,7 +181,7 @@ public final class InitCommand implements Callable<Integer> {
             }
         });
         List<String> missing = MissingSignatures.of(context.settings(folder), roster(context, folder));
-        List<String> steps = new ArrayList<>();
+        List<String> steps = new ArrayList<>(stacks.cloud().roles().steps());
         if (stacks.stacks().stream()
                 .anyMatch(draft ->
                         draft.stack().needs().stream().anyMatch(need -> need.kind() != AdoptReport.NeedKind.STATE))) {

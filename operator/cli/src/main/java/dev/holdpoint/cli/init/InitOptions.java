@@ -157,6 +157,9 @@ final class InitOptions {
     boolean yes;
 
     @Mixin
+    CloudOptions cloud = new CloudOptions();
+
+    @Mixin
     CopiesOptions copies = new CopiesOptions();
 
     @Mixin

@@ -135,7 +135,8 @@ final class LaterRun {
                 repository,
                 requesters,
                 pullRequests,
-                NewStacks.downloads(context, alike ? downloads.getFirst() : new ProviderDownloads()));
+                NewStacks.downloads(context, alike ? downloads.getFirst() : new ProviderDownloads()),
+                new CloudIdentities(context, folder, earlier));
     }
 
     private static List<String> requesters(StackSpec spec) {
@@ -213,6 +214,7 @@ final class LaterRun {
         Map<Path, String> texts = stacks.files(folder);
         NewFiles files = new NewFiles();
         files.add(texts);
+        files.add(stacks.cloud().roles().files());
         files.write();
         context.say("");
         texts.keySet().forEach(file -> context.say("Wrote " + file));

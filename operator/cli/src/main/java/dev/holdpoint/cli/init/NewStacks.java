@@ -33,6 +33,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.BiPredicate;
+import java.util.stream.Collectors;
 
 /**
  * The stacks that {@code adopt} finds and the folder does not have yet, with a guard for each that stores data.
@@ -40,7 +43,8 @@ import java.util.Set;
  * @param report also lists the unsupported ones, which get no file
  * @param guards by the name of the stack
  */
-record NewStacks(AdoptReport report, List<Adoption.DraftedStack> stacks, Map<String, GuardSpec> guards) {
+record NewStacks(
+        AdoptReport report, List<Adoption.DraftedStack> stacks, Map<String, GuardSpec> guards, CloudIdentities cloud) {
     private static final String HEADING =
             "Written by `holdpoint init`. After an edit, `holdpoint settings edit` raises the version and signs it again.";
     private static final int MAX_TYPES = 64;
@@ -52,7 +56,12 @@ record NewStacks(AdoptReport report, List<Adoption.DraftedStack> stacks, Map<Str
      * @param pullRequests whether ordinary pull requests are planned, and reviews count
      * @param downloads only its mirror, registry and CA are used
      */
-    record Template(String repository, List<String> requesters, boolean pullRequests, ProviderDownloads downloads) {}
+    record Template(
+            String repository,
+            List<String> requesters,
+            boolean pullRequests,
+            ProviderDownloads downloads,
+            CloudIdentities cloud) {}
 
     /** The provider flags, over those of an earlier run. */
     static ProviderDownloads downloads(InitContext context, ProviderDownloads earlier) {
@@ -87,7 +96,11 @@ record NewStacks(AdoptReport report, List<Adoption.DraftedStack> stacks, Map<Str
         context.say("Reading " + (given == null ? repository.baseBranch + " of " + repository.url : given) + " ...");
         try (TemporaryFolder temporary = TemporaryFolder.create()) {
             Path checkout = given == null ? BaseCheckout.cloneInto(temporary, repository, login) : given;
-            return of(preview(context.options(), checkout, folder, template), existing);
+            Set<Object> taken = new HashSet<>();
+            existing.forEach(stack -> taken.addAll(List.of(stack.getMetadata().getName(), identity(stack.getSpec()))));
+            BiPredicate<String, StackSpec> isNew =
+                    (name, spec) -> !taken.contains(name) && !taken.contains(identity(spec));
+            return of(preview(context.options(), checkout, folder, template, isNew), isNew, template.cloud());
         } catch (AdoptionException e) {
             throw InitContext.wrong(e.getMessage());
         } catch (IOException e) {
@@ -95,7 +108,12 @@ record NewStacks(AdoptReport report, List<Adoption.DraftedStack> stacks, Map<Str
         }
     }
 
-    private static Adoption.Preview preview(InitOptions options, Path checkout, InstallFolder folder, Template template)
+    private static Adoption.Preview preview(
+            InitOptions options,
+            Path checkout,
+            InstallFolder folder,
+            Template template,
+            BiPredicate<String, StackSpec> isNew)
             throws IOException {
         CheckoutStatus status = CheckoutStatus.of(checkout);
         AdoptOptions adopt = new AdoptOptions(
@@ -120,14 +138,16 @@ record NewStacks(AdoptReport report, List<Adoption.DraftedStack> stacks, Map<Str
                         spec.providerDownloads.registry = template.downloads().registry;
                         spec.providerDownloads.caBundle = template.downloads().caBundle;
                     }
-                });
+                },
+                (name, spec, use) -> isNew.test(name, spec) ? template.cloud().of(name, spec, use) : Optional.empty());
     }
 
-    private static NewStacks of(Adoption.Preview preview, List<InfrastructureStack> existing) {
-        Set<Object> taken = new HashSet<>();
-        existing.forEach(stack -> taken.addAll(List.of(stack.getMetadata().getName(), identity(stack.getSpec()))));
+    private static NewStacks of(Adoption.Preview preview, BiPredicate<String, StackSpec> isNew, CloudIdentities cloud) {
+        cloud.checkFlags(preview.drafts().stream()
+                .map(draft -> draft.stack().name())
+                .collect(Collectors.toCollection(TreeSet::new)));
         List<Adoption.DraftedStack> fresh = preview.drafts().stream()
-                .filter(draft -> !taken.contains(draft.stack().name()) && !taken.contains(identity(draft.spec())))
+                .filter(draft -> isNew.test(draft.stack().name(), draft.spec()))
                 .toList();
         List<Adoption.DraftedStack> supported = fresh.stream()
                 .filter(draft -> draft.stack().status() != AdoptReport.Readiness.UNSUPPORTED)
@@ -144,7 +164,8 @@ record NewStacks(AdoptReport report, List<Adoption.DraftedStack> stacks, Map<Str
                         all.skipped(),
                         all.notes()),
                 supported,
-                guards);
+                guards,
+                cloud);
     }
 
     /** Recognizes a stack that the user renamed. */
@@ -207,5 +228,6 @@ record NewStacks(AdoptReport report, List<Adoption.DraftedStack> stacks, Map<Str
                             ? "all resources that store data, and unknown types"
                             : String.join(", ", guard.types))));
         }
+        cloud.print();
     }
 }

@@ -53,6 +53,9 @@ public final class CloudEnvironment {
         }
         if (kind != RunKind.RENDER) {
             audience(stack, kind, spec).ifPresent(audience -> addSignIn(stack, audience, all));
+            if (spec.cloud != null && spec.cloud.awsProfiles != null && !spec.cloud.awsProfiles.isEmpty()) {
+                all.put(RunVariables.AWS_CONFIG, AwsConfigFile.text(stack, kind, spec.cloud, all));
+            }
             addTools(spec, all);
         }
         return all;
@@ -110,7 +113,8 @@ public final class CloudEnvironment {
         return Objects.requireNonNullElse(named, List.of());
     }
 
-    private static boolean isAllowed(CloudVariable variable) {
+    /** Whether {@code cloud} may set this variable. */
+    public static boolean isAllowed(CloudVariable variable) {
         return variable.name != null
                 && variable.value != null
                 && NAME.matcher(variable.name).matches()

@@ -1,0 +1,154 @@
+package dev.holdpoint.cli.init;
+
+import dev.holdpoint.api.EngineName;
+import dev.holdpoint.cli.ShellWord;
+import dev.holdpoint.cli.init.CloudAnswers.Pair;
+import dev.holdpoint.cli.install.InstallFolder;
+import dev.holdpoint.core.digest.Sha256;
+import java.io.File;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Writes one root module per AWS account that creates the stacks' roles. Each stack has a file, so a later run only adds files. */
+final class AwsRolesModule {
+    /** IAM allows 64 characters, including the prefix and the phase. */
+    private static final int MAX_STACK = 48;
+
+    private final InitContext context;
+    private final InstallFolder folder;
+    private final Map<String, Path> modules = new LinkedHashMap<>();
+    private final Map<Path, String> files = new LinkedHashMap<>();
+    private final Map<String, String> steps = new LinkedHashMap<>();
+    private final Set<String> arns = new HashSet<>();
+    private boolean issuerSought;
+    private Optional<String> issuer = Optional.empty();
+
+    AwsRolesModule(InitContext context, InstallFolder folder) {
+        this.context = context;
+        this.folder = folder;
+    }
+
+    /** Adds a stack's roles to the account's module, and returns their ARNs. */
+    Pair add(String stack, EngineName engine, String account, String region) {
+        Path module = modules.computeIfAbsent(account, any -> module(account, region));
+        String name = "holdpoint-"
+                + (stack.length() <= MAX_STACK
+                        ? stack
+                        : stack.substring(0, MAX_STACK - 9) + "-"
+                                + Sha256.of(stack.getBytes(StandardCharsets.UTF_8))
+                                        .hex()
+                                        .substring(0, 8));
+        addIfAbsent(
+                module.resolve("stack-" + stack + ".tf"),
+                template("stack.tf").replace("@STACK@", stack).replace("@ROLE@", name));
+        String program = program(engine) + " -chdir=" + ShellWord.of(module.normalize());
+        steps.putIfAbsent(
+                account,
+                "Create the roles, as an administrator of AWS account " + account + ": " + program + " init && "
+                        + program + " apply");
+        String partition = region.startsWith("cn-") ? "aws-cn" : region.startsWith("us-gov-") ? "aws-us-gov" : "aws";
+        String arn = "arn:" + partition + ":iam::" + account + ":role/" + name;
+        Pair roles = new Pair(arn + "-plan", arn + "-apply");
+        arns.addAll(List.of(roles.plan(), roles.apply()));
+        return roles;
+    }
+
+    private Path module(String account, String region) {
+        Path first = folder.root().resolve("aws-roles");
+        Path main = first.resolve("main.tf");
+        Path other = folder.root().resolve("aws-roles-" + account);
+        boolean taken = files.containsKey(main)
+                || (Files.exists(main) && !context.files().text(main).contains("[\"" + account + "\"]"));
+        Path module = taken || Files.exists(other) ? other : first;
+        if (!Files.exists(module.resolve("main.tf"))) {
+            if (!issuerSought) {
+                issuer = ClusterIssuer.find(context);
+                issuerSought = true;
+            }
+            files.put(
+                    module.resolve("main.tf"),
+                    template("main.tf")
+                            .replace("@ACCOUNT@", account)
+                            .replace("@REGION@", region)
+                            .replace(
+                                    "@ISSUER@\n",
+                                    issuer.map(url -> "  default     = \"" + url + "\"\n")
+                                            .orElse(""))
+                            .replace("@CREATE@", String.valueOf(!isEks())));
+            addIfAbsent(module.resolve(".gitignore"), ".terraform/\n*.backup\n");
+        }
+        return module;
+    }
+
+    /** The usual ways to create an EKS cluster also register its issuer with IAM. */
+    private boolean isEks() {
+        return issuer.filter(url -> url.matches("https://oidc[.-]eks\\..*")).isPresent();
+    }
+
+    private void addIfAbsent(Path file, String text) {
+        if (!Files.exists(file)) {
+            files.put(file, text);
+        }
+    }
+
+    /** The stack's engine, unless only the other one is installed. */
+    private String program(EngineName engine) {
+        List<String> names =
+                engine == EngineName.OpenTofu ? List.of("tofu", "terraform") : List.of("terraform", "tofu");
+        return names.stream()
+                .filter(name -> Stream.of(
+                                context.environment().getOrDefault("PATH", "").split(File.pathSeparator))
+                        .anyMatch(entry -> new File(entry, name).canExecute()))
+                .findFirst()
+                .orElse(names.getFirst());
+    }
+
+    private static String template(String name) {
+        try (InputStream text = AwsRolesModule.class.getResourceAsStream("/aws-roles/" + name + ".template")) {
+            return new String(text.readAllBytes(), StandardCharsets.UTF_8);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    boolean creates(String arn) {
+        return arns.contains(arn);
+    }
+
+    Map<Path, String> files() {
+        return files;
+    }
+
+    /** One command for each account. */
+    List<String> steps() {
+        return List.copyOf(steps.values());
+    }
+
+    List<String> warnings() {
+        List<String> warnings = new ArrayList<>();
+        modules.values()
+                .forEach(module -> warnings.add(
+                        "A new apply role is an administrator, and a new plan role can read the whole account, including its secrets. You can narrow both in "
+                                + module + "."));
+        issuer.filter(ClusterIssuer::isPrivate)
+                .ifPresent(url -> warnings.add("AWS cannot reach the cluster's OIDC issuer " + url
+                        + ", so it will refuse the runs' tokens. Give the cluster a public issuer (docs/cloud.md)."));
+        if (isEks()) {
+            warnings.add(
+                    "The roles use the cluster's existing IAM OIDC provider. For an account that has none, set create_oidc_provider in main.tf.");
+        }
+        return warnings;
+    }
+}
