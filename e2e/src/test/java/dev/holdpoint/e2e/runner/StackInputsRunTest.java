@@ -3,6 +3,8 @@ package dev.holdpoint.e2e.runner;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.holdpoint.api.EngineName;
 import dev.holdpoint.api.ProviderSpec;
 import dev.holdpoint.api.StackSecrets;
@@ -10,6 +12,7 @@ import dev.holdpoint.api.StackVariable;
 import dev.holdpoint.core.apply.ApplyOutcome;
 import dev.holdpoint.core.verdict.Finding;
 import dev.holdpoint.core.verdict.Severity;
+import dev.holdpoint.core.verdict.Tier;
 import dev.holdpoint.e2e.aws.ProviderHash;
 import dev.holdpoint.e2e.aws.ProviderPackage;
 import dev.holdpoint.ports.PlanBundle;
@@ -274,6 +277,53 @@ class StackInputsRunTest {
         provider.h1 = ProviderHash.of(archive.get(), PlayedPod.engine());
         stack.spec.providers = List.of(provider);
         stack.mirror = Optional.of(archive.get().mirror());
+    }
+
+    @Test
+    void a_secret_variable_needs_no_mark_in_the_repository_or_in_the_state() throws Exception {
+        stack.file(MAIN, """
+        variable "phrase" { sensitive = false }
+        resource "terraform_data" "app" { triggers_replace = [var.phrase, var.logins.admin] }
+        output "url" { value = "db://${var.phrase}" }
+        output "copy" { value = terraform_data.app.triggers_replace }
+        output "id" { value = terraform_data.app.id }
+        """)
+                .file("stacks/shop/more.tf.json", "{\"variable\": {\"logins\": {\"type\": \"map(string)\"}}}");
+        String logins = "{\r\n  admin = \"blue $${horse}\"\r\n  port = 5\r\n}\r\n";
+        stack.spec.variables = List.of(variable("phrase", "first horse"), variable("logins", logins));
+        assertThat(stack.apply(stack.plan())).isInstanceOf(ApplyOutcome.Applied.class);
+        stack.spec.variables = null;
+        stack.spec.secrets = new StackSecrets();
+        stack.spec.secrets.variables =
+                List.of(stack.secrets.put("phrase", "second horse"), stack.secrets.put("logins", logins));
+
+        Preview rotated = stack.preview(stack.plan());
+        assertThat(refusals(rotated)).isEmpty();
+        assertThat(text(rotated)).contains("must be replaced").doesNotContain("horse");
+
+        stack.secrets.put("phrase", "first horse");
+        byte[] plan = stack.plan();
+        Preview marked = stack.preview(plan);
+        assertThat(marked.derived().verdict().tier()).as(text(marked)).isEqualTo(Tier.NONE);
+        assertThat(text(marked)).contains("No changes").doesNotContain("horse");
+        assertThat(stack.apply(plan)).isInstanceOf(ApplyOutcome.Applied.class);
+        JsonNode outputs = new ObjectMapper().readTree(stack.state()).path("outputs");
+        assertThat(outputs.at("/url/sensitive").asBoolean()).isTrue();
+        assertThat(outputs.at("/id/sensitive").asBoolean()).isFalse();
+    }
+
+    @Test
+    void for_each_over_a_secret_says_why_it_is_sensitive() throws Exception {
+        stack.file(MAIN, """
+        variable "users" { type = set(string) }
+        resource "terraform_data" "user" { for_each = var.users }
+        """);
+        stack.spec.secrets = new StackSecrets();
+        stack.spec.secrets.variables = List.of(stack.secrets.put("users", "[\"first horse\"]"));
+
+        assertThat(firstError(stack.planned()).text())
+                .contains("main.tf:2", "secrets.variables", "nonsensitive(")
+                .doesNotContain("horse");
     }
 
     private static Diagnostic firstError(Delivery delivery) {

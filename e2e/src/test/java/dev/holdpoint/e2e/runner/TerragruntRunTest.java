@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.holdpoint.api.ModuleDownloads;
 import dev.holdpoint.api.StackSecrets;
 import dev.holdpoint.api.UpstreamSpec;
+import dev.holdpoint.core.apply.ApplyOutcome;
 import dev.holdpoint.core.change.TreeEntry;
 import dev.holdpoint.core.scan.ModulePackage;
 import dev.holdpoint.core.scan.ModulePin;
@@ -53,6 +54,20 @@ final class TerragruntRunTest {
     void unit(@TempDir Path keys) throws IOException {
         stack = new PlayedStack(folder, RealEngine.openTofu(), new Shop(keys)).file(MODULE, ANY);
         RealTerragrunt.use(stack.spec);
+    }
+
+    @Test
+    void a_secret_variable_of_the_units_module_becomes_sensitive() throws Exception {
+        stack.file(UNIT, SOURCE).file(MODULE, ANY + "output \"value\" { value = var.value }\n");
+        stack.spec.secrets = new StackSecrets();
+        stack.spec.secrets.variables = List.of(stack.secrets.put("value", "first horse"));
+
+        byte[] plan = stack.plan();
+
+        assertThat(new String(stack.preview(plan).derived().review(), StandardCharsets.UTF_8))
+                .contains("input = (sensitive)")
+                .doesNotContain("horse", "plan-forged");
+        assertThat(stack.apply(plan)).isInstanceOf(ApplyOutcome.Applied.class);
     }
 
     @Test

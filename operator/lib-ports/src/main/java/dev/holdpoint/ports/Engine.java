@@ -50,8 +50,8 @@ public interface Engine {
     /** @param secretFile file with {@link #variableFile} of the secret variables; empty if there are none */
     Options options(RunApi.Assignment assignment, Optional<Path> secretFile);
 
-    /** The content of a {@code .tfvars.json} file with these strings. */
-    byte[] variableFile(Map<String, String> values);
+    /** The content of a {@code .tfvars.json} file with these values, typed as the root module declares them. */
+    byte[] variableFile(RunApi.Assignment assignment, Map<String, String> values);
 
     /** Sets a plan run up: backend, modules, providers; the dependency lock loses what the tree does not use. */
     List<String> init(Options options);

@@ -67,7 +67,7 @@ final class WorkDir {
         }
         Map<String, String> secretVariables = secrets(assignment).variables();
         if (!secretVariables.isEmpty()) {
-            Files.write(secretFile(paths), engine.variableFile(secretVariables));
+            Files.write(secretFile(paths), engine.variableFile(assignment, secretVariables));
         }
         for (Map.Entry<String, String> upstream : upstreams(assignment).states().entrySet()) {
             if (!STACK_NAME.matcher(upstream.getKey()).matches()) {

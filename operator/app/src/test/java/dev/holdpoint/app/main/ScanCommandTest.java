@@ -179,7 +179,10 @@ final class ScanCommandTest {
                 .contains("scan-secret-use: more.tf.json:1:");
 
         write("new/stacks/shop/main.tf", "variable \"token\" {}\n");
-        assertThat(scan(folder, "--stack", stack).out()).contains("scan-variable: main.tf:1:", "sensitive = true");
+        assertThat(scan(folder, "--stack", stack).exit()).isZero();
+
+        write("new/stacks/shop/main.tf", "");
+        assertThat(scan(folder, "--stack", stack).out()).contains("scan-variable:", "does not declare");
     }
 
     @Test

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.IntStream;
 
 /**
  * Merges the engine's unknown and sensitive marks into a value. The engines write marks as a second tree of the same
@@ -92,6 +93,38 @@ public final class Marks {
             case Value.Unknown u -> true;
             case Value.Secret s -> true;
         };
+    }
+
+    /** Whether two values are equal, except that more of the second may be sensitive. */
+    public static boolean onlyAdded(Value before, Value after) {
+        return before.bare().equals(after.bare()) && !after.equals(after.bare()) && keeps(before, after);
+    }
+
+    private static boolean keeps(Value before, Value after) {
+        if (before instanceof Value.Fields(var old) && after instanceof Value.Fields(var now)) {
+            return old.keySet().stream().allMatch(name -> keeps(old.get(name), now.get(name)));
+        }
+        if (before instanceof Value.Many(var old) && after instanceof Value.Many(var now)) {
+            return IntStream.range(0, old.size()).allMatch(i -> keeps(old.get(i), now.get(i)));
+        }
+        return after instanceof Value.Secret || before.equals(after);
+    }
+
+    /** The old strings in the places that are sensitive now. A state from before a variable was sensitive does not mark them. */
+    public static Set<String> replacedSecrets(Value before, Value after) {
+        if (before instanceof Value.Many(var old)
+                && after instanceof Value.Many(var now)
+                && old.size() == 1
+                && now.size() == 1) {
+            return replacedSecrets(old.getFirst(), now.getFirst());
+        }
+        Set<String> found = new TreeSet<>();
+        if (after instanceof Value.Secret) {
+            collect(before, true, found);
+        } else if (before instanceof Value.Fields(var old) && after instanceof Value.Fields(var now)) {
+            old.forEach((name, value) -> found.addAll(replacedSecrets(value, now.getOrDefault(name, Value.nothing()))));
+        }
+        return found;
     }
 
     /** Whether a text or a number in a value is marked as sensitive. */

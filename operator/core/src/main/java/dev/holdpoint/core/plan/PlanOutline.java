@@ -29,7 +29,7 @@ public record PlanOutline(String made, Map<String, List<Effect>> effects) {
         for (PlannedAction action : plan.actions()) {
             if (action.effect() != Effect.RUN) {
                 effects.computeIfAbsent(action.address(), address -> new ArrayList<>())
-                        .add(action.effect());
+                        .add(action.plannedEffect());
             }
         }
         return new PlanOutline(plan.engine().made(), effects);

@@ -30,6 +30,9 @@ public record PlannedAction(
         Value before,
         Value after,
         List<String> replacePaths) {
+    /** The {@code reason} of an update that counts as no change, because it only marks values as sensitive. */
+    public static final String MARKS_ONLY = "marks_only";
+
     public PlannedAction {
         replacePaths = List.copyOf(replacePaths);
     }
@@ -47,6 +50,11 @@ public record PlannedAction(
     public PlannedAction of(Value before, Value after) {
         return new PlannedAction(
                 address, previousAddress, mode, type, provider, effect, importing, reason, before, after, replacePaths);
+    }
+
+    /** The effect as the plan file has it. */
+    public Effect plannedEffect() {
+        return reason.equals(MARKS_ONLY) ? Effect.UPDATE : effect;
     }
 
     /** A managed thing: what a state holds. */

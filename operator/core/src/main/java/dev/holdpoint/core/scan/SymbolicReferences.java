@@ -30,6 +30,8 @@ final class SymbolicReferences {
 
     /** How much of a resource counts as flowing into its computed attributes. */
     enum Precision {
+        /** Not even its secrets: the engine marks only the arguments that take one. */
+        MARKS,
         /** Nothing: they come from the state, so a database can be resized although its address is in a connection string. */
         ARGUMENT,
         /** All its arguments, and the blocks that move or import it. */
@@ -307,7 +309,7 @@ final class SymbolicReferences {
             return name.isEmpty() ? opaque(address) : written;
         }
         // A change could set a computed attribute to null, so only the base decides what is an argument.
-        if (base.hasArgument(module, block, name)) {
+        if ((precision == Precision.MARKS && !name.isEmpty()) || base.hasArgument(module, block, name)) {
             return written;
         }
         return IDENTIFIER.matcher(name).matches()

@@ -3,7 +3,6 @@ package dev.holdpoint.core.scan;
 import dev.holdpoint.core.change.RepoPath;
 import dev.holdpoint.core.scan.hcl.Attribute;
 import dev.holdpoint.core.scan.hcl.Block;
-import dev.holdpoint.core.scan.hcl.Expr;
 import java.util.List;
 import java.util.Optional;
 
@@ -20,31 +19,17 @@ final class VariableSettings implements ScanRule {
         variables.secrets().forEach(name -> secret(all, name, notes));
     }
 
-    /** The engine marks values in the state only if the variable is sensitive. An unmarked old value would show in the diff after a rotation. */
+    /** The engine only warns about an undeclared variable in a file. */
     private static void secret(Configuration all, String name, Notes notes) {
-        Place place = new Place("spec.secrets.variables", 0, 0);
-        for (ConfigurationFile source : rootFiles(all)) {
-            for (Block variable : declarations(source, name)) {
-                if (isTrue(variable, "sensitive") || isTrue(variable, "ephemeral")) {
-                    return;
-                }
-                place = source.at(variable.line());
-            }
+        if (rootFiles(all).stream()
+                .allMatch(source -> declarations(source, name).isEmpty())) {
+            notes.refuse(
+                    VALUE,
+                    new Place("spec.secrets.variables", 0, 0),
+                    "the stack passes a secret to the variable " + Place.quoted(name)
+                            + ", which the root module does not declare.",
+                    "Declare the variable, or ask a platform engineer to remove it from the stack.");
         }
-        notes.refuse(
-                VALUE,
-                place,
-                "the stack passes a secret to the variable " + Place.quoted(name)
-                        + ", which the root module does not declare as sensitive.",
-                "Ask a platform engineer to declare it with sensitive = true on the base branch.");
-    }
-
-    private static boolean isTrue(Block variable, String argument) {
-        return variable.body()
-                .attribute(argument)
-                .filter(it -> it.value() instanceof Expr.Scalar scalar
-                        && scalar.text().equals("true"))
-                .isPresent();
     }
 
     private static List<ConfigurationFile> rootFiles(Configuration all) {

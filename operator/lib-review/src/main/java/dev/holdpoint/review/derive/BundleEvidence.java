@@ -4,8 +4,10 @@ import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.core.change.RepoPath;
 import dev.holdpoint.core.change.Tree;
 import dev.holdpoint.core.plan.Plan;
+import dev.holdpoint.core.plan.Value;
 import dev.holdpoint.core.scan.GivenVariable;
 import dev.holdpoint.core.scan.ScanFinding;
+import dev.holdpoint.core.scan.SecretVariables;
 import dev.holdpoint.core.scan.StackSource;
 import dev.holdpoint.core.scan.hcl.Expr;
 import dev.holdpoint.ports.PlanBundle;
@@ -109,12 +111,16 @@ final class BundleEvidence {
     }
 
     /** The source with the secret variables' values, which the plan file must then contain. */
-    static StackSource giving(StackSource source, SecretValues secrets) {
+    static StackSource giving(StackSource source, SecretValues secrets, Plan plan) {
         Map<String, GivenVariable> variables = new HashMap<>(source.variables());
-        secrets.variables()
-                .forEach((name, value) -> variables.put(
-                        name,
-                        new GivenVariable(new Expr.Text(0, List.of(new Expr.Part.Chars(value))), Optional.empty())));
+        secrets.variables().forEach((name, value) -> {
+            boolean structured =
+                    plan.variables().getOrDefault(name, Value.nothing()).plain().isEmpty();
+            Expr given = SecretVariables.structure(value)
+                    .filter(any -> structured)
+                    .orElseGet(() -> new Expr.Text(0, List.of(new Expr.Part.Chars(value))));
+            variables.put(name, new GivenVariable(given, Optional.empty()));
+        });
         return new StackSource(source.files(), variables, source.resources());
     }
 }

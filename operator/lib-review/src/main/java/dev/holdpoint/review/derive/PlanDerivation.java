@@ -171,7 +171,7 @@ public final class PlanDerivation implements Derivation {
         }
         CheckInput seen = CheckInput.of(plan, terms)
                 .on(registered, Optional.of(contents.madeOn()))
-                .from(contents, Optional.of(BundleEvidence.giving(evidence.source(), bundle.secrets())))
+                .from(contents, Optional.of(BundleEvidence.giving(evidence.source(), bundle.secrets(), plan)))
                 .declaring(
                         Optional.of(EffectivePolicies.intent(evidence.change().intent())
                                 .replacing(evidence.change().replace())))

@@ -8,6 +8,7 @@ import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.ports.RunInputs;
 import dev.holdpoint.ports.SecretValues;
 import dev.holdpoint.ports.Stalled;
+import dev.holdpoint.review.scan.ConfigurationParser;
 import dev.holdpoint.review.scan.RemoteStateOverride;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -28,10 +29,11 @@ public final class StackVariables {
         return new RunInputs(varFiles(stack), variables, secrets);
     }
 
-    /** The files that the engine works on: those in Git, with the workspace's name and the upstreams filled in. */
+    /** The files that the engine works on: those in Git, with the workspace's name, the upstreams and the marks of secrets filled in. */
     public static Tree tree(Tree git, StackSpec stack) {
         Tree tree = inWorkspace(git, stack);
         List<TreeEntry> entries = new ArrayList<>(RemoteStateOverride.files(tree, stack));
+        ConfigurationParser.secretOverride(tree, stack).ifPresent(entries::add);
         TfeOutputs tfeOutputs = new TfeOutputs(stack);
         if (entries.isEmpty() && !tfeOutputs.areServed()) {
             return tree;
@@ -39,7 +41,7 @@ public final class StackVariables {
         tree.files().forEach((path, content) -> entries.add(new TreeEntry(path.text(), TreeEntry.REGULAR, content)));
         entries.replaceAll(file ->
                 new TreeEntry(file.rawPath(), TreeEntry.REGULAR, tfeOutputs.in(file.rawPath(), file.content())));
-        return read(entries, "the upstreams are");
+        return read(entries, "the upstreams and the marks of secret variables are");
     }
 
     private static Tree inWorkspace(Tree git, StackSpec stack) {

@@ -26,6 +26,7 @@ final class ConfigurationJson {
 
     private final Set<String> secrets;
     private final Set<String> sensitiveVariables = new HashSet<>();
+    private final Set<String> sensitiveOutputs = new HashSet<>();
     private final Set<String> literals = new TreeSet<>();
 
     /** Without a configuration nobody knows which variables are sensitive. */
@@ -42,6 +43,11 @@ final class ConfigurationJson {
     /** Root variables declared sensitive. */
     Set<String> sensitiveVariables() {
         return sensitiveVariables;
+    }
+
+    /** Root outputs declared sensitive. */
+    Set<String> sensitiveOutputs() {
+        return sensitiveOutputs;
     }
 
     Set<String> literals() {
@@ -92,6 +98,12 @@ final class ConfigurationJson {
                 case "actions" -> JsonSource.items(json, item -> action(JsonSource.value(item), path));
                 case "variables" ->
                     JsonSource.fields(json, variable -> variable(JsonSource.value(json), variable, path));
+                case "outputs" ->
+                    JsonSource.fields(json, output -> {
+                        if (JsonSource.value(json).at("sensitive").contains(new Value.Flag(true)) && path.isEmpty()) {
+                            sensitiveOutputs.add(output);
+                        }
+                    });
                 case "module_calls" -> JsonSource.fields(json, call -> call(json, path + "module." + call + "."));
                 default -> json.skipChildren();
             }

@@ -3,6 +3,7 @@ package dev.holdpoint.review.engine;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.holdpoint.core.plan.Plan;
 import dev.holdpoint.core.scan.EngineSnapshot;
+import dev.holdpoint.core.scan.SecretVariables;
 import dev.holdpoint.core.verdict.catalog.Catalog;
 import dev.holdpoint.ports.Engine;
 import dev.holdpoint.ports.EngineReport;
@@ -10,6 +11,7 @@ import dev.holdpoint.ports.RunApi.Diagnostic;
 import dev.holdpoint.review.text.Redactor;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -97,7 +99,19 @@ final class Diagnostics {
                         .orElse("");
     }
 
+    /** The engine's own text would puzzle a reader who finds no {@code sensitive = true} in the repository. */
+    private boolean repeatsOverSecret(Raw raw) {
+        return raw.summary().contains("for_each")
+                && raw.detail().toLowerCase(Locale.ROOT).contains("sensitive")
+                && files.keySet().stream().anyMatch(path -> path.endsWith(SecretVariables.OVERRIDE));
+    }
+
     private String detail(Raw raw) {
+        if (repeatsOverSecret(raw)) {
+            return "for_each cannot use a sensitive value, and every variable in the stack's secrets.variables is"
+                    + " sensitive. If the variable is not secret, move it to the stack's variables. If only a map's"
+                    + " values are secret, iterate over nonsensitive(toset(keys(...))).";
+        }
         if (CONDITION.matcher(raw.summary()).matches()) {
             String message = raw.detail()
                     .replaceFirst("(?s)\\s*This was checked by the validation rule.*", "")

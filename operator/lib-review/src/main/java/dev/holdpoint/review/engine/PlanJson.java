@@ -72,6 +72,9 @@ public final class PlanJson {
     private Plan plan() {
         variables.taint(configuration.sensitiveVariables(), secrets);
         configuration.given(variables.values());
+        if (MarkOnlyUpdates.remove(actions, outputs, configuration.sensitiveOutputs()) && applyable == Plan.Said.YES) {
+            applyable = Plan.Said.NOTHING; // The marks may be all that there is to apply.
+        }
         return new Plan(
                 new Plan.Engine(format, version, made),
                 new Plan.Health(errored, applyable, complete, deferred),

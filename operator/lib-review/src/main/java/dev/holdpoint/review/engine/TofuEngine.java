@@ -2,13 +2,16 @@ package dev.holdpoint.review.engine;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.util.RawValue;
 import dev.holdpoint.core.apply.ApplyProgress;
 import dev.holdpoint.core.plan.ProviderLock;
 import dev.holdpoint.core.plan.StateReading;
+import dev.holdpoint.core.scan.SecretVariables;
 import dev.holdpoint.ports.Engine;
 import dev.holdpoint.ports.EngineReport;
 import dev.holdpoint.ports.RunApi.Assignment;
 import dev.holdpoint.ports.RunApi.Diagnostic;
+import dev.holdpoint.review.scan.ConfigurationParser;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -22,6 +25,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** OpenTofu, and Terraform, which takes the same arguments and speaks alike in all that is used here. */
 public final class TofuEngine implements Engine {
@@ -97,10 +101,28 @@ public final class TofuEngine implements Engine {
     }
 
     @Override
-    public byte[] variableFile(Map<String, String> values) {
+    public byte[] variableFile(Assignment assignment, Map<String, String> values) {
         ObjectNode json = JsonNodeFactory.instance.objectNode();
         new TreeMap<>(values).forEach(json::put);
+        structuredVariables(assignment)
+                .filter(values::containsKey)
+                .forEach(name -> SecretVariables.json(values.get(name))
+                        .ifPresent(value -> json.putRawValue(name, new RawValue(value))));
         return json.toString().getBytes(StandardCharsets.UTF_8);
+    }
+
+    private static Stream<String> structuredVariables(Assignment assignment) {
+        String folder = assignment.stackPath().isEmpty() ? "" : assignment.stackPath() + "/";
+        Pattern inRoot = Pattern.compile(Pattern.quote(folder) + "[^./][^/]*\\.(tf|tofu)(\\.json)?");
+        return assignment.files().entrySet().stream()
+                .filter(file -> inRoot.matcher(file.getKey()).matches())
+                .flatMap(file -> ConfigurationParser.parse(
+                        file.getKey(),
+                        new String(file.getValue(), StandardCharsets.UTF_8)
+                                .replaceFirst("^\\x{FEFF}", "")
+                                .replace("\r\n", "\n"))
+                        .stream())
+                .flatMap(SecretVariables::structured);
     }
 
     @Override

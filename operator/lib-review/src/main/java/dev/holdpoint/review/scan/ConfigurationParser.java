@@ -2,7 +2,9 @@ package dev.holdpoint.review.scan;
 
 import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.core.change.Tree;
+import dev.holdpoint.core.change.TreeEntry;
 import dev.holdpoint.core.scan.LoadedModules;
+import dev.holdpoint.core.scan.SecretVariables;
 import dev.holdpoint.core.scan.hcl.Body;
 import dev.holdpoint.core.scan.hcl.HclReader;
 import dev.holdpoint.core.scan.hcl.HclReading;
@@ -15,6 +17,11 @@ public final class ConfigurationParser {
     /** The modules that a stack loads from a tree. */
     public static LoadedModules modules(Tree tree, StackSpec stack) {
         return LoadedModules.of(tree, StaticScan.loading(stack));
+    }
+
+    /** See {@link SecretVariables#override}. */
+    public static Optional<TreeEntry> secretOverride(Tree tree, StackSpec stack) {
+        return SecretVariables.override(tree, StaticScan.loading(stack));
     }
 
     /** The file's body; empty if it has a syntax error. The name selects the syntax. */

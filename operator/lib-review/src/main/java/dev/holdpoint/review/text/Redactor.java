@@ -77,6 +77,7 @@ public final class Redactor {
     public static Redactor of(Catalog documents, Plan plan, Set<String> secrets, Set<String> registered) {
         Set<String> all = new HashSet<>(plan.words().secrets());
         all.addAll(secrets);
+        plan.actions().forEach(action -> all.addAll(Marks.replacedSecrets(action.before(), action.after())));
         plan.actions().forEach(action -> all.addAll(HiddenFields.of(documents, action)));
         Redactor redactor = new Redactor(documents, new Taint(all));
         redactor.knownKeys.addAll(plan.words().literals());

@@ -1,6 +1,7 @@
 package dev.holdpoint.review.text;
 
 import dev.holdpoint.core.plan.Phrases;
+import dev.holdpoint.core.scan.SecretVariables;
 import dev.holdpoint.core.text.Excerpt;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -59,7 +60,7 @@ final class Taint {
         phrases = new Phrases(forms.keySet());
     }
 
-    /** The secret, its lines, and the values inside when it is JSON itself: each may turn up without the others. */
+    /** The secret, its lines, and the values inside when it is JSON or HCL itself: each may turn up without the others. */
     private static Set<String> parts(String secret) {
         Set<String> parts = new LinkedHashSet<>();
         parts.add(secret);
@@ -70,6 +71,7 @@ final class Taint {
                 .limit(MOST_PARTS)
                 .forEach(parts::add);
         NestedJson.parse(secret)
+                .or(() -> SecretVariables.json(secret).flatMap(NestedJson::parse))
                 .ifPresent(value ->
                         NestedJson.scalars(value).stream().limit(MOST_PARTS).forEach(parts::add));
         return parts;
