@@ -1,6 +1,7 @@
 package dev.holdpoint.e2e.dev;
 
 import dev.holdpoint.e2e.cluster.Cache;
+import dev.holdpoint.e2e.cluster.ClusterInstallation;
 import dev.holdpoint.e2e.cluster.ClusterStatus;
 import dev.holdpoint.e2e.cluster.ClusterTrouble;
 import dev.holdpoint.e2e.cluster.FileTree;
@@ -12,8 +13,10 @@ import dev.holdpoint.e2e.cluster.Progress;
 import dev.holdpoint.e2e.cluster.Providers;
 import dev.holdpoint.e2e.image.EngineProgram;
 import dev.holdpoint.e2e.image.Images;
+import dev.holdpoint.e2e.install.FirstDay;
 import dev.holdpoint.e2e.install.LocalInstallation;
 import java.io.PrintWriter;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -43,10 +46,22 @@ final class DevCommand {
     @Command(mixinStandardHelpOptions = true, description = "Starts it; a no-op where it runs.")
     int up(
             @Option(names = "--cluster", description = "k3s or native; found out when not given.")
-                    Providers.Choice choice) {
+                    Providers.Choice choice,
+            @Option(
+                            names = "--empty",
+                            description =
+                                    "Without Holdpoint, to follow Getting started: with Gitea, a registry, and examples/webapp applied to a mock AWS.")
+                    boolean empty) {
         Progress progress = new Progress(System.err, cache);
         LocalCluster cluster = new Providers(root, cache, progress).cluster(name, choice);
-        LocalInstallation installation = new LocalInstallation(root, cache, name, progress);
+        FirstDay firstDay = new FirstDay(root, cache, name, progress);
+        if (empty && Files.exists(cache.folder("clusters", name).resolve("roster-pin"))) {
+            throw new ClusterTrouble(
+                    "Holdpoint is installed on the cluster " + name,
+                    "Remove it first: ./holdpoint dev down --name=" + name);
+        }
+        ClusterInstallation installation =
+                empty || firstDay.isSetUp() ? firstDay : new LocalInstallation(root, cache, name, progress);
         cluster.up(installation);
         installation.install(cluster);
         PrintWriter out = spec.commandLine().getOut();
@@ -147,6 +162,12 @@ final class DevCommand {
         Progress progress = new Progress(System.err, cache);
         LocalInstallation installation = new LocalInstallation(root, cache, name, progress);
         out.println();
+        FirstDay firstDay = new FirstDay(root, cache, name, progress);
+        if (firstDay.isSetUp()) {
+            out.print(firstDay.howToUse(cluster));
+            out.flush();
+            return;
+        }
         out.println("  export KUBECONFIG=" + cluster.adminKubeconfig());
         out.println("  alias kubectl=" + new GoTools(root, cache, progress).binary(GoTool.KUBECTL));
         out.println("  kubectl get ichg -A          # changes: what each waits for, and who is next");

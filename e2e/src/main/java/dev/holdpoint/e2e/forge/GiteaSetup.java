@@ -20,6 +20,15 @@ public final class GiteaSetup {
         admin.post(path + "/branch_protections", onlyPusher("holdpoint-ledger", "attestor"));
     }
 
+    /** Lets the operator's account push the ledger too, for the one bot account of docs/getting-started.md. */
+    public static void shareAccount(GiteaServer gitea, String repository) {
+        gitea.admin()
+                .send(
+                        "PATCH",
+                        "/repos/" + repository + "/branch_protections/holdpoint-ledger",
+                        Map.of("push_whitelist_usernames", List.of("operator")));
+    }
+
     private static Map<String, Object> onlyPusher(String branch, String account) {
         return Map.of(
                 "rule_name",

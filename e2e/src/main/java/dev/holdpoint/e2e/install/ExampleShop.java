@@ -74,26 +74,31 @@ public final class ExampleShop {
     /** Starts Gitea and the registry, and creates the repository unless it exists. */
     void start(LocalCluster cluster) {
         new LocalRegistry(cache, progress).with(CondaProvider.RANDOM).start(cluster, name);
+        host(cluster, examples.resolve("shop"), REPOSITORY);
+    }
+
+    /** Starts Gitea, and creates a repository {@code OWNER/NAME} with the files of a folder unless it exists. */
+    void host(LocalCluster cluster, Path files, String repository) {
+        String[] ownerAndName = repository.split("/", 2);
         GiteaServer gitea = gitea(cluster);
         gitea.start(tools.binary(GoTool.GITEA), guests());
-        if (Files.exists(gitea.repositoryFolder("shop", "infra"))) {
+        if (Files.exists(gitea.repositoryFolder(ownerAndName[0], ownerAndName[1]))) {
             return;
         }
         gitea.createRepository(
-                "shop",
-                "infra",
+                ownerAndName[0],
+                ownerAndName[1],
                 Stream.concat(Stream.of("operator", "attestor"), PEOPLE.stream())
                         .toList());
-        push(cluster, gitea);
-        GiteaSetup.restrict(gitea, REPOSITORY);
+        push(cluster, gitea, files, repository);
+        GiteaSetup.restrict(gitea, repository);
     }
 
-    private void push(LocalCluster cluster, GiteaServer gitea) {
+    private void push(LocalCluster cluster, GiteaServer gitea, Path files, String repository) {
         Path work = cache.folder("clusters", name).resolve("first-commit");
         FileTree.delete(work);
-        Command.of("cp", "-R", examples.resolve("shop").toString(), work.toString())
-                .run();
-        String url = "https://ada:" + gitea.token("ada") + "@" + gitea.host() + "/" + REPOSITORY + ".git";
+        Command.of("cp", "-R", files.toString(), work.toString()).run();
+        String url = "https://ada:" + gitea.token("ada") + "@" + gitea.host() + "/" + repository + ".git";
         for (List<String> words : List.of(
                 List.of("init", "-q", "-b", "main"),
                 List.of("add", "-A"),

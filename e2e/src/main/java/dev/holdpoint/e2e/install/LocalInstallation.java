@@ -99,7 +99,7 @@ public final class LocalInstallation implements ClusterInstallation {
 
     /** Forgets people, their keys, the Git server's repositories and the pinned roster: the next one begins anew. */
     public void forget() {
-        for (String part : List.of("people", "git", "gitea", "demo", "estate", "roster-pin")) {
+        for (String part : List.of("people", "git", "gitea", "demo", "estate", "roster-pin", FirstDay.HOME)) {
             FileTree.delete(cache.folder("clusters", name).resolve(part));
         }
     }

@@ -53,6 +53,12 @@ public final class LocalRegistry {
         return this;
     }
 
+    /** See {@link RegistrySite#publishModule}. */
+    public LocalRegistry withModule(String source, Path versions) throws IOException {
+        site.publishModule(source, versions);
+        return this;
+    }
+
     /** Makes a release of Terraform available to all local clusters, for {@code releaseMirror}. */
     public LocalRegistry withTerraform(String version, Path binary) throws IOException {
         site.publish(ProgramLock.Program.TERRAFORM, version, binary);

@@ -57,7 +57,11 @@ public final class RegistryServer implements AutoCloseable {
             requests.add(path);
             Path file = root.resolve(path.substring(1)).normalize();
             Path redirect = Path.of(file + RegistrySite.REDIRECT);
-            if (redirect.startsWith(root) && Files.isRegularFile(redirect)) {
+            Path source = Path.of(file + RegistrySite.MODULE_SOURCE);
+            if (source.startsWith(root) && Files.isRegularFile(source)) {
+                exchange.getResponseHeaders().set("X-Terraform-Get", Files.readString(source));
+                exchange.sendResponseHeaders(HttpURLConnection.HTTP_NO_CONTENT, -1);
+            } else if (redirect.startsWith(root) && Files.isRegularFile(redirect)) {
                 exchange.getResponseHeaders().set("Location", Files.readString(redirect));
                 exchange.sendResponseHeaders(HttpURLConnection.HTTP_MOVED_TEMP, -1);
             } else if (file.startsWith(root) && Files.isRegularFile(file)) {

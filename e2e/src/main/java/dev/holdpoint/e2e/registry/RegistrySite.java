@@ -1,6 +1,7 @@
 package dev.holdpoint.e2e.registry;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.holdpoint.core.plan.ProgramLock;
 import dev.holdpoint.e2e.aws.ProviderPackage;
@@ -29,6 +30,10 @@ public record RegistrySite(Path folder) {
     /** A file with this ending contains the URL that the path without the ending redirects to. */
     public static final String REDIRECT = ".redirect";
 
+    /** A file with this ending contains the {@code X-Terraform-Get} header of the path without the ending. */
+    static final String MODULE_SOURCE = ".source";
+
+    private static final String SERVICES = "{\"providers.v1\": \"/v1/providers/\", \"modules.v1\": \"/v1/modules/\"}";
     private static final ObjectMapper JSON = new ObjectMapper();
 
     /**
@@ -47,7 +52,7 @@ public record RegistrySite(Path folder) {
             String release = "releases/" + source + "/";
             pack(unpacked, zip(source, version));
             String shasum = Digest.of(zip(source, version));
-            write(".well-known/terraform.json", "{\"providers.v1\": \"/v1/providers/\"}");
+            write(".well-known/terraform.json", SERVICES);
             write(release + name + REDIRECT, "/assets/" + source + "/" + name);
             write(release + sums, shasum + "  " + name + "\n");
             write(release + sums + ".sig", "");
@@ -97,6 +102,27 @@ public record RegistrySite(Path folder) {
                 release + (bare ? "" : prefix) + "SHA256SUMS",
                 "0".repeat(64) + "  " + prefix + "windows_386.zip\n" + Digest.of(file) + "  " + asset + "\n");
         return file;
+    }
+
+    /**
+     * Publishes all versions of a module.
+     *
+     * @param source as {@code acme/network/aws}
+     * @param versions has a folder for each version
+     */
+    public void publishModule(String source, Path versions) throws IOException {
+        ObjectNode list = JSON.createObjectNode();
+        ArrayNode listed = list.putArray("modules").addObject().putArray("versions");
+        try (Stream<Path> folders = Files.list(versions)) {
+            for (Path files : folders.sorted().toList()) {
+                String release = source + "/" + files.getFileName();
+                pack(files, folder.resolve("assets/" + release + ".zip"));
+                write("v1/modules/" + release + "/download" + MODULE_SOURCE, "/assets/" + release + ".zip");
+                listed.addObject().put("version", files.getFileName().toString());
+            }
+        }
+        write("v1/modules/" + source + "/versions", list.toString());
+        write(".well-known/terraform.json", SERVICES);
     }
 
     /** The zip of a version. */

@@ -1,7 +1,6 @@
 package dev.holdpoint.e2e.install;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
+import dev.holdpoint.e2e.cluster.ClusterTrouble;
 import dev.holdpoint.e2e.cluster.Command;
 import dev.holdpoint.e2e.forge.GiteaServer;
 import java.io.IOException;
@@ -10,29 +9,45 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.LocalTime;
 import java.time.ZoneOffset;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * Ada's machine: a home folder with her SSH key, the unpacked CLI archive and a clone. Her shell has no Java, Helm or kubectl, and nothing
  * of Holdpoint's checkout.
  */
-record NewUser(Path home, Path kubeconfig, Path authority) {
+record NewUser(Path home, Path kubeconfig, Path authority, Map<String, String> variables) {
     private static final List<String> TOOLS = List.of("sh", "git", "ssh-keygen", "readlink");
 
+    NewUser(Path home, Path kubeconfig, Path authority) {
+        this(home, kubeconfig, authority, Map.of());
+    }
+
+    /** Her environment, as {@code NAME=VALUE}, without the PATH. */
+    List<String> environment() {
+        return Stream.concat(
+                        Stream.of("HOME=" + home, "KUBECONFIG=" + kubeconfig),
+                        variables.entrySet().stream().map(it -> it.getKey() + "=" + it.getValue()))
+                .toList();
+    }
+
     void unpack(Path archive, String name) throws IOException {
-        Path bin = Files.createDirectories(home.resolve("bin"));
         Command.of("tar", "-xzf", archive.toString()).in(home).run();
-        Files.createSymbolicLink(bin.resolve("holdpoint"), home.resolve(name).resolve("bin/holdpoint"));
-        for (String tool : TOOLS) {
-            Files.createSymbolicLink(
-                    bin.resolve(tool),
-                    Path.of(Command.of("sh", "-c", "command -v " + tool).run().strip()));
-        }
+        link(home.resolve(name).resolve("bin/holdpoint"));
+    }
+
+    /** Puts a program on her PATH. */
+    void link(Path program) throws IOException {
+        Files.createSymbolicLink(Files.createDirectories(home.resolve("bin")).resolve(program.getFileName()), program);
     }
 
     /** Creates her key, adds it to her account, and clones the repository. */
     void signUp(GiteaServer gitea, String repository) throws IOException {
+        for (String tool : TOOLS) {
+            link(Path.of(Command.of("sh", "-c", "command -v " + tool).run().strip()));
+        }
         Files.createDirectories(home.resolve(".ssh"));
         Files.createDirectories(checkout());
         Files.writeString(home.resolve(".gitconfig"), """
@@ -65,18 +80,11 @@ record NewUser(Path home, Path kubeconfig, Path authority) {
 
     /** Types a line in the checkout. */
     Command.Result attempt(String line) {
-        Command.Result result = Command.of(
-                        "env",
-                        "-i",
-                        "PATH=" + home.resolve("bin"),
-                        "HOME=" + home,
-                        "KUBECONFIG=" + kubeconfig,
-                        "sh",
-                        "-ec",
-                        line)
-                .in(checkout())
-                .within(Duration.ofMinutes(12))
-                .attempt();
+        List<String> words = new ArrayList<>(List.of("env", "-i", "PATH=" + home.resolve("bin")));
+        words.addAll(environment());
+        words.addAll(List.of("sh", "-ec", line));
+        Command.Result result =
+                Command.of(words).in(checkout()).within(Duration.ofMinutes(12)).attempt();
         System.err.println(LocalTime.now(ZoneOffset.UTC).withNano(0) + " $ " + line + "\n" + result.output());
         return result;
     }
@@ -84,7 +92,11 @@ record NewUser(Path home, Path kubeconfig, Path authority) {
     /** The same for a line that must succeed; returns its output. */
     String type(String line) {
         Command.Result result = attempt(line);
-        assertThat(result.exit()).as("%s%n%s", line, result.output()).isZero();
+        if (!result.ok()) {
+            throw new ClusterTrouble(
+                    "`" + line + "` ended with " + result.exit() + ":\n" + result.output(),
+                    "Correct what its output names.");
+        }
         return result.output();
     }
 }
