@@ -91,7 +91,8 @@ public record Moto(Path folder) {
                     address,
                     "-p",
                     Integer.toString(port));
-            daemons.start(DAEMON, words, Map.of("PYTHONDONTWRITEBYTECODE", "1"));
+            daemons.start(
+                    DAEMON, words, Map.of("PYTHONDONTWRITEBYTECODE", "1", "MOTO_IAM_LOAD_MANAGED_POLICIES", "true"));
         }
         URI ready = URI.create("http://" + address + ":" + port + "/moto-api/");
         Wait.until("the fake AWS answers at " + ready, STARTS_WITHIN, () -> answers(ready));
