@@ -1,19 +1,16 @@
-resource "aws_s3_bucket" "uploads" {
-  bucket = "${local.name}-example-uploads"
-}
+resource "aws_dynamodb_table" "carts" {
+  name         = "${local.name}-carts"
+  billing_mode = "PAY_PER_REQUEST"
+  hash_key     = "id"
 
-resource "aws_s3_bucket_versioning" "uploads" {
-  bucket = aws_s3_bucket.uploads.id
-
-  versioning_configuration {
-    status = "Enabled"
+  attribute {
+    name = "id"
+    type = "S"
   }
 }
 
-resource "aws_s3_bucket_public_access_block" "uploads" {
-  bucket                  = aws_s3_bucket.uploads.id
-  block_public_acls       = true
-  block_public_policy     = true
-  ignore_public_acls      = true
-  restrict_public_buckets = true
+resource "aws_ssm_parameter" "carts_table" {
+  name           = "/${local.name}/carts-table"
+  type           = "String"
+  insecure_value = aws_dynamodb_table.carts.name
 }
