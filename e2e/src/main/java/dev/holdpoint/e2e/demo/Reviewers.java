@@ -56,13 +56,7 @@ final class Reviewers {
         String template = clone.show("refs/remotes/origin/" + branch(change), folder(change) + "APPROVE.txt");
         String digits = line(template, "Plan-SHA256: ").substring(0, 12);
         Command.Result result = Command.of(
-                        site.holdpoint().toString(),
-                        "approve",
-                        "holdpoint-agents/" + change,
-                        "--as",
-                        person,
-                        "--plan",
-                        digits)
+                        site.holdpoint().toString(), "approve", "holdpoint-agents/" + change, "--plan", digits)
                 .in(clone.folder())
                 .with("GIT_TERMINAL_PROMPT", "0")
                 // Where the machine sets this for its own authority, it would win over the clone's configuration.
@@ -72,7 +66,7 @@ final class Reviewers {
                 .attempt();
         show.typed(
                 person,
-                "holdpoint approve holdpoint-agents/" + change + " --as " + person + " --plan " + digits,
+                "holdpoint approve holdpoint-agents/" + change + " --plan " + digits,
                 lastLine(result.output()));
         show.check(person + " signed for the plan " + digits, result.ok());
     }

@@ -117,7 +117,7 @@ final class SeveralStacksOnClusterTest {
 
     /** Runs the command that the comment shows. */
     private static void signAsAda(TestInstallation place, GiteaServer gitea, String comment) throws IOException {
-        Matcher shown = Pattern.compile("holdpoint (approve \\S+ \\S+ --plan [0-9a-f]+) --as")
+        Matcher shown = Pattern.compile("holdpoint (approve \\S+ \\S+ --plan [0-9a-f]+)")
                 .matcher(comment);
         assertThat(shown.find()).as(comment).isTrue();
         DemoSite site = DemoTest.site(place.installed());
@@ -128,7 +128,7 @@ final class SeveralStacksOnClusterTest {
                 site.folder().resolve("clone-ada"),
                 DemoPerson.in(site.people(), "ada"));
         List<String> words = new ArrayList<>(List.of(site.holdpoint().toString()));
-        words.addAll(List.of((shown.group(1) + " --as ada").split(" ")));
+        words.addAll(List.of(shown.group(1).split(" ")));
         Command.of(words)
                 .in(clone.folder())
                 .with("GIT_SSL_CAINFO", authority.toString())

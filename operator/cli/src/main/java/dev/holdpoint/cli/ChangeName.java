@@ -1,14 +1,15 @@
 package dev.holdpoint.cli;
 
+import dev.holdpoint.kubernetes.Namespaces;
 import java.util.regex.Pattern;
 
-/** A change as people name it: {@code namespace/name}. */
+/** A change as people name it: {@code namespace/name}, or the name alone in the agents' namespace. */
 record ChangeName(String namespace, String name) {
     private static final Pattern PART = Pattern.compile("[a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?");
 
     /** @throws IllegalArgumentException with what was expected */
     static ChangeName parse(String text) {
-        String[] parts = text.split("/", -1);
+        String[] parts = (text.contains("/") ? text : Namespaces.AGENTS + "/" + text).split("/", -1);
         if (parts.length != 2
                 || !PART.matcher(parts[0]).matches()
                 || !PART.matcher(parts[1]).matches()) {
@@ -16,6 +17,15 @@ record ChangeName(String namespace, String name) {
                     "'" + text + "' names no change; write it as namespace/name, as in payments/chg-7f3a");
         }
         return new ChangeName(parts[0], parts[1]);
+    }
+
+    /** The same for an argument of a command. */
+    static ChangeName given(String text) {
+        try {
+            return parse(text);
+        } catch (IllegalArgumentException e) {
+            throw new UserError(Exit.BAD_INPUT, e.getMessage());
+        }
     }
 
     String branch() {

@@ -41,6 +41,12 @@ public final class ClusterOptions {
                 .build();
     }
 
+    /** The options that were given, each after a space, for a printed {@code holdpoint} or {@code kubectl} command. */
+    public String flags() {
+        return (kubeconfig == null ? "" : " --kubeconfig " + ShellWord.of(kubeconfig))
+                + (context == null ? "" : " --context " + ShellWord.of(context));
+    }
+
     /** The flags that select the same cluster for Helm. */
     public List<String> helmFlags() {
         List<String> flags = new ArrayList<>();

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 
 /**
  * Makes an approver type the address of each resource whose data the plans destroy.
@@ -34,8 +35,10 @@ record DataLossPrompt(List<ApprovalStatement> plans, List<String> given, UnaryOp
                         .strip();
                 if (!typed.equals(address)) {
                     return Optional.of("\n" + (typed.isEmpty() ? "nothing was typed for " : "what was typed is not ")
-                            + address + ". Run the command again; without a terminal, pass --confirm 'ADDRESS' for"
-                            + " each of: " + String.join(", ", addresses()));
+                            + address + ". Run the command again; without a terminal, add"
+                            + addresses().stream()
+                                    .map(it -> " --confirm " + ShellWord.of(it))
+                                    .collect(Collectors.joining()));
                 }
             }
         }

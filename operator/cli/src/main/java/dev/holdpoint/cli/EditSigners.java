@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -95,6 +96,13 @@ record EditSigners(SettingsDocument document, Roster roster, Basis basis) {
         } catch (PlanOptions.BadInput e) {
             return Stream.empty();
         }
+    }
+
+    /** The user's key in {@code ~/.ssh} whose signature counts. */
+    Optional<UserKey> ownKey(Map<String, String> environment) {
+        return UserKey.all(environment).stream()
+                .filter(own -> accepts(own.key()))
+                .findFirst();
     }
 
     /** Whether a signature with this key counts. */

@@ -5,6 +5,7 @@ import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.PullRequestStatus;
 import dev.holdpoint.kubernetes.storage.StateClient;
 import dev.holdpoint.review.derive.RoundDerivation;
+import dev.holdpoint.review.text.ApproverCommand;
 import dev.holdpoint.review.text.Sentences;
 import java.io.PrintWriter;
 import java.time.Duration;
@@ -31,6 +32,7 @@ final class ImportProgress {
         InfrastructureChange change = opened;
         while (ChangeState.isBeforeReview(change)
                 && !ChangeState.needsAdministrator(change)
+                && ApproverCommand.of(change).isEmpty()
                 && System.nanoTime() < end) {
             Pause.of(POLL);
             change = cluster.change(namespace, name)
@@ -49,10 +51,11 @@ final class ImportProgress {
                     id + " waits for an administrator: " + ChangeState.message(change) + "\nFollow it: " + watch);
         }
         if (ChangeState.phase(change) == Phase.AwaitingApproval) {
-            awaiting(change, id);
+            awaiting(change);
         } else {
-            out.println("It is " + ChangeState.phase(change) + ".");
+            out.println("It is " + ChangeState.phase(change) + ". " + ChangeState.message(change));
         }
+        ApproverCommand.of(change).map(ApproverCommand::lines).ifPresent(lines -> lines.forEach(out::println));
         out.println("Follow it: " + watch);
         return Exit.DONE;
     }
@@ -61,7 +64,7 @@ final class ImportProgress {
         return change.getSpec().source.state.restore == null ? "imported" : "restored";
     }
 
-    private void awaiting(InfrastructureChange change, String id) {
+    private void awaiting(InfrastructureChange change) {
         int required = change.getStatus().plan.required;
         PullRequestStatus pullRequest = change.getStatus().pullRequest;
         out.println("Review: "
@@ -70,6 +73,6 @@ final class ImportProgress {
                         : RoundDerivation.folder(change) + "REVIEW.md on the branch "
                                 + RoundDerivation.branch(change)));
         out.println("The state is " + verb(change) + " after " + required + (required == 1 ? " approval" : " approvals")
-                + ": holdpoint approve " + id + " --as NAME");
+                + ".");
     }
 }

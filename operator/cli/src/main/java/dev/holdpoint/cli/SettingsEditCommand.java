@@ -176,10 +176,7 @@ public final class SettingsEditCommand implements Callable<Integer> {
 
     private Optional<Path> ownKey(Optional<EditSigners> signers) {
         return Optional.ofNullable(key)
-                .or(() -> signers.flatMap(known -> UserKey.usual(environment).stream()
-                        .filter(own -> known.accepts(own.key()))
-                        .map(UserKey::file)
-                        .findFirst()));
+                .or(() -> signers.flatMap(known -> known.ownKey(environment)).map(UserKey::file));
     }
 
     private void demandSigner(SettingsInput input, Optional<EditSigners> signers, SshPublicKey used) {
@@ -217,8 +214,7 @@ public final class SettingsEditCommand implements Callable<Integer> {
 
     private void report(SettingsInput input, Optional<EditSigners> signers) {
         if (signers.isEmpty()) {
-            say("The roster in force was not found. To see who must still sign: holdpoint settings verify -f "
-                    + ShellWord.of(file) + " --roster FILE");
+            say("The roster in force was not found. To see who must still sign, name its file with --roster.");
             return;
         }
         if (signers.get().basis() == EditSigners.Basis.FIRST) {
@@ -243,7 +239,7 @@ public final class SettingsEditCommand implements Callable<Integer> {
     }
 
     private String signCommand() {
-        return "holdpoint settings sign -f " + ShellWord.of(file) + " --key KEY";
+        return "holdpoint settings sign -f " + ShellWord.of(file);
     }
 
     private void say(String line) {

@@ -9,6 +9,7 @@ import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -33,7 +34,10 @@ public final class SettingsSignCommand implements Callable<Integer> {
             description = "YAML with one or more documents, or a folder of such files")
     private Path file;
 
-    @Option(names = "--key", required = true, paramLabel = "PATH", description = "your key, as ssh-keygen -f takes it")
+    @Option(
+            names = "--key",
+            paramLabel = "PATH",
+            description = "your key, as ssh-keygen -f takes it; by default the one in ~/.ssh that may sign settings")
     private Path key;
 
     @Option(
@@ -43,13 +47,19 @@ public final class SettingsSignCommand implements Callable<Integer> {
     private String person;
 
     private final String program;
+    private final Map<String, String> environment;
 
     public SettingsSignCommand() {
         this("ssh-keygen");
     }
 
     SettingsSignCommand(String program) {
+        this(program, System.getenv());
+    }
+
+    public SettingsSignCommand(String program, Map<String, String> environment) {
         this.program = program;
+        this.environment = environment;
     }
 
     @Override
@@ -61,7 +71,7 @@ public final class SettingsSignCommand implements Callable<Integer> {
         Optional<Roster> named = roster.filter(any -> person != null).map(object -> input.read(file, object));
         Optional<Roster> ofFolder =
                 roster.filter(any -> Files.isDirectory(file)).map(object -> input.read(file, object));
-        new SettingsSigner(input, key, program)
+        new SettingsSigner(input, key == null ? ownKey(input, files) : key, program)
                 .sign(files, signer -> {
                     named.ifPresent(it -> demandTheirs(input, it, signer));
                     // A later roster is signed under the previous one, which may have other keys.
@@ -74,6 +84,22 @@ public final class SettingsSignCommand implements Callable<Integer> {
         });
         out.flush();
         return Exit.DONE;
+    }
+
+    private Path ownKey(SettingsInput input, List<Path> files) {
+        Path anchor = files.stream()
+                .filter(one -> input.roster(one, input.objects(one)).isPresent())
+                .findFirst()
+                .orElse(files.getFirst());
+        List<SettingsDraft> drafts = SettingsDraft.documents(input.text(anchor)).stream()
+                .map(document -> SettingsDraft.of(anchor, document, List.of(), false))
+                .toList();
+        return EditSigners.find(input, Optional.empty(), anchor, drafts)
+                .orElseThrow(() -> input.wrong(
+                        "there is no roster in or beside " + file + " in which to find your key; name it with --key"))
+                .ownKey(environment)
+                .map(UserKey::file)
+                .orElseThrow(() -> input.wrong("no key in ~/.ssh belongs to a settings signer; name yours with --key"));
     }
 
     private static List<HasMetadata> objects(SettingsInput input, List<Path> files) {

@@ -45,9 +45,27 @@ public record UserKey(Path file, SshPublicKey key) {
 
     /** The usable keys that have OpenSSH's default names, hardware keys first. */
     public static List<UserKey> usual(Map<String, String> environment) {
-        Path folder = Path.of(environment.getOrDefault("HOME", System.getProperty("user.home")), ".ssh");
-        return USUAL.stream()
-                .map(name -> Files.exists(folder.resolve(name)) ? folder.resolve(name) : folder.resolve(name + ".pub"))
+        return named(folder(environment), USUAL.stream());
+    }
+
+    /** All usable keys in {@code ~/.ssh}, the usual ones first. The caller picks one that the roster lists. */
+    public static List<UserKey> all(Map<String, String> environment) {
+        Path folder = folder(environment);
+        Stream<String> others = Stream.ofNullable(folder.toFile().list())
+                .flatMap(Stream::of)
+                .filter(name -> name.endsWith(".pub"))
+                .map(name -> name.substring(0, name.length() - ".pub".length()))
+                .sorted();
+        return named(folder, Stream.concat(USUAL.stream(), others).distinct());
+    }
+
+    private static Path folder(Map<String, String> environment) {
+        return Path.of(environment.getOrDefault("HOME", System.getProperty("user.home")), ".ssh");
+    }
+
+    private static List<UserKey> named(Path folder, Stream<String> names) {
+        return names.map(name ->
+                        Files.exists(folder.resolve(name)) ? folder.resolve(name) : folder.resolve(name + ".pub"))
                 .flatMap(file -> read(file) instanceof Parsed.Ok<UserKey>(var key) ? Stream.of(key) : Stream.empty())
                 .toList();
     }

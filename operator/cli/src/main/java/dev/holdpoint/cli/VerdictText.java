@@ -1,5 +1,6 @@
 package dev.holdpoint.cli;
 
+import dev.holdpoint.core.text.CommandText;
 import dev.holdpoint.core.verdict.Finding;
 import dev.holdpoint.core.verdict.Severity;
 import dev.holdpoint.core.verdict.Verdict;
@@ -72,15 +73,9 @@ final class VerdictText {
     }
 
     private static void wrap(String text, String first, String rest, StringBuilder out) {
-        StringBuilder line = new StringBuilder(first);
-        for (String word : text.split(" ")) {
-            if (line.length() + word.length() > WIDTH && !line.toString().isBlank()) {
-                out.append(line.toString().stripTrailing()).append('\n');
-                line = new StringBuilder(rest);
-            }
-            line.append(word).append(' ');
-        }
-        out.append(line.toString().stripTrailing()).append('\n');
+        out.append(first)
+                .append(String.join("\n" + rest, CommandText.wrap(text, WIDTH - rest.length())))
+                .append('\n');
     }
 
     /** Hostile text cannot move the cursor. */

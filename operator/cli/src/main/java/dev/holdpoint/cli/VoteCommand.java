@@ -4,22 +4,15 @@ import dev.holdpoint.core.approval.ApprovalStatement;
 import dev.holdpoint.core.approval.CombinedStatement;
 import dev.holdpoint.core.approval.Parsed;
 import dev.holdpoint.core.digest.Sha256;
-import dev.holdpoint.ports.Unavailable;
 import dev.holdpoint.review.text.PlanSummary;
-import java.io.BufferedReader;
-import java.io.IOException;
-import java.io.InputStreamReader;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.Callable;
-import java.util.regex.Pattern;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -27,18 +20,18 @@ import picocli.CommandLine.Spec;
 
 /**
  * {@code approve}, {@code reject} and {@code withdraw}: fetches, shows the review, asks, types {@code git tag -s} and
- * pushes. The same can be done with plain git; the review says how.
+ * pushes. The same can be done with plain git.
  */
 @Command(
         mixinStandardHelpOptions = true,
         description = {
-            "Fetches the change and shows its review, asks which plan you read, signs your vote with your own git key"
+            "Fetches the change and shows its review, asks which plan you read, signs your vote with your SSH key"
                     + " (git tag -s) and pushes it. Nothing is pushed that would not count.",
             "Exit 0 when it was pushed; 2 for bad input or a git that cannot sign; 4 when the plan is refused or you said"
                     + " no; 5 when the remote is away; 6 when it does not let you push."
         })
 public final class VoteCommand implements Callable<Integer> {
-    private static final Pattern PERSON = Pattern.compile("[a-z0-9]([-a-z0-9.]{0,61}[a-z0-9])?");
+    private final UserSession user;
 
     private final String decision;
 
@@ -51,14 +44,8 @@ public final class VoteCommand implements Callable<Integer> {
             description = "namespace/name of the change; one signature covers several")
     private List<String> changes;
 
-    @Option(names = "--as", required = true, paramLabel = "PERSON", description = "your name on the roster")
-    private String person;
-
-    @Option(names = "--repo", paramLabel = "DIR", description = "your clone (default: this folder)")
-    private Path clone = Path.of(".");
-
-    @Option(names = "--remote", description = "the remote (default: ${DEFAULT-VALUE})")
-    private String remote = "origin";
+    @Mixin
+    private SignerOptions signing = new SignerOptions();
 
     @Option(
             names = "--plan",
@@ -74,12 +61,14 @@ public final class VoteCommand implements Callable<Integer> {
                     "to approve a critical plan that destroys data, the address of such a resource; repeat it for each. Without it you are asked on the terminal")
     private List<String> confirmed = new ArrayList<>();
 
-    /** One reader for all questions, because it reads ahead. */
-    private BufferedReader input;
-
     /** @param decision approve, reject or withdraw */
     public VoteCommand(String decision) {
+        this(decision, UserSession.ofProcess());
+    }
+
+    public VoteCommand(String decision, UserSession user) {
         this.decision = decision;
+        this.user = user;
     }
 
     /**
@@ -92,20 +81,15 @@ public final class VoteCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
+        return UserError.reported(spec, this::vote);
+    }
+
+    private int vote() {
         List<ChangeName> names = parse();
-        Clone here = new Clone(clone);
-        if (here.git().attempt("remote", "get-url", remote).exit() != 0) {
-            throw wrong(clone.toAbsolutePath().normalize() + " is no clone with a remote named " + remote
-                    + "; go to yours, or name it by --repo");
-        }
-        VoteTag tag = new VoteTag(here, remote);
-        Optional<String> unready = tag.unready();
-        if (unready.isPresent()) {
-            return stop(Exit.BAD_INPUT, unready.get());
-        }
+        TagSigner signer = signing.signer(user);
         List<CombinedStatement.Section> rounds = new ArrayList<>();
         for (ChangeName name : names) {
-            Published preview = fetch(name, here.git());
+            Published preview = fetch(name, signer.remote());
             spec.commandLine().getErr().println(preview.review());
             if (!preview.refusedBy().isEmpty()) {
                 return stop(
@@ -125,52 +109,30 @@ public final class VoteCommand implements Callable<Integer> {
         List<String> typed = List.of();
         if (decision.equals("approve")) {
             DataLossPrompt prompt = new DataLossPrompt(
-                    rounds.stream().map(CombinedStatement.Section::statement).toList(), confirmed, this::ask);
+                    rounds.stream().map(CombinedStatement.Section::statement).toList(),
+                    confirmed,
+                    question -> user.ask(spec, question));
             Optional<String> objection = prompt.objection();
             if (objection.isPresent()) {
                 return stop(Exit.REFUSED, objection.get());
             }
             typed = prompt.addresses();
         }
-        return switch (tag.cast(new VoteTag.Ballot(rounds, person, decision, typed))) {
-            case VoteTag.Outcome.Pushed(var pushed) -> {
-                spec.commandLine().getOut().println(decision + " signed and pushed as tag " + pushed);
-                yield Exit.DONE;
-            }
-            case VoteTag.Outcome.Unsigned(var why) -> stop(Exit.BAD_INPUT, why);
-            case VoteTag.Outcome.Uncountable(var why) -> stop(Exit.REFUSED, why);
-        };
+        String pushed =
+                new VoteTag(rounds, decision, typed).cast(signer, user.clock().instant());
+        spec.commandLine().getOut().println(decision + " signed and pushed as tag " + pushed);
+        return Exit.DONE;
     }
 
-    private Published fetch(ChangeName name, GitWork git) {
-        String tracked = "refs/remotes/" + remote + "/" + name.branch();
-        String branch = "refs/heads/" + name.branch();
-        try {
-            git.run("fetch", "-q", remote, "+" + branch + ":" + tracked);
-        } catch (Unavailable e) {
-            // 2 is its answer for a ref that is not there, and for nothing else.
-            if (git.attempt("ls-remote", "-q", "--exit-code", remote, branch).exit() == 2) {
-                throw wrong("there is no change " + name + " at " + remote
-                        + "; it has ended, has no branch yet, or is called otherwise");
-            }
-            throw e;
-        }
-        String head = git.run("rev-parse", tracked).strip();
+    private Published fetch(ChangeName name, ChangeRemote remote) {
+        String head = remote.fetch(name);
+        ApprovalStatement round = remote.round(name, head);
         String page = head + ":" + name.folder();
-        String review = git.run("show", page + "REVIEW.md");
-        byte[] text = git.run("show", page + "APPROVE.txt").getBytes(StandardCharsets.UTF_8);
-        byte[] plan = git.run("show", page + "plan.json").getBytes(StandardCharsets.UTF_8);
-        return new Published(
-                head,
-                review,
-                readable("template", name, ApprovalStatement.parse(text)),
-                readable("plan.json", name, PlanSummary.refusedBy(plan)));
-    }
-
-    private <T> T readable(String what, ChangeName name, Parsed<T> parsed) {
-        return switch (parsed) {
-            case Parsed.Ok<T>(var value) -> value;
-            case Parsed.Bad<T>(var reason) -> throw wrong("the " + what + " of " + name + " cannot be read: " + reason);
+        return switch (PlanSummary.refusedBy(remote.git().bytes("show", page + "plan.json"))) {
+            case Parsed.Ok<List<String>>(var rules) ->
+                new Published(head, remote.git().run("show", page + "REVIEW.md"), round, rules);
+            case Parsed.Bad<List<String>>(var why) ->
+                throw wrong("the plan.json of " + name + " cannot be read: " + why);
         };
     }
 
@@ -184,24 +146,23 @@ public final class VoteCommand implements Callable<Integer> {
     }
 
     private List<ChangeName> parse() {
-        if (!PERSON.matcher(person).matches()) {
-            throw wrong("--as " + person + " is no name on a roster; expected lower-case letters, digits and -");
-        }
+
         if (changes.size() > CombinedStatement.MAX_SECTIONS
-                || Set.copyOf(changes).size() < changes.size()) {
+                || changes.stream().map(ChangeName::given).distinct().count() < changes.size()) {
             throw wrong("name at most " + CombinedStatement.MAX_SECTIONS + " changes, and each of them once");
         }
-        try {
-            return changes.stream().map(ChangeName::parse).toList();
-        } catch (IllegalArgumentException e) {
-            throw wrong(e.getMessage());
-        }
+        return changes.stream().map(ChangeName::given).toList();
     }
 
     /** Why the voter has not shown that they looked at this plan; empty if they have. */
     private Optional<String> confirm(ApprovalStatement template) {
-        String prompt = "%s round %d (tier %s). Type the first 12 digits of Plan-SHA256 to %s: "
-                .formatted(changes.getFirst(), template.round(), template.tier(), decision);
+        String prompt = "%s round %d (tier %s) has Plan-SHA256 %s. Type its first 12 digits to %s: "
+                .formatted(
+                        changes.getFirst(),
+                        template.round(),
+                        template.tier(),
+                        template.pins().plan().hex(),
+                        decision);
         return isTyped(template.pins().plan(), prompt)
                 ? Optional.empty()
                 : Optional.of("what was typed does not begin the Plan-SHA256 of round " + template.round()
@@ -221,22 +182,7 @@ public final class VoteCommand implements Callable<Integer> {
 
     /** A bare "yes" is typed blind, so the voter names what they read by its first digits. */
     private boolean isTyped(Sha256 digest, String prompt) {
-        String typed = plan == null ? ask(prompt) : plan;
+        String typed = plan == null ? user.ask(spec, prompt) : plan;
         return typed.strip().length() >= 12 && digest.hex().startsWith(typed.strip());
-    }
-
-    /** One line of standard input; empty when there is nobody to ask. */
-    private String ask(String prompt) {
-        spec.commandLine().getErr().print(prompt);
-        spec.commandLine().getErr().flush();
-        if (input == null) {
-            input = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
-        }
-        try {
-            String line = input.readLine();
-            return line == null ? "" : line;
-        } catch (IOException e) {
-            throw new UncheckedIOException("cannot read standard input", e);
-        }
     }
 }

@@ -16,6 +16,7 @@ import dev.holdpoint.core.ledger.Proven;
 import dev.holdpoint.core.ledger.ReviewWitnessed;
 import dev.holdpoint.core.ledger.SettingsRecorded;
 import dev.holdpoint.core.ledger.VoteRecorded;
+import dev.holdpoint.core.text.CommandText;
 import dev.holdpoint.review.text.RuleBook;
 import dev.holdpoint.settings.audit.LedgerProof;
 import java.nio.charset.StandardCharsets;
@@ -195,6 +196,12 @@ final class Waiting {
             next = "requester";
         } else {
             unsatisfied(need(round.review()) + "; until " + template.expires());
+            lines.add(new Line(
+                    Kind.TO_DO,
+                    CommandText.approve(
+                            template.subject().namespace() + "/"
+                                    + template.subject().name(),
+                            template.pins().plan().hex())));
             next = "approvers";
         }
     }

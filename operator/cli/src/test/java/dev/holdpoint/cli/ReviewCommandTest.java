@@ -40,7 +40,7 @@ class ReviewCommandTest {
                 .contains("Change `agents/more-replicas`, round 1.")
                 .contains("terraform_data.service")
                 .contains("Written by `system:serviceaccount:agents:claude`")
-                .contains("holdpoint approve agents/more-replicas --as <you>");
+                .contains("holdpoint approve agents/more-replicas\n");
     }
 
     @Test

@@ -112,7 +112,7 @@ class SettingsEditCommandTest {
                 .contains(
                         "ChangePolicy default is now version 10",
                         "1 more signature is needed, by any of ben",
-                        "it'\\''s $(default).yaml' --key KEY");
+                        "it'\\''s $(default).yaml'\n");
         assertThat(edit.exit()).isZero();
         has(documents(policy).getFirst(), 10, 1);
         assertThat(Files.readString(policy))

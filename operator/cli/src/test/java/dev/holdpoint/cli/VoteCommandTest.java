@@ -6,6 +6,7 @@ import dev.holdpoint.core.approval.ApprovalStatement;
 import dev.holdpoint.core.approval.CombinedStatement;
 import dev.holdpoint.core.approval.SignedTag;
 import dev.holdpoint.core.approval.VoteVerifier;
+import dev.holdpoint.core.ledger.Fact;
 import dev.holdpoint.testing.GitShop;
 import dev.holdpoint.testing.Processes;
 import dev.holdpoint.testing.Shop;
@@ -25,6 +26,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import picocli.CommandLine;
 
 class VoteCommandTest {
     private static final String TAGS = "refs/tags/holdpoint/agents/more-memory/r1/";
@@ -137,8 +139,7 @@ class VoteCommandTest {
                 statement, Files.readString(statement).replace("Decision:\n", "Destroys: a.db\nDecision:\nConfirm:\n"));
         push();
 
-        assertThat(approve("", "--plan", digits).output())
-                .contains("nothing was typed for a.db", "--confirm 'ADDRESS'");
+        assertThat(approve("", "--plan", digits).output()).contains("nothing was typed for a.db", "add --confirm a.db");
         assertThat(approve(digits + "\nyes\n").exit()).isEqualTo(Exit.REFUSED);
         assertThat(approve("", "--plan", digits, "--confirm", "a.db2").output()).contains("does not name: a.db");
         assertThat(local() + pushed()).isEmpty();
@@ -199,32 +200,67 @@ class VoteCommandTest {
         assertThat(local() + pushed()).isEmpty();
     }
 
+    private TestUser user() {
+        return new TestUser(folder.resolve("home"));
+    }
+
+    /** As the command is printed, from a subfolder of the clone and without a terminal. */
+    private Cli pasted(String... flags) {
+        List<String> words = new ArrayList<>(List.of(
+                "agents/more-memory",
+                "--plan",
+                digits,
+                "--repo",
+                clone.resolve(".holdpoint").toString()));
+        words.addAll(List.of(flags));
+        return Cli.run(new VoteCommand("approve", user().at(Instant.now(), "")), words.toArray(String[]::new));
+    }
+
     @Test
-    void a_literal_key_and_a_command_that_names_one_serve_as_well() throws IOException {
+    void the_person_and_the_key_are_found_on_the_roster_without_any_git_setup() throws IOException {
+        git.append(git.shop.founding().toArray(Fact[]::new));
+        user().withKey(git.shop.keyFile("mallory"), "id_ed25519").withKey(git.shop.keyFile("ada"), "work key");
+        git("config", "user.name", "");
+        assertThat(pasted().output()).contains("signed and pushed", "/r1/ada/1");
+
+        git("config", "user.signingkey", "0xDEADBEEF");
+        assertThat(pasted().output()).as("beside an OpenPGP key").contains("/r1/ada/2");
+        assertThat(pushed().lines()).containsExactly(TAGS + "ada/1", TAGS + "ada/2");
+    }
+
+    @Test
+    void keys_of_two_people_need_a_choice() throws IOException {
+        git.append(git.shop.founding().toArray(Fact[]::new));
+        user().withKey(git.shop.keyFile("ada"), "a").withKey(git.shop.keyFile("ben"), "b");
+        assertThat(pasted().output()).contains("keys of ada and ben", "--as");
+        assertThat(pasted("--as", "ben").output()).contains("/r1/ben/1");
+        assertThat(pasted("--key", git.shop.keyFile("ada").toString()).output()).contains("/r1/ada/1");
+        git("config", "user.signingkey", git.shop.keyFile("ben") + ".pub");
+        assertThat(pasted().output()).contains("/r1/ben/2");
+    }
+
+    @Test
+    void a_literal_key_and_a_command_that_names_one_serve_as_well() {
+        git.append(git.shop.founding().toArray(Fact[]::new));
         git("config", "user.signingkey", git.shop.key("ada").key().line());
-        assertThat(new VoteTag(new Clone(clone), "origin").unready()).isEmpty();
+        assertThat(signer("--repo", clone.toString()).person()).isEqualTo("ada");
         git("config", "user.signingkey", "");
         git("config", "gpg.ssh.defaultKeyCommand", "ssh-add -L");
-        assertThat(new VoteTag(new Clone(clone), "origin").unready()).isEmpty();
+        assertThat(signer("--repo", clone.toString(), "--as", "ada").key()).isEmpty();
+    }
+
+    private TagSigner signer(String... flags) {
+        return CommandLine.populateCommand(new SignerOptions(), flags).signer(user().at(Instant.now(), ""));
     }
 
     @Test
-    void without_a_signing_key_it_stops_before_tagging_and_names_the_two_lines_to_type() {
-        Cli cli = vote("approve");
+    void without_a_key_on_the_roster_nothing_is_signed() throws IOException {
+        user().withKey(git.shop.keyFile("mallory"), "id_ed25519");
+        assertThat(pasted().output()).contains("has no roster", "--as and --key");
+        git.append(git.shop.founding().toArray(Fact[]::new));
+        Cli cli = pasted();
         assertThat(cli.exit()).isEqualTo(Exit.BAD_INPUT);
-        assertThat(cli.output())
-                .contains("user.signingkey is not set")
-                .contains("    git config gpg.format ssh\n    git config user.signingkey ~/.ssh/id_ed25519.pub\n")
-                .contains("nothing was pushed");
-        assertThat(local() + pushed()).isEmpty();
-    }
-
-    @Test
-    void the_id_of_an_openpgp_key_is_no_ssh_key() {
-        git("config", "user.signingkey", "0xDEADBEEF");
-        Cli cli = vote("reject");
-        assertThat(cli.exit()).isEqualTo(Exit.BAD_INPUT);
-        assertThat(cli.output()).contains("'0xDEADBEEF'", "git config gpg.format ssh");
+        assertThat(cli.output()).contains("nor a key in ~/.ssh is on the roster", "--key");
         assertThat(local() + pushed()).isEmpty();
     }
 
@@ -244,7 +280,7 @@ class VoteCommandTest {
         Path none = Files.writeString(folder.resolve("none"), "no key\n");
         git("config", "user.signingkey", none.toString());
         Cli cli = vote("approve");
-        assertThat(cli.output()).contains(none.toString(), "git config user.signingkey");
+        assertThat(cli.output()).contains(none.toString(), "nothing was pushed");
         // Which of the two depends on the version of git: 2.39 makes the tag without a signature.
         assertThat(cli.exit()).isIn(Exit.BAD_INPUT, Exit.REFUSED);
         assertThat(local() + pushed()).isEmpty();
@@ -258,12 +294,15 @@ class VoteCommandTest {
         Files.setPosixFilePermissions(hook, PosixFilePermissions.fromString("rwx------"));
         Cli refused = vote("reject");
         assertThat(refused.output())
-                .contains("Stalled: git could not push the vote", "tags are closed to you", "Its tag is deleted again");
+                .contains(
+                        "Stalled: git could not push your signature",
+                        "tags are closed to you",
+                        "Its tag is deleted again");
         assertThat(local() + pushed()).isEmpty();
 
         Files.delete(hook);
         git("remote", "set-url", "--push", "origin", folder.resolve("away").toString());
-        assertThat(vote("reject").output()).contains("Unavailable: git could not push the vote");
+        assertThat(vote("reject").output()).contains("Unavailable: git could not push your signature");
         assertThat(local() + pushed()).isEmpty();
     }
 

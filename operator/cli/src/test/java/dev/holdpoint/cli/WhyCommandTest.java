@@ -232,7 +232,7 @@ class WhyCommandTest {
     void before_anything_is_published_it_says_so() {
         Cli cli = Cli.run(new WhyCommand(), "agents/other", "--clone", clone.toString());
         assertThat(cli.output()).contains("no preview is published").endsWith("next: holdpoint\n");
-        assertThat(Cli.run(new WhyCommand(), "nonsense", "--clone", clone.toString())
+        assertThat(Cli.run(new WhyCommand(), "non sense", "--clone", clone.toString())
                         .exit())
                 .isEqualTo(Exit.BAD_INPUT);
     }

@@ -85,6 +85,20 @@ public final class CanonicalSettings implements SettingsTexts {
         return spec(document, RosterSpec.class).then(RosterReader::read);
     }
 
+    /** The roster in a canonical text, such as the ledger's {@code settings.json}. */
+    public Parsed<Roster> roster(byte[] canonical) {
+        try {
+            JsonNode whole = JSON.readTree(canonical);
+            SettingsDocument.Id id = new SettingsDocument.Id(
+                    whole.path("kind").asText(),
+                    whole.path("name").asText(),
+                    whole.path("version").asLong());
+            return roster(new SettingsDocument(id, canonical, List.of()));
+        } catch (IOException e) {
+            return new Parsed.Bad<>("its text cannot be read: " + e.getMessage());
+        }
+    }
+
     /** The key that signs a repository's ledger, as a recorded ChangeRepository names it. */
     public Parsed<SshPublicKey> attestorKey(SettingsDocument document) {
         return spec(document, RepositorySpec.class)

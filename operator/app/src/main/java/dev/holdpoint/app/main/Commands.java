@@ -1,7 +1,9 @@
 package dev.holdpoint.app.main;
 
 import dev.holdpoint.cli.AdoptCommand;
+import dev.holdpoint.cli.AllowCommand;
 import dev.holdpoint.cli.CheckCommand;
+import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.OutputCommand;
 import dev.holdpoint.cli.PoliciesCommand;
 import dev.holdpoint.cli.ReviewCommand;
@@ -9,6 +11,7 @@ import dev.holdpoint.cli.ScanCommand;
 import dev.holdpoint.cli.SettingsCommand;
 import dev.holdpoint.cli.SkipStagingCommand;
 import dev.holdpoint.cli.StateCommand;
+import dev.holdpoint.cli.UserSession;
 import dev.holdpoint.cli.VerifyCommand;
 import dev.holdpoint.cli.VoteCommand;
 import dev.holdpoint.cli.VoteToolsCommand;
@@ -25,7 +28,9 @@ import dev.holdpoint.cli.notifications.NotificationsCommand;
 import dev.holdpoint.cli.propose.ProposeCommand;
 import dev.holdpoint.cli.recover.RecoverCommand;
 import dev.holdpoint.mcp.McpCommand;
+import java.io.PrintWriter;
 import java.util.Collections;
+import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -42,8 +47,27 @@ import picocli.CommandLine.Model.OptionSpec;
  * and run pods start in a fraction of a second because they never load the Kubernetes client.
  */
 final class Commands {
+    /** The sections of the help. */
+    private enum Group {
+        SET_UP("Set up"),
+        PROPOSE("Propose changes"),
+        APPROVE("Review and approve"),
+        ADMINISTER("Administer"),
+        CHECK("Check and audit, without a cluster"),
+        TOOLS("For agents and shells"),
+        DEVELOP("In a clone of Holdpoint's source"),
+        /** Entry points of Holdpoint's own pods, which the help leaves out. */
+        PODS("");
+
+        private final String heading;
+
+        Group(String heading) {
+            this.heading = heading;
+        }
+    }
+
     /** @param sentence what the list says about it */
-    private record Listed(String sentence, Supplier<Object> command) {}
+    private record Listed(Group group, String sentence, Supplier<Object> command) {}
 
     private static final Map<String, Listed> ALL = new LinkedHashMap<>();
 
@@ -51,59 +75,127 @@ final class Commands {
             "demo",
             List.of("--estate", "--fast", "--name", "--record"),
             "test",
-            List.of("--fast", "--full", "--only"),
+            List.of("--fast", "--full", "--list-suites", "--only", "--suite"),
             "dev",
             List.of("up", "down", "status", "image"),
             "dist",
             List.of("--out", "--to", "--base", "--image"));
 
     static {
-        list("demo", "Runs the demo on a local cluster.", () -> new CloneOnly());
-        list("test", "Runs the tests; --fast needs no cluster.", () -> new CloneOnly());
-        list("dev", "The local cluster: up, down, status.", () -> new CloneOnly());
-        list("install", "Installs or updates Holdpoint from the folder that init wrote.", () -> new InstallCommand());
-        list("recover", "Rebuilds all stacks on a new cluster from the state copies.", () -> new RecoverCommand());
-        list("agent", "Sets up a coding agent, and issues its kubeconfig.", () -> new AgentCommand());
-        list("hook", "Denies an agent's commands that bypass the review.", () -> new HookCommand());
-        list("propose", "Opens a change with the edits of a checkout.", () -> new ProposeCommand());
-        list("status", "Shows a change's phase, plan and findings.", () -> new StatusCommand());
-        list("wait", "Waits until a change is applied or cannot go on.", () -> new WaitCommand());
-        list("list", "Lists the open changes.", () -> new ListCommand());
-        list("cancel", "Withdraws a change that you proposed.", () -> new CancelCommand());
-        list("mcp", "Serves an agent's tools over MCP.", () -> new McpCommand(System.in, System.out));
-        list("dist", "Builds a release: CLI archive, image, chart, SBOM.", () -> new CloneOnly());
-        list("approve", "Signs an approval of a change and pushes it.", () -> new VoteCommand("approve"));
-        list("reject", "Signs a rejection of a change and pushes it.", () -> new VoteCommand("reject"));
-        list("withdraw", "Signs the withdrawal of your vote and pushes it.", () -> new VoteCommand("withdraw"));
-        list("skip-staging", "Signs that a change need not wait for staging.", () -> new SkipStagingCommand());
-        list("why", "Says what a change is waiting for.", () -> new WhyCommand());
-        list("check", "Checks a plan without a cluster.", () -> new CheckCommand());
-        list("review", "Prints the review of a plan as Markdown.", () -> new ReviewCommand());
-        list("scan", "Checks a configuration before it is planned.", () -> new ScanCommand());
-        list("init", "Writes the chart values and signed settings for a repository.", () -> new InitCommand());
-        list("adopt", "Writes stacks for the root modules of an existing repository.", () -> new AdoptCommand());
-        list("vote", "Verifies one signed vote.", () -> new VoteToolsCommand());
-        list("settings", "Signs settings, and verifies their signatures.", () -> new SettingsCommand());
-        list("state", "Imports and exports the state of a stack.", () -> new StateCommand());
-        list("output", "Prints the outputs of a stack.", () -> new OutputCommand());
-        list("verify", "Verifies the ledger in a clone and every decision in it.", () -> new VerifyCommand());
-        list("policies", "Prints the admission policies as YAML.", () -> new PoliciesCommand());
-        list("notifications", "Sets up and tests notifications by Slack or webhook.", () -> new NotificationsCommand());
-        list("doctor", "Checks an installation.", () -> new DoctorCommand());
-        list("console", "Serves the read-only web console.", () -> new ConsoleCommand());
-        list("operator", "The controller; runs in the cluster.", () -> new OperatorCommand());
-        list("attestor", "The attestor; runs in the cluster.", () -> new AttestorCommand());
-        list("canary", "Tries what the API server must deny; runs in the cluster.", () -> new CanaryCommand());
-        list("retention", "Deletes plans that nobody needs; runs in the cluster.", () -> new RetentionCommand());
-        list("run", "Works inside a run pod.", () -> new RunCommand(() -> new PodDependencies(System.getenv())));
-        list("completion", "Prints what a shell needs to complete commands.", () -> new CompletionCommand());
-        list("version", "Prints the version.", () -> new VersionCommand());
+        list(
+                Group.SET_UP,
+                "init",
+                "Writes the chart values and signed settings for a repository.",
+                () -> new InitCommand());
+        list(
+                Group.SET_UP,
+                "install",
+                "Installs or updates Holdpoint from the folder that init wrote.",
+                () -> new InstallCommand());
+        list(
+                Group.SET_UP,
+                "adopt",
+                "Writes stacks for the root modules of an existing repository.",
+                () -> new AdoptCommand());
+        list(Group.SET_UP, "agent", "Sets up a coding agent, and issues its kubeconfig.", () -> new AgentCommand());
+        list(
+                Group.SET_UP,
+                "notifications",
+                "Sets up and tests notifications by Slack or webhook.",
+                () -> new NotificationsCommand());
+        list(Group.SET_UP, "doctor", "Checks an installation.", () -> new DoctorCommand());
+
+        list(Group.PROPOSE, "propose", "Opens a change with the edits of a checkout.", () -> new ProposeCommand());
+        list(Group.PROPOSE, "status", "Shows a change's phase, plan and findings.", () -> new StatusCommand());
+        list(Group.PROPOSE, "wait", "Waits until a change is applied or cannot go on.", () -> new WaitCommand());
+        list(Group.PROPOSE, "list", "Lists the open changes.", () -> new ListCommand());
+        list(Group.PROPOSE, "cancel", "Withdraws a change that you proposed.", () -> new CancelCommand());
+        list(Group.PROPOSE, "output", "Prints the outputs of a stack.", () -> new OutputCommand());
+
+        list(
+                Group.APPROVE,
+                "approve",
+                "Signs an approval of a change and pushes it.",
+                () -> new VoteCommand("approve"));
+        list(Group.APPROVE, "reject", "Signs a rejection of a change and pushes it.", () -> new VoteCommand("reject"));
+        list(
+                Group.APPROVE,
+                "withdraw",
+                "Signs the withdrawal of your vote and pushes it.",
+                () -> new VoteCommand("withdraw"));
+        list(
+                Group.APPROVE,
+                "allow",
+                "Signs the permission to plan new capabilities.",
+                () -> new AllowCommand(UserSession.ofProcess()));
+        list(
+                Group.APPROVE,
+                "skip-staging",
+                "Signs that a change need not wait for staging.",
+                () -> new SkipStagingCommand());
+        list(Group.APPROVE, "why", "Says what a change is waiting for.", () -> new WhyCommand());
+        list(Group.APPROVE, "console", "Serves the read-only web console.", () -> new ConsoleCommand());
+
+        list(
+                Group.ADMINISTER,
+                "settings",
+                "Signs settings, and verifies their signatures.",
+                () -> new SettingsCommand());
+        list(Group.ADMINISTER, "state", "Imports and exports the state of a stack.", () -> new StateCommand());
+        list(
+                Group.ADMINISTER,
+                "recover",
+                "Rebuilds all stacks on a new cluster from the state copies.",
+                () -> new RecoverCommand());
+        list(Group.ADMINISTER, "policies", "Prints the admission policies as YAML.", () -> new PoliciesCommand());
+
+        list(Group.CHECK, "check", "Checks a plan without a cluster.", () -> new CheckCommand());
+        list(Group.CHECK, "review", "Prints the review of a plan as Markdown.", () -> new ReviewCommand());
+        list(Group.CHECK, "scan", "Checks a configuration before it is planned.", () -> new ScanCommand());
+        list(
+                Group.CHECK,
+                "verify",
+                "Verifies the ledger in a clone and every decision in it.",
+                () -> new VerifyCommand());
+        list(Group.CHECK, "vote", "Verifies one signed vote.", () -> new VoteToolsCommand());
+
+        list(Group.TOOLS, "mcp", "Serves an agent's tools over MCP.", () -> new McpCommand(System.in, System.out));
+        list(Group.TOOLS, "hook", "Denies an agent's commands that bypass the review.", () -> new HookCommand());
+        list(
+                Group.TOOLS,
+                "completion",
+                "Prints what a shell needs to complete commands.",
+                () -> new CompletionCommand());
+        list(Group.TOOLS, "version", "Prints the version.", () -> new VersionCommand());
+
+        list(Group.DEVELOP, "demo", "Runs the demo on a local cluster.", () -> new CloneOnly());
+        list(Group.DEVELOP, "test", "Runs the tests; --fast needs no cluster.", () -> new CloneOnly());
+        list(Group.DEVELOP, "dev", "The local cluster: up, down, status.", () -> new CloneOnly());
+        list(Group.DEVELOP, "dist", "Builds a release: CLI archive, image, chart, SBOM.", () -> new CloneOnly());
+
+        list(Group.PODS, "operator", "The controller; runs in the cluster.", () -> new OperatorCommand());
+        list(Group.PODS, "attestor", "The attestor; runs in the cluster.", () -> new AttestorCommand());
+        list(
+                Group.PODS,
+                "canary",
+                "Tries what the API server must deny; runs in the cluster.",
+                () -> new CanaryCommand());
+        list(
+                Group.PODS,
+                "retention",
+                "Deletes plans that nobody needs; runs in the cluster.",
+                () -> new RetentionCommand());
+        list(
+                Group.PODS,
+                "run",
+                "Works inside a run pod.",
+                () -> new RunCommand(() -> new PodDependencies(System.getenv())));
     }
 
     private Commands() {}
 
-    private static void list(String name, String sentence, Supplier<Object> command) {
-        ALL.put(name, new Listed(sentence, command));
+    private static void list(Group group, String name, String sentence, Supplier<Object> command) {
+        ALL.put(name, new Listed(group, sentence, command));
     }
 
     static Set<String> names() {
@@ -119,13 +211,40 @@ final class Commands {
         }
         // Which command is meant is read from the first argument as it stands.
         line.setExpandAtFiles(false);
+        line.setParameterExceptionHandler((error, given) -> usageError(error));
         return line;
+    }
+
+    private static int usageError(CommandLine.ParameterException error) {
+        CommandLine command = error.getCommandLine();
+        PrintWriter err = command.getErr();
+        err.println(error.getMessage());
+        CommandLine.UnmatchedArgumentException.printSuggestions(error, err);
+        err.println("For usage, run: " + command.getCommandSpec().qualifiedName() + " --help");
+        err.flush();
+        return Exit.BAD_INPUT;
+    }
+
+    private static String groupedList() {
+        StringBuilder text = new StringBuilder();
+        for (Group group : EnumSet.complementOf(EnumSet.of(Group.PODS))) {
+            text.append('\n').append(group.heading).append(":\n");
+            ALL.forEach((name, listed) -> {
+                if (listed.group() == group) {
+                    text.append("  %-14s %s\n".formatted(name, listed.sentence()));
+                }
+            });
+        }
+        return text.toString();
     }
 
     /** With every class of every command, which only the completion of a shell needs. */
     static CommandLine whole() {
         CommandLine line = new CommandLine(root());
         ALL.forEach((name, listed) -> {
+            if (listed.group() == Group.PODS) {
+                return;
+            }
             Object command = listed.command().get();
             line.addSubcommand(name, command instanceof CloneOnly ? inClone(name, listed.sentence()) : command);
         });
@@ -165,7 +284,11 @@ final class Commands {
                         "",
                         "Exit codes: 0 done, or no approval needed; 1 a bug; 2 bad input;",
                         "3 approval required; 4 refused; 5 unavailable, try again;",
-                        "6 an administrator must act.");
+                        "6 an administrator must act.")
+                .commandListHeading("");
+        spec.usageMessage()
+                .sectionMap()
+                .put(CommandLine.Model.UsageMessageSpec.SECTION_KEY_COMMAND_LIST, help -> groupedList());
         return spec;
     }
 
@@ -198,12 +321,13 @@ final class Commands {
         }
     }
 
-    private static final class Root implements Runnable {
+    private static final class Root implements Callable<Integer> {
         private CommandSpec spec;
 
         @Override
-        public void run() {
-            throw new CommandLine.ParameterException(spec.commandLine(), "name a command");
+        public Integer call() {
+            spec.commandLine().usage(spec.commandLine().getErr());
+            return Exit.BAD_INPUT;
         }
     }
 }

@@ -11,7 +11,7 @@ import picocli.CommandLine.Spec;
 @Command(
         mixinStandardHelpOptions = true,
         description = "Prints a script by which bash and zsh complete commands and options.",
-        footer = {"", "Put this into ~/.bashrc or ~/.zshrc:", "", "  source <(./holdpoint completion)"})
+        footer = {"", "Put this into ~/.bashrc or ~/.zshrc:", "", "  source <(holdpoint completion)"})
 final class CompletionCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec;

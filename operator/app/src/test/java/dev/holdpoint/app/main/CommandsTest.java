@@ -29,9 +29,15 @@ final class CommandsTest {
     }
 
     @Test
-    void help_lists_every_command_with_a_sentence_and_loads_none_of_them() {
+    void help_groups_the_commands_for_people_and_loads_none_of_them() {
         String list = help("--help");
+        List<String> ofPods = List.of("operator", "attestor", "canary", "retention", "run");
+        assertThat(list)
+                .containsSubsequence(
+                        "Set up:\n  init ", "Propose changes:\n  propose ", "Review and approve:\n  approve ");
+        assertThat(ofPods).allSatisfy(name -> assertThat(list).doesNotContain("\n  " + name + " "));
         assertThat(Commands.names())
+                .filteredOn(name -> !ofPods.contains(name))
                 .allSatisfy(name -> assertThat(list).containsPattern("(?m)^  " + name + " +[A-Z].*\\.$"));
         assertThat(Commands.lineFor("--help").getSubcommands().values())
                 .allSatisfy(command ->
@@ -47,8 +53,8 @@ final class CommandsTest {
     }
 
     @Test
-    void what_only_a_clone_can_run_is_listed_first_and_says_in_the_image_where_it_runs() {
-        assertThat(Commands.names()).startsWith("demo", "test", "dev");
+    void what_only_a_clone_can_run_says_in_the_image_where_it_runs() {
+
         for (String name : List.of("demo", "test", "dev")) {
             StringWriter err = new StringWriter();
             CommandLine line = Commands.lineFor(name).setErr(new PrintWriter(err));
@@ -64,7 +70,8 @@ final class CommandsTest {
         assertThat(completed(script, "holdpoint", "wh")).containsExactly("why");
         assertThat(completed(script, "holdpoint", "check", "--pol")).containsExactly("--policy");
         assertThat(completed(script, "holdpoint", "settings", "")).contains("sign", "verify");
-        assertThat(completed(script, "holdpoint", "test", "--")).containsExactly("--fast", "--full", "--only");
+        assertThat(completed(script, "holdpoint", "test", "--"))
+                .containsExactly("--fast", "--full", "--list-suites", "--only", "--suite");
     }
 
     /** What bash offers after these words, of which the last is being typed. */
@@ -113,5 +120,22 @@ final class CommandsTest {
         assertThat(RunCommand.literally("run", "plan", "--as", "wrapper", "--root"))
                 .isEmpty();
         assertThat(RunCommand.literally("run", "--help")).isEmpty();
+    }
+
+    @Test
+    void a_usage_error_prints_its_cause_and_points_to_the_help() {
+        assertThat(error("settings", "edit").lines())
+                .containsExactly(
+                        "Missing required option: '-f=FILE'", "For usage, run: holdpoint settings edit --help");
+        assertThat(error("aprove"))
+                .contains("Did you mean", "holdpoint approve")
+                .hasLineCount(3);
+    }
+
+    private static String error(String... args) {
+        StringWriter err = new StringWriter();
+        assertThat(Commands.lineFor(args).setErr(new PrintWriter(err)).execute(args))
+                .isEqualTo(2);
+        return err.toString();
     }
 }

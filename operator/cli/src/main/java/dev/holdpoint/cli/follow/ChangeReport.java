@@ -6,6 +6,7 @@ import dev.holdpoint.api.ChangeStatus;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.cli.ChangeState;
+import dev.holdpoint.review.text.ApproverCommand;
 import dev.holdpoint.review.text.Sentences;
 import java.util.ArrayList;
 import java.util.List;
@@ -46,7 +47,11 @@ public record ChangeReport(
         List<ReportedFinding> findings,
 
         @JsonPropertyDescription("If the edits affect several stacks: the change of each, with its own findings.")
-        List<String> members) {
+        List<String> members,
+
+        @JsonPropertyDescription(
+                "The command with which a person approves or allows the change. An agent never runs it.")
+        String approverCommand) {
 
     /** @param severity refuse, ask or note */
     public record ReportedFinding(
@@ -86,7 +91,8 @@ public record ChangeReport(
                 all(status.members)
                         .map(member -> member.change)
                         .filter(Objects::nonNull)
-                        .toList());
+                        .toList(),
+                ApproverCommand.of(change).orElse(null));
     }
 
     private static <T> Stream<T> all(List<T> list) {
@@ -112,6 +118,9 @@ public record ChangeReport(
             lines.add("  " + finding.severity() + " " + finding.rule()
                     + (finding.address() == null ? "" : " " + finding.address()) + ": " + finding.saw());
             finding.remedy().forEach(step -> lines.add("    " + step));
+        }
+        if (approverCommand != null) {
+            lines.addAll(ApproverCommand.lines(approverCommand));
         }
         return lines.stream().map(Sentences::visible).toList();
     }

@@ -113,7 +113,7 @@ final class GuardedTools {
     }
 
     private static Optional<HookDenial> holdpoint(String verb) {
-        return verb.equals("approve") || verb.equals("skip-staging")
+        return Set.of("approve", "allow", "skip-staging", "guard").contains(verb)
                 ? deny(Kind.APPROVAL, "holdpoint", verb)
                 : Optional.empty();
     }

@@ -7,6 +7,7 @@ import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.TierName;
 import dev.holdpoint.cli.ChangeState;
+import dev.holdpoint.review.text.ApproverCommand;
 import dev.holdpoint.review.text.Sentences;
 import java.util.List;
 import java.util.Locale;
@@ -20,6 +21,7 @@ import java.util.stream.Stream;
  * @param supersedes the change that this one revises
  * @param leftOut edited or new files that are not in the change
  * @param review the pull request's URL, or without a forge the branch
+ * @param approverCommand with which a person approves or allows the change
  */
 record ProposalResult(
         String format,
@@ -34,7 +36,8 @@ record ProposalResult(
         String nextActor,
         String message,
         String review,
-        List<FindingStatus> findings) {
+        List<FindingStatus> findings,
+        String approverCommand) {
 
     static ProposalResult of(InfrastructureChange change, List<String> leftOut) {
         ChangeSpec spec = change.getSpec();
@@ -55,20 +58,21 @@ record ProposalResult(
                 forge ? status.pullRequest.nextActor : status.nextActor,
                 forge ? status.pullRequest.problem : status.message,
                 status.pullRequest != null && status.pullRequest.url != null ? status.pullRequest.url : status.reviewAt,
-                Objects.requireNonNullElse(status.findings, List.of()));
+                Objects.requireNonNullElse(status.findings, List.of()),
+                ApproverCommand.of(change).orElse(null));
     }
 
     /** The lines that follow the wait. */
     Stream<String> lines() {
-        return Stream.of(
-                        summary == null
-                                ? ""
-                                : "Plan: " + summary
-                                        + (tier == null
-                                                ? ""
-                                                : ", tier " + tier.name().toLowerCase(Locale.ROOT)),
-                        "Status: " + phase + (message == null ? "" : ". " + message),
-                        review == null ? "" : "Review: " + review)
+        Stream<String> status = Stream.of(
+                summary == null
+                        ? ""
+                        : "Plan: " + summary
+                                + (tier == null ? "" : ", tier " + tier.name().toLowerCase(Locale.ROOT)),
+                "Status: " + phase + (message == null ? "" : ". " + message),
+                review == null ? "" : "Review: " + review);
+        return Stream.concat(
+                        status, Stream.ofNullable(approverCommand).flatMap(it -> ApproverCommand.lines(it).stream()))
                 .filter(line -> !line.isEmpty())
                 .map(Sentences::visible);
     }

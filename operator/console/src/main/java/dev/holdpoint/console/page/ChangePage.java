@@ -13,6 +13,7 @@ import dev.holdpoint.console.data.ClusterView;
 import dev.holdpoint.console.data.GitMirrors;
 import dev.holdpoint.console.data.GitSnapshot;
 import dev.holdpoint.core.ledger.Proven;
+import dev.holdpoint.review.text.ApproverCommand;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
@@ -29,6 +30,7 @@ public final class ChangePage {
             ChangeStatus status,
             boolean open,
             boolean approvable,
+            String command,
             ShownTime expires,
             ChangeRounds rounds,
             List<Line> votes,
@@ -81,6 +83,7 @@ public final class ChangePage {
                         status,
                         !row.hasEnded(),
                         approvable,
+                        ApproverCommand.of(change).orElse(null),
                         approvable && status.plan != null ? ShownTime.of(status.plan.expires, now) : null,
                         ChangeRounds.of(row, status, git, entries, query.number("round")),
                         all(status.votes).map(ChangePage::vote).toList(),

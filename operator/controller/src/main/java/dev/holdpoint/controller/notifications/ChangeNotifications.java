@@ -9,6 +9,7 @@ import dev.holdpoint.ports.ChangeObservation;
 import dev.holdpoint.ports.notifications.Notification;
 import dev.holdpoint.ports.notifications.Notification.Reason;
 import dev.holdpoint.reconcile.context.ChangeGroup;
+import dev.holdpoint.review.text.ApproverCommand;
 import dev.holdpoint.review.text.Sentences;
 import java.time.Duration;
 import java.time.Instant;
@@ -130,6 +131,7 @@ final class ChangeNotifications {
         }
         String uid = change.getMetadata().getUid();
         String namespace = change.getMetadata().getNamespace();
+        boolean forApprovers = reason == Reason.APPROVAL || reason == Reason.NEW_ROUND || reason == Reason.PERMISSION;
         Notification.Item item = new Notification.Item(
                 uid + "/" + key,
                 ChangeGroup.stack(change),
@@ -137,11 +139,12 @@ final class ChangeNotifications {
                 titles.apply(change),
                 Optional.ofNullable(status.tier).map(tier -> Sentences.word(tier.name())),
                 detail,
-                Optional.ofNullable(status.pullRequest).map(pull -> pull.url));
+                Optional.ofNullable(status.pullRequest).map(pull -> pull.url),
+                ApproverCommand.of(change).filter(any -> forApprovers));
         String group = ChangeGroup.isMember(change)
                 ? namespace + "/" + change.getMetadata().getLabels().getOrDefault(ChangeGroup.LABEL, uid)
                 : uid;
-        boolean forApprovers = reason == Reason.APPROVAL || reason == Reason.NEW_ROUND || reason == Reason.PERMISSION;
+
         pending.add(new PendingNotification(
                 reason,
                 item,

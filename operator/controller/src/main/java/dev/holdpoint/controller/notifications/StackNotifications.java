@@ -101,7 +101,8 @@ record StackNotifications(InfrastructureStack stack) {
                 Optional.empty(),
                 Optional.empty(),
                 detail,
-                url);
+                url,
+                Optional.empty());
         return new PendingNotification(reason, item, uid, key, delay, uid, List.of());
     }
 }

@@ -20,6 +20,11 @@ public record PlanAllowance(Roster roster, String stack, Origin origin, String c
 
     /** A person's tag is this, followed by their name. */
     public String ref() {
+        return ref(tagPrefix, commit);
+    }
+
+    /** The same for any change and commit. */
+    public static String ref(String tagPrefix, String commit) {
         return tagPrefix + "allow/" + commit.substring(0, SHORT_COMMIT) + "/";
     }
 
@@ -40,11 +45,19 @@ public record PlanAllowance(Roster roster, String stack, Origin origin, String c
 
     /** The person who allows the commit by this tag, or why it does not count. */
     public Parsed<String> verify(SignedTag tag, Instant now) {
+        return switch (signature(tagPrefix, commit, tag)) {
+            case Parsed.Bad<SignatureCheck.Good>(var reason) -> new Parsed.Bad<>(reason);
+            case Parsed.Ok<SignatureCheck.Good>(var good) -> signer(good, now);
+        };
+    }
+
+    /** Checks the tag's name, target and signature, but not who signed it. */
+    public static Parsed<SignatureCheck.Good> signature(String tagPrefix, String commit, SignedTag tag) {
         return switch (TagObject.parse(tag.raw())) {
             case Parsed.Bad<TagObject>(var reason) -> new Parsed.Bad<>(reason);
             // Any other tag that the person signed on this commit must not count as a permission.
             case Parsed.Ok<TagObject>(var object)
-            when !("refs/tags/" + object.tag()).startsWith(ref()) ->
+            when !("refs/tags/" + object.tag()).startsWith(ref(tagPrefix, commit)) ->
                 new Parsed.Bad<>("the tag was signed under another name");
             case Parsed.Ok<TagObject>(var object)
             when !object.object().equals(commit) -> new Parsed.Bad<>("the tag does not point at the commit " + commit);
@@ -52,7 +65,7 @@ public record PlanAllowance(Roster roster, String stack, Origin origin, String c
                 switch (SshSignature.check(
                         object.signature(), object.signedBytes(tag.raw()), VoteValidation.NAMESPACE)) {
                     case SignatureCheck.Bad(var reason) -> new Parsed.Bad<>(reason);
-                    case SignatureCheck.Good good -> signer(good, now);
+                    case SignatureCheck.Good good -> new Parsed.Ok<>(good);
                 };
         };
     }

@@ -41,6 +41,7 @@ public record Notification(Reason reason, List<Item> items) {
      * @param id the same in every attempt to deliver this item
      * @param change as namespace/name; empty for an item about a stack
      * @param url the pull request or the drift issue
+     * @param command with which an approver approves or allows the change
      */
     public record Item(
             String id,
@@ -49,5 +50,6 @@ public record Notification(Reason reason, List<Item> items) {
             Optional<String> title,
             Optional<String> tier,
             String detail,
-            Optional<String> url) {}
+            Optional<String> url,
+            Optional<String> command) {}
 }

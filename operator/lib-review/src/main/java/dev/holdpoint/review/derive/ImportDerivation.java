@@ -135,12 +135,13 @@ public final class ImportDerivation {
     static Subject subject(RoundSources sources, UnaryOperator<String> scrub) {
         InfrastructureChange change = sources.change();
         return new Subject(
-                change.getMetadata().getNamespace(),
-                change.getMetadata().getName(),
-                sources.plan().getSpec().round,
-                scrub.apply(change.getSpec().title),
-                scrub.apply(change.getSpec().reasoning),
-                change.getSpec().requester,
-                RoundDerivation.branch(change));
+                        change.getMetadata().getNamespace(),
+                        change.getMetadata().getName(),
+                        sources.plan().getSpec().round,
+                        scrub.apply(change.getSpec().title),
+                        scrub.apply(change.getSpec().reasoning),
+                        change.getSpec().requester,
+                        RoundDerivation.branch(change))
+                .planned(sources.planFile());
     }
 }

@@ -5,6 +5,7 @@ import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.core.approval.CombinedStatement;
 import dev.holdpoint.core.flow.GroupMember;
 import dev.holdpoint.core.flow.GroupMember.Progress;
+import dev.holdpoint.core.text.CommandText;
 import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.IdentityHashMap;
@@ -188,8 +189,10 @@ public record GroupText(String marker, int followUp, String commit, List<Section
                 + " which approvals its stack needs. No stack is applied until all are approved.\n"
                 + LimitedPage.details(
                         "Approve all with one signed tag",
-                        "\n```sh\nholdpoint approve " + changes + " --plan "
-                                + new CombinedStatement(open).digest().hex().substring(0, 32) + " --as <you>\n```\n");
+                        "\n"
+                                + MarkdownText.command(CommandText.approve(
+                                        changes,
+                                        new CombinedStatement(open).digest().hex())));
     }
 
     private static String section(Section section, int limit) {

@@ -2,6 +2,7 @@ package dev.holdpoint.review.text;
 
 import dev.holdpoint.core.approval.Quorum;
 import dev.holdpoint.core.approval.Roster;
+import dev.holdpoint.core.text.CommandText;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -31,7 +32,7 @@ record HowToApprove(Subject subject, Quorum quorum, boolean forgeReviews, List<S
         return "\n### How to approve\n\n" + preface
                 + confirmation(forgeReviews && tags < quorum.required())
                 + (forgeReviews ? buttons(tags) : "")
-                + (!forgeReviews || tags > 0 ? signedTag() : "A new plan discards all approvals.\n")
+                + command(!forgeReviews || tags > 0)
                 + remarks.stream()
                         .filter(HowToApprove::shows)
                         .map(LimitedPage::note)
@@ -61,25 +62,13 @@ record HowToApprove(Subject subject, Quorum quorum, boolean forgeReviews, List<S
                                 + (tags == 1 ? "a signed tag" : "signed tags") + ".\n\n");
     }
 
-    private String signedTag() {
+    private String command(boolean needed) {
         String id = subject.namespace() + "/" + subject.name();
-        String tag = "holdpoint/" + id + "/r" + subject.round() + "/<you>/1";
-        return "To approve with a signed tag, run this in a clone, with your roster name for `<you>`."
-                + " A new plan discards all approvals.\n\n"
-                + "```sh\nholdpoint approve " + id + " --as <you>   # or: holdpoint reject\n```\n"
-                + LimitedPage.details(
-                        "With git alone",
-                        "\n```sh\n"
-                                + "git config gpg.format ssh\n"
-                                + "git config user.signingkey ~/.ssh/id_ed25519.pub\n"
-                                + "git fetch origin " + subject.branch() + "\n"
-                                + "git show FETCH_HEAD:.holdpoint/changes/" + id + "/APPROVE.txt > vote.txt\n"
-                                + "# in vote.txt, change only the line \"Decision:\" to \"Decision: approve\" (or reject)\n"
-                                + (confirm.isEmpty()
-                                        ? ""
-                                        : "# and type each address after \"Confirm:\", with spaces between them\n")
-                                + "git tag -s --cleanup=verbatim -F vote.txt '" + tag + "' FETCH_HEAD\n"
-                                + "git push origin 'refs/tags/" + tag + "'\n"
-                                + "```\n");
+        return (needed ? "To approve with a signed tag, run this in a clone:" : "You can also approve from a clone:")
+                + "\n\n"
+                + MarkdownText.command(subject.plan()
+                        .map(plan -> CommandText.approve(id, plan.hex()))
+                        .orElse("holdpoint approve " + id))
+                + "\nTo reject, replace `approve` with `reject`. A new plan discards all approvals.\n";
     }
 }

@@ -1,7 +1,9 @@
 package dev.holdpoint.review.text;
 
+import dev.holdpoint.core.text.CommandText;
 import dev.holdpoint.core.text.Excerpt;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** Makes untrusted text safe to embed in Markdown. Invisible characters are written as escapes. */
 final class MarkdownText {
@@ -15,8 +17,7 @@ final class MarkdownText {
 
     private static final Pattern COMMIT = Pattern.compile("[0-9a-fA-F]{7,}");
 
-    /** The start of a line of more than 90 characters, up to a blank. */
-    private static final Pattern LONG_LINE = Pattern.compile("(?m)(?:^|\\G)(?=.{91})(.{1,90}) ");
+    private static final int FENCE_WIDTH = 90;
 
     private MarkdownText() {}
 
@@ -118,7 +119,10 @@ final class MarkdownText {
      * GitLab quick action or with a heading at which the review could be cut.
      */
     static String fenced(String text) {
-        String safe = LONG_LINE.matcher(lines(text)).replaceAll("$1\n");
+        String safe = lines(text)
+                .lines()
+                .flatMap(line -> CommandText.wrap(line, FENCE_WIDTH).stream())
+                .collect(Collectors.joining("\n"));
         int longest = 2;
         int run = 0;
         for (int i = 0; i < safe.length(); i++) {
@@ -127,5 +131,10 @@ final class MarkdownText {
         }
         String fence = "`".repeat(longest + 1);
         return (fence + "text\n" + safe.stripTrailing() + "\n" + fence).indent(2);
+    }
+
+    /** One of our own commands, in a block that forges give a copy button. */
+    static String command(String command) {
+        return "```sh\n" + line(command) + "\n```\n";
     }
 }

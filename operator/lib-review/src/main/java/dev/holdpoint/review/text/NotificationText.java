@@ -17,6 +17,7 @@ import java.util.regex.Pattern;
  */
 public final class NotificationText {
     private static final int MAX_LISTED = 10;
+    private static final int MAX_SECTION = 3000;
     private static final int MAX_DETAIL = 1000;
 
     /** Slack allows 3,000 characters in a section, which has five code spans and two links at most. */
@@ -67,6 +68,7 @@ public final class NotificationText {
             item.title().ifPresent(title -> one.put("title", redacted(title)));
             item.tier().ifPresent(tier -> one.put("tier", tier));
             one.put("detail", redacted(item.detail()));
+            command(item).ifPresent(command -> one.put("command", command));
             link(item.url()).ifPresent(url -> one.put("url", url));
             consoleLink(item).ifPresent(url -> one.put("consoleUrl", url));
         }
@@ -115,7 +117,17 @@ public final class NotificationText {
         if (!links.isEmpty()) {
             lines.add(String.join(" · ", links));
         }
-        return String.join("\n", lines);
+        String section = String.join("\n", lines);
+        // A shortened command would not run, so one that does not fit is left to the pull request.
+        return command(item)
+                .map(command -> section + "\n```" + command + "```")
+                .filter(it -> it.length() <= MAX_SECTION)
+                .orElse(section);
+    }
+
+    /** None for a change whose name looks like a credential. */
+    private static Optional<String> command(Notification.Item item) {
+        return item.command().filter(command -> Patterns.withoutShapes(command).equals(command));
     }
 
     private Optional<String> consoleLink(Notification.Item item) {

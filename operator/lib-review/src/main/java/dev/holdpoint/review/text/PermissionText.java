@@ -4,6 +4,7 @@ import dev.holdpoint.api.ChangeStatus;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.PermissionStatus;
 import dev.holdpoint.api.Phase;
+import dev.holdpoint.core.text.CommandText;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
@@ -40,10 +41,8 @@ public final class PermissionText {
                 .limit(MAX_LISTED)
                 .map(it -> it.address + ": " + it.saw)
                 .collect(Collectors.joining("\n"));
-        String tag = "holdpoint/" + change.getMetadata().getNamespace() + "/"
-                + change.getMetadata().getName() + "/allow/" + permission.commit.substring(0, 12) + "/YOUR-NAME";
-        String signed = MarkdownText.fenced("git fetch\ngit -c gpg.format=ssh tag -s -m allow " + tag + " "
-                + permission.commit + "\ngit push origin " + tag);
+        String signed = MarkdownText.command(CommandText.allow(
+                change.getMetadata().getNamespace() + "/" + change.getMetadata().getName(), permission.commit));
         return "\nA plan would run code with the stack's credentials that nobody has reviewed. These capabilities differ from the baseline:\n\n"
                 + MarkdownText.fenced(list
                         + (permission.capabilities.size() > MAX_LISTED ? "\n(more are in the change's status)" : ""))
@@ -57,8 +56,8 @@ public final class PermissionText {
                                         .collect(Collectors.joining(", ")) + ".")
                 + (permission.byComment
                         ? "\n\nTo allow the plan, comment:\n\n`/holdpoint allow " + permission.commit
-                                + "`\n\n<details><summary>Or sign a tag</summary>\n\n" + signed + "\n</details>\n"
-                        : "\n\nTo allow the plan, sign a tag:\n\n" + signed)
+                                + "`\n\nOr run this in a clone:\n\n" + signed
+                        : "\n\nTo allow the plan, run this in a clone:\n\n" + signed)
                 + "\nThis is not an approval.\n";
     }
 }

@@ -123,6 +123,14 @@ public final class PullRequestText {
         if (review.isEmpty()) {
             return MarkdownCut.fit(head, limit, "More findings are in the change's status.");
         }
+        // The review's own command is at its end, which a long review loses.
+        boolean cut = head.length() + REVIEW_MARKER.length() + 2 + review.get().length() > limit;
+        head += ApproverCommand.of(change)
+                .filter(command -> status.phase == Phase.AwaitingApproval
+                        && (cut || !review.get().contains(command)))
+                .map(command ->
+                        "\nTo approve, read the review, then run this in a clone:\n\n" + MarkdownText.command(command))
+                .orElse("");
         // The review opens with a call to approve, which is outdated once the change has ended.
         boolean ended = ENDS.contains(status.phase);
         head += (ended ? "\n<details><summary>The plan as it was reviewed</summary>\n" : "") + "\n" + REVIEW_MARKER

@@ -73,9 +73,10 @@ public final class StagingText {
                 + ignored
                 + LimitedPage.details(
                         "Skip staging",
-                        "\nTwo approvers each run this in a clone. The ledger records it.\n\n```sh\nholdpoint skip-staging "
-                                + change.getMetadata().getNamespace() + "/"
-                                + change.getMetadata().getName() + " --as <you> --reason \"<why>\"\n```\n");
+                        "\nTwo approvers each run this in a clone. It asks for a reason, which the ledger records.\n\n"
+                                + MarkdownText.command("holdpoint skip-staging "
+                                        + change.getMetadata().getNamespace() + "/"
+                                        + change.getMetadata().getName()));
     }
 
     private static String list(List<String> lines) {

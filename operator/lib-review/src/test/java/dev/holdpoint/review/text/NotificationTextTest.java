@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.holdpoint.core.text.CommandText;
 import dev.holdpoint.ports.notifications.Notification;
 import dev.holdpoint.ports.notifications.NotificationTarget;
 import java.io.IOException;
@@ -24,7 +25,8 @@ class NotificationTextTest {
                 Optional.of(title),
                 Optional.of("high"),
                 detail,
-                Optional.of(url));
+                Optional.of(url),
+                Optional.empty());
     }
 
     private static JsonNode slack(List<Notification.Item> items) throws IOException {
@@ -83,7 +85,8 @@ class NotificationTextTest {
                 Optional.of(text),
                 Optional.of("critical"),
                 text,
-                Optional.of("https://" + "x".repeat(600)));
+                Optional.of("https://" + "x".repeat(600)),
+                Optional.of(CommandText.approve("a/" + "b".repeat(315), "c".repeat(64))));
 
         JsonNode body = slack(Collections.nCopies(100, longest));
 

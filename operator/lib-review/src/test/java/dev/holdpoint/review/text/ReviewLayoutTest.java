@@ -108,7 +108,8 @@ class ReviewLayoutTest {
                 .doesNotContain("button");
         assertThat(howToApprove(1, 0, true))
                 .contains("Use the pull request's **Approve** button", "**Request changes** rejects")
-                .doesNotContain("tag", "holdpoint approve");
+                .contains("You can also approve from a clone")
+                .doesNotContain("tag");
         assertThat(howToApprove(2, 1, true))
                 .contains(
                         "**Approve** button",

@@ -1,0 +1,33 @@
+package dev.holdpoint.review.text;
+
+import dev.holdpoint.api.ChangeStatus;
+import dev.holdpoint.api.InfrastructureChange;
+import dev.holdpoint.api.Phase;
+import dev.holdpoint.core.text.CommandText;
+import java.util.List;
+import java.util.Optional;
+
+/** Reads from a change's status the command that an approver runs next. */
+public final class ApproverCommand {
+    private ApproverCommand() {}
+
+    /** Empty unless the change is waiting for a permission or an approval. */
+    public static Optional<String> of(InfrastructureChange change) {
+        ChangeStatus status = change.getStatus();
+        if (status == null) {
+            return Optional.empty();
+        }
+        String id =
+                change.getMetadata().getNamespace() + "/" + change.getMetadata().getName();
+        return status.phase == Phase.AwaitingApproval
+                ? Optional.ofNullable(status.plan)
+                        .map(plan -> plan.digest)
+                        .map(digest -> CommandText.approve(id, digest))
+                : PermissionText.awaited(status).map(permission -> CommandText.allow(id, permission.commit));
+    }
+
+    /** For a terminal, with the command on a line of its own. */
+    public static List<String> lines(String command) {
+        return List.of("An approver reads the change, then runs this in a clone:", "  " + command);
+    }
+}
