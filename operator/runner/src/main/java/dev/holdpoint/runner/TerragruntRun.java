@@ -185,6 +185,13 @@ final class TerragruntRun {
                         "Apply or import that stack first; mock_outputs are never planned. If the unit needs none of its outputs, set skip_outputs = true.");
             }
         }
+        for (String name : manifest.rendering().unset()) {
+            if (environment.containsKey(name)) {
+                throw new TerragruntFailure(
+                        "The environment variable \"" + name + "\" is set in this run",
+                        "The scan used the default of get_env to find the unit's files, so nothing was planned. Write the value in the unit, or remove the variable from the stack.");
+            }
+        }
         TerragruntFolder copy = new TerragruntFolder(paths);
         copy.lay(manifest);
         Map<String, String> own = new HashMap<>(environment);

@@ -14,6 +14,10 @@ import java.util.Set;
 final class BlockCapabilities implements CapabilitySource {
 
     static final String PROVIDER = "capability-provider";
+
+    /** The value of a provider block that has the same effect as no block. */
+    static final SymbolicValue DEFAULTS = opaque("provider defaults");
+
     private static final String PROGRAM = "capability-program";
 
     /** Data sources whose providers read files by these arguments. The scan does not check such paths. */
@@ -37,11 +41,7 @@ final class BlockCapabilities implements CapabilitySource {
 
         void collect() {
             switch (block.type()) {
-                case "provider" -> {
-                    SymbolicValue value =
-                            flow.whole(block, module).through(flow.declared().source(module, block.label(0)));
-                    add(PROVIDER, "the provider block", ProviderSettings.readsFiles(block) ? flow.files(value) : value);
-                }
+                case "provider" -> provider();
                 case "resource", "data", "ephemeral" -> object();
                 case "action" -> add(PROGRAM, "the action", flow.files(withProvider()));
                 case "module" -> {
@@ -52,6 +52,21 @@ final class BlockCapabilities implements CapabilitySource {
                 default -> {}
             }
             provisioners();
+        }
+
+        private void provider() {
+            String source = flow.declared().source(module, block.label(0));
+            boolean secret = flow.evaluator()
+                    .block("", ProviderLabels.of(block, source), flow.scope(block, module))
+                    .isSecret();
+            Block settings = secret ? block : ProviderLabels.without(block, source);
+            // In a child module, even an empty block may replace the settings of the caller.
+            boolean defaults = module.caller().isEmpty()
+                    && settings.body().attributes().isEmpty()
+                    && settings.body().blocks().isEmpty();
+            SymbolicValue value =
+                    defaults ? DEFAULTS : flow.whole(settings, module).through(source);
+            add(PROVIDER, "the provider block", ProviderSettings.readsFiles(block) ? flow.files(value) : value);
         }
 
         private void object() {

@@ -65,7 +65,9 @@ public final class Capabilities {
         List<ScanFinding> found = new ArrayList<>();
         for (Capability one : now) {
             if (!reviewed.containsKey(one.key())) {
-                found.add(finding(one.rule(), one.place(), one.what() + " is new."));
+                if (hasEffect(one)) {
+                    found.add(finding(one.rule(), one.place(), one.what() + " is new."));
+                }
             } else if (!reviewed.get(one.key()).contains(one.digest())) {
                 found.add(finding(
                         one.rule(), one.place(), one.what() + " changes, or a value or file that flows into it does."));
@@ -74,8 +76,13 @@ public final class Capabilities {
         // Without its block, a provider runs with its defaults, such as the run's own role.
         old.stream()
                 .filter(one -> one.rule().equals(BlockCapabilities.PROVIDER) && !kept.containsKey(one.key()))
+                .filter(Capabilities::hasEffect)
                 .forEach(one -> found.add(finding(one.rule(), one.place(), one.what() + " is removed.")));
         return found;
+    }
+
+    private static boolean hasEffect(Capability one) {
+        return !one.digest().equals(BlockCapabilities.DEFAULTS.digest());
     }
 
     private static List<Capability> of(Declarations declared, Declarations base) {

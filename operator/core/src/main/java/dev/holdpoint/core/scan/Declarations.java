@@ -12,11 +12,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The blocks and locals of a loaded configuration, by address. */
 final class Declarations {
     /** A {@code moved} or {@code import} block, with the addresses that it concerns. */
-    private record Relocation(List<String> addresses, String text) {}
+    record Relocation(List<String> addresses, String text, Block block, ModuleCall module) {}
 
     private final LoadedTree tree;
     private final ProviderBindings providers;
@@ -50,7 +51,9 @@ final class Declarations {
                         + block.body().attributes().stream()
                                 .map(it -> it.name() + "=" + syntax(it.value()))
                                 .sorted()
-                                .toList());
+                                .toList(),
+                block,
+                module);
     }
 
     /** An expression without its line numbers. */
@@ -106,9 +109,9 @@ final class Declarations {
     }
 
     /** Whether this configuration has a resource of another one, and sets this argument or nested block in it. */
-    boolean hasArgument(ModuleCall module, Block resource, String name) {
+    boolean hasArgument(ModuleCall module, String address, String name) {
         return same(module)
-                .flatMap(call -> block(call, address(resource)))
+                .flatMap(call -> block(call, address))
                 .filter(block -> block.body().attribute(name).isPresent()
                         || !block.body().blocks(name).isEmpty())
                 .isPresent();
@@ -119,6 +122,16 @@ final class Declarations {
         ProviderBindings.Binding binding = providers.of(block, module);
         String local = binding.name().split("\\.", 2)[0];
         return binding.path() + " " + source(binding.module(), local) + " " + source(module, local);
+    }
+
+    /** The provider configuration that manages a block. */
+    ProviderBindings.Binding binding(Block block, ModuleCall module) {
+        return providers.of(block, module);
+    }
+
+    /** The source of the provider that manages a block. */
+    String source(Block block, ModuleCall module) {
+        return source(module, binding(block, module).name().split("\\.", 2)[0]);
     }
 
     /** The source of a provider's local name. */
@@ -136,11 +149,14 @@ final class Declarations {
 
     /** The {@code moved} and {@code import} blocks that concern a resource or a module around it. */
     Set<String> relocations(Block resource, ModuleCall module) {
+        return concerning(resource, module).map(Relocation::text).collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    /** The same as blocks. */
+    Stream<Relocation> concerning(Block resource, ModuleCall module) {
         String address = module.path() + resource.label(0) + "." + resource.label(1) + ".";
         return relocations.stream()
-                .filter(it -> it.addresses().stream().anyMatch(other -> address.startsWith(other + ".")))
-                .map(Relocation::text)
-                .collect(Collectors.toCollection(TreeSet::new));
+                .filter(it -> it.addresses().stream().anyMatch(other -> address.startsWith(other + ".")));
     }
 
     /** The arguments for which a resource keeps what its state has. */

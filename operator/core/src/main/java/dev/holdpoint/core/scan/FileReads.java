@@ -89,7 +89,14 @@ final class FileReads implements ScanRule {
 
     /** The archive that another block of the same files packs; what goes into it is judged there. */
     private static boolean isArchive(Expr path) {
-        return path instanceof Expr.Reference reference
-                && String.join(".", reference.names()).matches("(data\\.)?archive_file\\.[^.]+\\.output_path");
+        return path instanceof Expr.Reference && archive(path).isPresent();
+    }
+
+    /** The address of the archive, if a path is the {@code output_path} of one or of one of its instances. */
+    static Optional<String> archive(Expr path) {
+        String address = path instanceof Expr.Text ? "" : Moves.address(path);
+        return address.matches("(data\\.)?archive_file\\.[^.]+\\.output_path")
+                ? Optional.of(address.substring(0, address.lastIndexOf('.')))
+                : Optional.empty();
     }
 }

@@ -239,19 +239,6 @@ final class LoadedTree {
                 .map(Sha256::of);
     }
 
-    /** Changes with what a file function returns. A template that calls such functions itself may read any file. */
-    Sha256 read(Expr.Call call, ModuleCall from) {
-        Optional<String> path = call.arguments().stream()
-                .findFirst()
-                .flatMap(it -> TreeFile.of(it, how.root(), Optional.of(from.folder())));
-        if (path.isEmpty()) {
-            return everything();
-        }
-        Sha256 content = digest(
-                file -> RepoPath.isWithin(file.text(), path.get()), !call.name().equals("fileset"));
-        return call.name().equals("templatefile") && readsFiles(path.get()) ? everything() : content;
-    }
-
     /** Changes with the files of a local Helm chart, whose templates are code. Empty for other blocks. */
     String chart(Block block, ModuleCall from) {
         return block.body()
@@ -264,7 +251,8 @@ final class LoadedTree {
                 .orElse("");
     }
 
-    private boolean readsFiles(String template) {
+    /** Whether a file calls file functions when it is rendered as a template. */
+    boolean readsFiles(String template) {
         byte[] bytes = RepoPath.problem(template).isEmpty() ? tree.files().get(new RepoPath(template)) : null;
         try {
             return bytes != null

@@ -39,7 +39,7 @@ final class Moves {
                 .orElse("");
     }
 
-    private static String address(Expr written) {
+    static String address(Expr written) {
         return switch (written) {
             case Expr.Reference reference -> String.join(".", reference.names());
             case Expr.Compound(int line, String how, List<Expr> inside)

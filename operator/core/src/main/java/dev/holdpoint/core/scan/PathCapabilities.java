@@ -44,7 +44,7 @@ final class PathCapabilities implements CapabilitySource {
                         flow.tree().root(),
                         module.folder(),
                         () -> flow.declared().blocks(module).values().stream())) {
-                    add(attribute.line(), List.of(), value(attribute.value()).through(attribute.name()));
+                    add(attribute.line(), List.of(), path(attribute.value()).through(attribute.name()));
                 }
             }
             body(block.body(), List.of());
@@ -152,7 +152,7 @@ final class PathCapabilities implements CapabilitySource {
         /** A template's variables matter only if the template reads files itself. */
         private List<SymbolicValue> inputs(Expr.Call call, boolean hidden) {
             if (!call.name().startsWith("template") || call.arguments().isEmpty()) {
-                return values(call);
+                return call.arguments().stream().map(this::path).toList();
             }
             Expr path = call.arguments().getFirst();
             boolean computedFile = call.name().equals("templatefile")
@@ -165,6 +165,19 @@ final class PathCapabilities implements CapabilitySource {
 
         private List<SymbolicValue> values(Expr.Call call) {
             return call.arguments().stream().map(this::value).toList();
+        }
+
+        /** The content of an archive does not choose its {@code output_path}. */
+        private SymbolicValue path(Expr expr) {
+            return FileReads.archive(expr)
+                    .flatMap(address -> flow.declared().block(module, address))
+                    .flatMap(archive -> archive.body()
+                            .attribute("output_path")
+                            .map(path -> opaque(
+                                    Declarations.syntax(expr) + flow.declared().provider(archive, module),
+                                    flow.evaluator().of(path.value(), flow.scope(archive, module)),
+                                    flow.repetition(archive, module))))
+                    .orElseGet(() -> value(expr));
         }
 
         private SymbolicValue value(Expr expr) {

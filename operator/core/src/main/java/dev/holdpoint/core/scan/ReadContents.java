@@ -6,7 +6,7 @@ import dev.holdpoint.core.scan.hcl.Expr;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.function.Predicate;
 
 /** Narrows what a file function may return to the files that it can read, so that an edit elsewhere does not count. */
 final class ReadContents {
@@ -21,46 +21,43 @@ final class ReadContents {
     }
 
     /** Changes with the result of the call, if its arguments stay the same. */
-    Sha256 read(Expr.Call call, ModuleCall from) {
+    Sha256 read(Expr.Call call, List<SymbolicValue> arguments, ModuleCall from) {
         if (call.spread() || call.arguments().isEmpty()) {
             return tree.everything();
         }
-        Expr path = call.arguments().getFirst();
-        Optional<String> literal = TreeFile.of(path, tree.root(), Optional.of(from.folder()));
-        if (call.name().equals("fileset")) {
-            return names(
-                    literal.filter(folder -> FileFunctions.isPattern(call)).orElse(""),
-                    suffix(call.arguments().getLast()));
-        }
-        if (literal.isPresent() || call.name().equals("templatefile")) {
-            return known.computeIfAbsent(call.name() + " " + literal, key -> tree.read(call, from));
+        PathPattern path =
+                path(call.arguments().getFirst(), arguments.getFirst().pattern(), from);
+        PathPattern read = call.name().equals("fileset")
+                ? path.then(PathPattern.literal("/")).then(matches(call))
+                : path;
+        return known.computeIfAbsent(call.name() + " " + read.text(), key -> {
+            Predicate<RepoPath> files = read.names(tree.root());
+            // A template that calls file functions itself may read any file.
+            return call.name().equals("templatefile")
+                            && tree.contents().keySet().stream()
+                                    .filter(files)
+                                    .anyMatch(file -> tree.readsFiles(file.text()))
+                    ? tree.everything()
+                    : tree.digest(files, !call.name().equals("fileset"));
+        });
+    }
+
+    /** {@link WrittenValues} also resolves an index, as in {@code local.paths[var.stage]}. */
+    private PathPattern path(Expr path, PathPattern pattern, ModuleCall from) {
+        if (pattern.isLiteral()) {
+            return pattern;
         }
         WrittenValues.Written written = values.of(path, from);
-        // A computed path may leave its folder, but it keeps its literal end.
-        String suffix = TreeFile.suffix(
-                written.settled() && !isCollection(written.text())
-                        ? new Expr.Text(1, List.of(new Expr.Part.Chars(written.text())))
-                        : path);
-        return known.computeIfAbsent(
-                "end " + suffix, key -> tree.digest(file -> file.text().endsWith(suffix), true));
+        return written.settled() ? PathPattern.ANY.then(PathPattern.literal(written.text())) : pattern;
     }
 
-    private static boolean isCollection(String text) {
-        return text.startsWith("[") || text.startsWith("{");
-    }
-
-    private Sha256 names(String folder, String suffix) {
-        return known.computeIfAbsent(
-                "names " + suffix + "/" + folder,
-                key -> tree.digest(
-                        file -> RepoPath.isWithin(file.text(), folder)
-                                && file.text().endsWith(suffix),
-                        false));
-    }
-
-    /** The literal end of a glob. */
-    private static String suffix(Expr pattern) {
-        String end = pattern.literal().orElse("").replaceFirst("(?s)^.*[^A-Za-z0-9_.-]", "");
-        return end.endsWith(".") ? "" : end;
+    /** The results of a call of {@code fileset}. */
+    static PathPattern matches(Expr.Call fileset) {
+        PathPattern glob = PathPattern.glob(fileset.arguments().stream()
+                .skip(1)
+                .findFirst()
+                .flatMap(Expr::literal)
+                .orElse(""));
+        return FileFunctions.isPattern(fileset) ? glob : PathPattern.ANY.then(glob);
     }
 }

@@ -9,6 +9,7 @@ import dev.holdpoint.core.scan.terragrunt.UnitManifest;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /**
  * Keeps a stack's secrets from unreviewed code. A plan runs before anybody has read the change, so it must use secrets exactly as the
@@ -28,12 +29,14 @@ public final class SecretChanges {
 
     private final Declarations before;
     private final Declarations after;
+    private final Renames renames;
     private final Notes notes = new Notes();
     private int steps;
 
     private SecretChanges(Declarations before, Declarations after) {
         this.before = before;
         this.after = after;
+        this.renames = new Renames(before, after);
     }
 
     /**
@@ -146,7 +149,9 @@ public final class SecretChanges {
         if (old.kind() != Kind.RESOURCE || !old.value().isSecret()) {
             return;
         }
-        if (!before.relocations(old.block(), old.module()).containsAll(after.relocations(old.block(), old.module()))) {
+        if (!renames.isRenamed(old.block(), old.module())
+                && !before.relocations(old.block(), old.module())
+                        .containsAll(after.relocations(old.block(), old.module()))) {
             refuse(USE, before, old, "", name(old) + " takes a secret, and is moved or imported.");
         }
         now.ifPresent(site -> old.value().members().forEach((argument, value) -> {
@@ -154,7 +159,11 @@ public final class SecretChanges {
                     Optional.ofNullable(site.value().members().get(argument));
             boolean reported = kept.filter(it -> !isCovered(it, Optional.of(value), false, 0))
                     .isPresent();
-            if (!argument.equals("for_each") && !reported && !isCovered(value, kept, true, 0)) {
+            // Any read of an argument that keeps a secret is a use. Only terraform_data is read by member.
+            boolean guarded = kept.filter(SymbolicValue::isSecret).isPresent()
+                    && !old.block().label(0).equals("terraform_data")
+                    && value.shape() != Shape.ANY_OF;
+            if (!argument.equals("for_each") && !reported && !guarded && !isCovered(value, kept, true, 0)) {
                 refuse(
                         USE,
                         after,
@@ -169,7 +178,8 @@ public final class SecretChanges {
     /**
      * Whether every use of a secret in one value is also in the other.
      *
-     * @param fewerInstances whether the other value may lack elements of a {@code for_each}
+     * @param fewerInstances whether the other value may lack elements of a {@code for_each}; items of a list must then keep
+     *     their positions
      */
     private boolean isCovered(SymbolicValue value, Optional<SymbolicValue> by, boolean fewerInstances, int depth) {
         if (++steps > MAX_STEPS || depth > MAX_DEPTH) {
@@ -185,12 +195,37 @@ public final class SecretChanges {
                 || !value.context().equals(by.get().context())) {
             return false;
         }
+        if (value.shape() == Shape.LIST
+                && !fewerInstances
+                && value.members().values().stream()
+                        .allMatch(item -> !item.isSecret() || item.shape() == Shape.OBJECT)) {
+            return areCovered(value, by.get(), depth + 1);
+        }
         return value.members().entrySet().stream().allMatch(member -> {
             Optional<SymbolicValue> other =
                     Optional.ofNullable(by.get().members().get(member.getKey()));
             return (other.isEmpty() && fewerInstances && value.shape() == Shape.ANY_OF)
                     || isCovered(member.getValue(), other, fewerInstances, depth + 1);
         });
+    }
+
+    /** Objects with secrets must keep their order in a list, but other items may be added or removed between them. */
+    private boolean areCovered(SymbolicValue list, SymbolicValue by, int depth) {
+        List<SymbolicValue> items = secretItems(list);
+        int covered = 0;
+        for (SymbolicValue other : secretItems(by)) {
+            if (covered < items.size() && isCovered(items.get(covered), Optional.of(other), false, depth)) {
+                covered++;
+            }
+        }
+        return covered == items.size();
+    }
+
+    private static List<SymbolicValue> secretItems(SymbolicValue list) {
+        return IntStream.range(0, list.members().size())
+                .mapToObj(index -> list.members().get(Integer.toString(index)))
+                .filter(SymbolicValue::isSecret)
+                .toList();
     }
 
     private static String name(Site site) {

@@ -12,7 +12,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 
@@ -57,7 +56,9 @@ final class SecretExposure {
     static Map<String, Site> of(Declarations declared, Declarations base) {
         SecretExposure exposure = new SecretExposure(declared, base);
         for (ModuleCall module : declared.tree().calls()) {
-            declared.blocks(module).forEach((address, block) -> exposure.add(module.path() + address, block, module));
+            declared.blocks(module)
+                    .forEach((address, block) -> exposure.add(
+                            module.path() + exposure.narrow.renames().formerAddress(module, address), block, module));
         }
         return exposure.sites;
     }
@@ -96,9 +97,7 @@ final class SecretExposure {
                         Kind.EXPRESSION,
                         block,
                         module,
-                        whole(narrow, block, module)
-                                .through(narrow.arguments(block.body(), Set.of("sensitive", "ephemeral"), module)
-                                        .digest()));
+                        whole(narrow, block, module).through(narrow.sensitivity(block, module)));
             default -> put(key, Kind.EXPRESSION, block, module, whole(narrow, block, module));
         }
     }

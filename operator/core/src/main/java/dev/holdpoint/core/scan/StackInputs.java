@@ -51,11 +51,17 @@ public record StackInputs(Tree.Reading tree, InputPaths paths, InputPaths used) 
         private final Deque<Runnable> unread = new ArrayDeque<>();
         private final List<InputPaths.Read> reads = new ArrayList<>();
         private final Set<EditFinding> findings = new LinkedHashSet<>();
+        private final PossibleReads possibleReads;
+
+        /** Files of the stack's folder that exceed the limit, and refuse the tree only if they may be read. */
+        private final List<TreeEntry> large = new ArrayList<>();
+
         private int steps;
 
         Collector(RepositoryFiles repository, Loading how) {
             this.repository = repository;
             this.how = how;
+            this.possibleReads = new PossibleReads(how.root());
         }
 
         StackInputs collect() {
@@ -68,6 +74,7 @@ public record StackInputs(Tree.Reading tree, InputPaths paths, InputPaths used) 
             select(new FileSelection(how.root(), true, "", FileSelection.Required.ALL));
             select(FileSelection.optional(how.root(), ""));
             follow();
+            large.stream().filter(file -> possibleReads.include(file.rawPath())).forEach(this::add);
             return new StackInputs(tree(), new InputPaths(reads), used);
         }
 
@@ -158,6 +165,11 @@ public record StackInputs(Tree.Reading tree, InputPaths paths, InputPaths used) 
                 }
                 if (entry.isLink()) {
                     expand(selection, entry.rawPath(), path, through);
+                } else if (selection.module()
+                        && selection.requires(path)
+                        && entry.content().length > Tree.MAX_FILE
+                        && !ConfigurationFile.isConfiguration(path)) {
+                    large.add(new TreeEntry(path, entry.mode(), entry.content()));
                 } else if (selection.requires(path) || (path.endsWith(selection.suffix()) && isUsable(path, entry))) {
                     add(new TreeEntry(path, entry.mode(), entry.content()));
                     if (selection.module()
@@ -225,6 +237,7 @@ public record StackInputs(Tree.Reading tree, InputPaths paths, InputPaths used) 
                     && (path.text().endsWith(".json") ? how.json().configuration(text) : HclReader.read(text))
                             instanceof HclReading.Read(var body)) {
                 PathReference.in(new ConfigurationFile(path, body)).forEach(reference -> reach(path, reference));
+                possibleReads.add(new ConfigurationFile(path, body));
                 if (how.capabilities().enabled()) {
                     LikelyPaths.in(body, how.root(), ConfigurationFile.folder(path))
                             .forEach(this::likely);

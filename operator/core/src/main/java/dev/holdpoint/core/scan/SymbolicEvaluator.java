@@ -26,6 +26,9 @@ final class SymbolicEvaluator {
     /** Functions whose result contains each member of their argument unchanged. */
     private static final Set<String> WRAPPERS = Set.of("jsonencode", "yamlencode", "sensitive", "tomap");
 
+    /** Functions whose result has only items of their argument. */
+    private static final Set<String> SAME_ITEMS = Set.of("toset", "tolist", "sort", "distinct");
+
     /** Arguments that name objects without reading them, by the type of their block. */
     private static final Map<String, Set<String>> ADDRESSES = Map.of(
             "resource", Set.of("depends_on", "provider"),
@@ -89,15 +92,16 @@ final class SymbolicEvaluator {
         Scope outside = Scope.of(module);
         return block.body()
                 .attribute("for_each")
-                .map(each -> outside.with("each", iterator(of(each.value(), outside))))
+                .map(each -> of(each.value(), outside))
+                .map(each -> outside.with("each", iterator(each, each.keyPattern())))
                 .or(() -> block.body()
                         .attribute("count")
                         .map(count -> outside.with("count", opaque("count", of(count.value(), outside)))))
                 .orElse(outside);
     }
 
-    private static SymbolicValue iterator(SymbolicValue collection) {
-        return SymbolicValue.object(Map.of("key", collection.key(), "value", collection.element()));
+    private static SymbolicValue iterator(SymbolicValue collection, PathPattern keys) {
+        return SymbolicValue.object(Map.of("key", collection.key().matching(keys), "value", collection.element()));
     }
 
     /** A block as an object: arguments by name, and nested blocks as a list under their type and labels. */
@@ -140,7 +144,7 @@ final class SymbolicEvaluator {
                         : it.literal())
                 .orElse(block.label(0));
         SymbolicValue collection = of(each.get().value(), scope);
-        return members("", block.body(), scope, scope.with(name, iterator(collection)));
+        return members("", block.body(), scope, scope.with(name, iterator(collection, PathPattern.ANY)));
     }
 
     /** Only the indexes in an address are evaluated. The JSON form writes an address as a string. */
@@ -179,8 +183,7 @@ final class SymbolicEvaluator {
             case Expr.ListOf list -> SymbolicValue.list(children(list, scope));
             case Expr.ObjectOf object -> object(object, scope);
             case Expr.Call call -> call(call, scope);
-            // Its names are not bound: they stay names, and a secret in the collection marks the whole result.
-            case Expr.For loop -> opaque("for " + loop.names() + loop.form(), children(loop, scope));
+            case Expr.For loop -> loop(loop, scope);
             case Expr.Reference reference -> traversal(reference, scope);
             case Expr.Compound compound when isStep(compound) -> traversal(compound, scope);
             case Expr.Compound compound
@@ -208,18 +211,42 @@ final class SymbolicEvaluator {
         return values;
     }
 
-    private SymbolicValue text(Expr.Text text, Scope scope) {
+    /** The loop's names carry no secret themselves: one in the collection marks the whole result. */
+    private SymbolicValue loop(Expr.For loop, Scope scope) {
+        SymbolicValue collection = of(loop.inside().getFirst(), scope);
+        Scope inside = scope.with(loop.names().getFirst(), opaque("key"))
+                .with(
+                        loop.names().getLast(),
+                        opaque("item").matching(collection.element().pattern()));
+        List<SymbolicValue> parts = new ArrayList<>(List.of(collection));
+        loop.inside().stream().skip(1).forEach(part -> parts.add(of(part, inside)));
+        return opaque("for " + loop.names() + loop.form(), parts)
+                .withItems(loop.form().equals("[]") ? parts.get(1).pattern() : PathPattern.ANY);
+    }
+
+    private SymbolicValue text(Expr.Text text, Scope outside) {
+        Scope scope = outside;
+        for (String name : text.bound()) {
+            // A directive hides this name in a part of the text only.
+            if (scope.iterators().containsKey(name)) {
+                scope = scope.with(name, opaque("hidden", scope.iterators().get(name)));
+            }
+        }
         List<SymbolicValue> parts = new ArrayList<>();
         for (Expr.Part part : text.parts()) {
             parts.add(
                     switch (part) {
-                        case Expr.Part.Chars(var chars) -> opaque("chars " + chars);
+                        case Expr.Part.Chars(var chars) ->
+                            opaque("chars " + chars).matching(PathPattern.literal(chars));
                         case Expr.Part.Hole(var inside) -> of(inside, scope);
                         case Expr.Part.Directive(var names, var inside) ->
                             opaque("directive " + names, children(new Expr.ListOf(text.line(), inside), scope));
                     });
         }
-        return opaque("text " + text.marks(), parts);
+        PathPattern pattern = text.marks().isEmpty()
+                ? parts.stream().map(SymbolicValue::pattern).reduce(PathPattern.literal(""), PathPattern::then)
+                : PathPattern.ANY.then(PathPattern.literal(TreeFile.suffix(text)));
+        return opaque("text " + text.marks(), parts).matching(pattern);
     }
 
     /** The value of a repeated key is evaluated and dropped. In the JSON form, the key "dynamic" makes a block with an iterator. */
@@ -239,11 +266,17 @@ final class SymbolicEvaluator {
             return arguments.getFirst().through(call.name());
         }
         if (FileFunctions.reads(call.name())) {
-            arguments.add(opaque(contents.read(call, scope.module()).hex()));
+            arguments.add(opaque(contents.read(call, arguments, scope.module()).hex()));
         } else if (call.name().equals("templatestring")) {
             arguments.add(opaque(tree.everything().hex()));
         }
-        return opaque("call " + call.name() + call.spread(), arguments);
+        SymbolicValue result = opaque("call " + call.name() + call.spread(), arguments);
+        if (call.name().equals("fileset")) {
+            return result.withItems(ReadContents.matches(call));
+        }
+        return SAME_ITEMS.contains(call.name()) && arguments.size() == 1 && !call.spread()
+                ? result.withItems(arguments.getFirst().element().pattern())
+                : result;
     }
 
     private static boolean isStep(Expr.Compound compound) {
@@ -262,8 +295,9 @@ final class SymbolicEvaluator {
             return select(opaque("selected", of(start, scope)), path);
         }
         reference.names().reversed().forEach(name -> path.addFirst(Step.of(name)));
-        // A for expression may rebind a name, so the name counts as well as what it means outside.
-        return select(references.resolve(path, scope), path).through(String.join(".", reference.names()));
+        // A template directive may rebind a name, so the name counts as well as what it means outside.
+        return select(references.resolve(path, scope), path)
+                .through(references.renames().formerName(scope.module(), reference.names()));
     }
 
     private Step step(Expr.Compound step, Scope scope) {

@@ -8,6 +8,7 @@ import dev.holdpoint.core.scan.hcl.Attribute;
 import dev.holdpoint.core.scan.hcl.Block;
 import dev.holdpoint.core.scan.hcl.Body;
 import dev.holdpoint.core.scan.hcl.Expr;
+import dev.holdpoint.core.scan.terragrunt.TerragruntUnit;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
@@ -34,7 +35,7 @@ final class SymbolicReferences {
         MARKS,
         /** Nothing: they come from the state, so a database can be resized although its address is in a connection string. */
         ARGUMENT,
-        /** All its arguments, and the blocks that move or import it. */
+        /** The blocks that move or import it, and all its arguments except for {@link AssignedAttributes}. */
         RESOURCE
     }
 
@@ -42,11 +43,26 @@ final class SymbolicReferences {
     private final Declarations base;
     private final Precision precision;
     private final SymbolicEvaluator evaluator;
+    private final Renames renames;
+    private final UnreadModules.Outputs unread;
     private final Map<String, SymbolicValue> known = new HashMap<>();
     private final Set<String> resolving = new HashSet<>();
 
     /** @param base the configuration before the change */
     SymbolicReferences(Declarations declared, Declarations base, Precision precision) {
+        this(
+                declared,
+                base,
+                precision,
+                UnreadModules.outputs(
+                        declared.tree(),
+                        outputs -> new SymbolicReferences(declared, base, precision, outputs).evaluator()));
+    }
+
+    private SymbolicReferences(
+            Declarations declared, Declarations base, Precision precision, UnreadModules.Outputs unread) {
+        this.unread = unread;
+        this.renames = new Renames(base, declared);
         this.declared = declared;
         this.base = base;
         this.precision = precision;
@@ -55,6 +71,10 @@ final class SymbolicReferences {
 
     SymbolicEvaluator evaluator() {
         return evaluator;
+    }
+
+    Renames renames() {
+        return renames;
     }
 
     /** Resolves the start of a traversal, and removes the steps that it used. */
@@ -81,20 +101,23 @@ final class SymbolicReferences {
                         .called(module, name)
                         .map(called -> outputs(called, path))
                         .orElseGet(() -> unread(name, module));
-            case "path" -> opaque("path." + name + " " + module.folder());
+            case "path" ->
+                opaque("path." + name + " " + module.folder())
+                        .matching(PathPattern.literal(
+                                name.equals("module")
+                                        ? TerragruntUnit.relative(
+                                                declared.tree().root(), module.folder())
+                                        : "."));
             case "data", "ephemeral", "resource" -> object(root + "." + name + "." + name(path), module, path);
             default -> object("resource." + root + "." + name, module, path);
         };
     }
 
-    /** The outputs of a module that is not in the tree may depend on all that its call passes. */
     private SymbolicValue unread(String name, ModuleCall module) {
         return once(
                 module.path() + "module." + name,
                 () -> declared.block(module, "module." + name)
-                        .map(call -> opaque(
-                                "module." + name,
-                                evaluator.block("module", call.body(), evaluator.inside(call, module))))
+                        .map(call -> opaque("module." + name, unread.of(evaluator, call, module)))
                         .orElseGet(() -> opaque("module." + name)));
     }
 
@@ -121,13 +144,27 @@ final class SymbolicReferences {
             return opaque("var." + name);
         }
         Body body = declaration.get().body();
-        Set<String> converting = body.attribute("nullable").isPresent()
-                ? Set.of("type", "sensitive", "ephemeral", "nullable", "default")
-                : Set.of("type", "sensitive", "ephemeral");
+        Set<String> converting =
+                body.attribute("nullable").isPresent() ? Set.of("type", "nullable", "default") : Set.of("type");
         return given(name, module)
                 .or(() -> body.attribute("default").map(it -> evaluator.of(it.value(), Scope.of(module))))
                 .orElseGet(() -> opaque("unset"))
-                .through(arguments(body, converting, module).digest());
+                .through(arguments(body, converting, module).digest() + sensitivity(declaration.get(), module));
+    }
+
+    /** Changes with how a variable or output is masked. A new {@code sensitive = true} only masks more, and does not count. */
+    String sensitivity(Block block, ModuleCall module) {
+        boolean marked = block.body()
+                .attribute("sensitive")
+                .filter(it -> it.value() instanceof Expr.Scalar scalar
+                        && scalar.text().equals("true"))
+                .isPresent();
+        Block compared = base.same(module)
+                .flatMap(call -> base.block(call, Declarations.address(block)))
+                .filter(old -> marked)
+                .orElse(block);
+        return arguments(compared.body(), Set.of("sensitive"), module).digest()
+                + arguments(block.body(), Set.of("ephemeral"), module).digest();
     }
 
     private Optional<SymbolicValue> given(String name, ModuleCall module) {
@@ -247,16 +284,50 @@ final class SymbolicReferences {
 
     /** @param name empty for all attributes */
     private SymbolicValue attribute(Block block, ModuleCall module, String name) {
+        SymbolicValue value;
         if (!block.type().equals("resource") || ExternalPrograms.starts(block)) {
-            return opaque("." + name, result(block, module));
+            value = opaque("." + name, result(block, module));
+        } else if (precision == Precision.RESOURCE) {
+            value = managed(block, module, name)
+                    .through(origin(block, module, name).digest());
+        } else {
+            value = managed(block, module, name);
         }
-        SymbolicValue value = managed(block, module, name);
-        return precision == Precision.RESOURCE
-                ? value.through(opaque(
-                                declared.relocations(block, module) + declared.ignoredChanges(block),
-                                result(block, module))
+        if (block.label(0).equals("archive_file") && name.equals("output_path")) {
+            return value.matching(configured(block, module).member(name).pattern());
+        }
+        // Labels count for a whole resource only where its own arguments do.
+        boolean followed = precision == Precision.RESOURCE
+                || !name.isEmpty()
+                || !block.type().equals("resource");
+        return followed && ProviderLabels.flowInto(block, name) ? value.through(labels(block, module)) : value;
+    }
+
+    /** All that decides which resource a block manages, and what its provider computes for an attribute. */
+    private SymbolicValue origin(Block block, ModuleCall module, String name) {
+        List<SymbolicValue> inputs = new ArrayList<>();
+        inputs.add(AssignedAttributes.arguments(declared.source(block, module), block, name, configured(block, module))
+                .orElseGet(() -> result(block, module)));
+        declared.concerning(block, module)
+                .filter(it -> it.block().type().equals("import"))
+                .forEach(it -> inputs.add(
+                        evaluator.block("import", it.block().body(), evaluator.inside(it.block(), it.module()))));
+        return opaque(
+                declared.relocations(block, module) + declared.ignoredChanges(block) + declared.provider(block, module),
+                inputs);
+    }
+
+    private String labels(Block block, ModuleCall module) {
+        ProviderBindings.Binding binding = declared.binding(block, module);
+        ModuleCall owner = binding.module();
+        return declared.block(owner, "provider." + binding.name())
+                .map(provider -> evaluator
+                        .block(
+                                "",
+                                ProviderLabels.of(provider, declared.source(owner, provider.label(0))),
+                                evaluator.inside(provider, owner))
                         .digest())
-                : value;
+                .orElse("");
     }
 
     /** All that a provider or program computes a block's attributes from. */
@@ -268,7 +339,9 @@ final class SymbolicReferences {
             }
             block.body().attributes().stream()
                     .filter(attribute -> FileReads.reads(block, attribute))
-                    .map(path -> declared.tree().file(path.value(), module).orElseGet(declared.tree()::everything))
+                    .map(path -> configured(block, module).member(path.name()).pattern())
+                    .map(path ->
+                            declared.tree().digest(path.contains(declared.tree().root()), true))
                     .forEach(content -> inputs.add(opaque(content.hex())));
             if (ExternalPrograms.starts(block) || readsUnknownFiles(block)) {
                 inputs.add(opaque(declared.tree().assets().hex()));
@@ -300,7 +373,8 @@ final class SymbolicReferences {
 
     private SymbolicValue managed(Block block, ModuleCall module, String name) {
         SymbolicValue configured = configured(block, module);
-        String address = module.path() + Declarations.address(block);
+        String former = renames.formerAddress(module, Declarations.address(block));
+        String address = module.path() + former;
         if (block.label(0).equals("terraform_data") && (name.equals("input") || name.equals("output"))) {
             return configured.member("input");
         }
@@ -309,7 +383,7 @@ final class SymbolicReferences {
             return name.isEmpty() ? opaque(address) : written;
         }
         // A change could set a computed attribute to null, so only the base decides what is an argument.
-        if ((precision == Precision.MARKS && !name.isEmpty()) || base.hasArgument(module, block, name)) {
+        if ((precision == Precision.MARKS && !name.isEmpty()) || base.hasArgument(module, former, name)) {
             return written;
         }
         return IDENTIFIER.matcher(name).matches()

@@ -32,7 +32,24 @@ final class SymbolicValue {
     private final boolean secret;
     private final String digest;
 
+    /** Known parts of a string, and of the items of an opaque collection. Neither is part of the digest. */
+    private final PathPattern pattern;
+
+    private final PathPattern items;
+
     private SymbolicValue(Shape shape, SortedMap<String, SymbolicValue> members, String context, boolean secret) {
+        this(shape, members, context, secret, PathPattern.ANY, PathPattern.ANY);
+    }
+
+    private SymbolicValue(
+            Shape shape,
+            SortedMap<String, SymbolicValue> members,
+            String context,
+            boolean secret,
+            PathPattern pattern,
+            PathPattern items) {
+        this.pattern = pattern;
+        this.items = items;
         this.shape = shape;
         this.members = members;
         this.context = context;
@@ -90,7 +107,32 @@ final class SymbolicValue {
 
     /** The same value after a step that keeps its members, such as a type conversion. */
     SymbolicValue through(String step) {
-        return new SymbolicValue(shape, members, hash(List.of(step, context)), secret);
+        return new SymbolicValue(shape, members, hash(List.of(step, context)), secret, pattern, items);
+    }
+
+    /** The same value, known to be a string with this pattern. */
+    SymbolicValue matching(PathPattern known) {
+        return known.equals(pattern) ? this : new SymbolicValue(shape, members, context, secret, known, items);
+    }
+
+    /** The same value, known to be a collection of strings with this pattern. */
+    SymbolicValue withItems(PathPattern known) {
+        return new SymbolicValue(shape, members, context, secret, pattern, known);
+    }
+
+    PathPattern pattern() {
+        return shape == Shape.ANY_OF
+                ? PathPattern.anyOf(
+                        members.values().stream().map(SymbolicValue::pattern).toList())
+                : pattern;
+    }
+
+    /** The pattern of {@code each.key}, if this is the map or set of a {@code for_each}. */
+    PathPattern keyPattern() {
+        return shape == Shape.OBJECT
+                ? PathPattern.anyOf(
+                        members.keySet().stream().map(PathPattern::literal).toList())
+                : element().pattern();
     }
 
     /** The attribute or item with a literal key. */
@@ -108,7 +150,9 @@ final class SymbolicValue {
 
     /** Any of its members. */
     SymbolicValue element() {
-        return shape == Shape.OBJECT || shape == Shape.LIST ? anyOf(member -> member) : opaque("element", this);
+        return shape == Shape.OBJECT || shape == Shape.LIST
+                ? anyOf(member -> member)
+                : opaque("element", this).matching(items);
     }
 
     /** Any of its keys. Those of a set are its members. */

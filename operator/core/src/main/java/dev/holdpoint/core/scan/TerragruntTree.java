@@ -62,7 +62,7 @@ public final class TerragruntTree {
         this.source = source;
         this.how = how;
         this.settings = settings;
-        this.unit = TerragruntUnit.read(source, how.root());
+        this.unit = TerragruntUnit.read(source, how.root(), settings.secretEnvironment());
         this.paths = new InputPaths(unit.probed().stream()
                 .map(path -> new InputPaths.Read(path, path::equals))
                 .toList());

@@ -379,4 +379,118 @@ class CapabilitiesTest {
         add("prod/new.yaml", "");
         assertThat(altered()).containsExactlyInAnyOrder("capability-provider", "capability-file-read");
     }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            name = "grove" | name = "other"
+            name = "grove" | name = "grove"; region = "us-east-1"
+            name = "grove" | name = "grove"; provider = aws.other
+            name = "grove" | name = "grove"; endpoint = "https://b"
+            id = "grove"   | id = "other"
+            locals {       | moved {; from = aws_eks_cluster.old; to = aws_eks_cluster.x; }; locals {
+            .endpoint      | .tags.host
+            """)
+    void a_cluster_that_feeds_a_provider_can_be_upgraded_but_not_exchanged(String old, String now) {
+        given(ROOT, """
+                locals { id = "grove" }
+                import {
+                  to = aws_eks_cluster.x
+                  id = local.id
+                }
+                resource "aws_eks_cluster" "x" {
+                  name = "grove"
+                  version = "1.31"
+                }
+                data "aws_eks_cluster_auth" "x" { name = aws_eks_cluster.x.name }
+                provider "kubernetes" {
+                  host  = aws_eks_cluster.x.endpoint
+                  ca    = base64decode(aws_eks_cluster.x.certificate_authority[0].data)
+                  token = data.aws_eks_cluster_auth.x.token
+                }""");
+        replace(ROOT, "1.31", "1.32");
+        assertThat(altered()).isEmpty();
+
+        replace(ROOT, old, now.replace(';', '\n'));
+        assertThat(altered()).containsExactly("capability-provider");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"data.aws_default_tags.x.tags.Site", "aws_sqs_queue.q.tags_all.Site"})
+    void default_tags_count_only_where_they_feed_a_capability(String url) {
+        given(ROOT, "provider \"aws\" {\n region = \"eu\"\n default_tags { tags = { Site = \"one\" } }\n}");
+        replace(ROOT, "one", "two");
+        assertThat(altered()).isEmpty();
+
+        given(ROOT, "data \"aws_default_tags\" \"x\" {}\ndata \"http\" \"x\" { url = " + url + " }");
+        assertThat(altered()).containsExactly("capability-network-read");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"prod/main.tf, var.token", "modules/m/main.tf, 1"})
+    void default_tags_need_a_person_with_a_secret_or_in_a_new_block_of_a_child_module(String file, String value) {
+        secrets = Set.of("token");
+        given(ROOT, "variable \"token\" { sensitive = true }\n" + CALL);
+        given(MODULE, QUEUE);
+        add(file, "provider \"aws\" {\n default_tags { tags = { A = " + value + " } }\n}");
+
+        assertThat(altered()).containsExactly("capability-provider");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "url = [for f in fileset(local.in, \"**\") : file(\"${local.in}/${f}\")][0]",
+                "url = [for f in sort(fileset(path.module, \"*/*.txt\")) : templatefile(f, {})][0]",
+                "for_each = fileset(local.in, \"*\")\n url = file(\"${local.in}/${each.key}\")",
+                "for_each = toset([\"a.txt\", \"b\"])\n url = file(\"${local.in}/${each.value}\")",
+                "url = filesha256(data.archive_file.x.output_path)"
+            })
+    void a_computed_path_depends_on_the_files_that_it_can_name(String read) {
+        given(ROOT, "locals { in = \"${path.module}/in\" }\ndata \"http\" \"x\" {\n" + read + "\n}");
+        given(ROOT, "data \"archive_file\" \"x\" {\n source_dir = local.in\n output_path = \"x.zip\"\n}");
+        given("prod/in/a.txt", "a");
+        replace(ROOT, "delay = 1", "delay = 2");
+        add("prod/policy.json", "{}");
+        assertThat(altered()).isEmpty();
+
+        add("prod/in/a.txt", "b");
+        assertThat(altered()).containsExactly("capability-network-read");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "[for f in [\"a\", \"../url\"] : file(\"in/${f}\")]",
+                "[for f in fileset(\"in\", \"../*\") : file(\"in/${f}\")]",
+                "[for f in fileset(\"in\", \"*\") : file(\"in/${f}/../../url\")]",
+                "[for f in fileset(\"in\", \"*\") : [for f in [lower(\"../URL\")] : file(\"in/${f}\")]]",
+                "[for f in fileset(\"in\", \"*\") : \"%{ for f in [\"../url\"] }${file(\"in/${f}\")}%{ endfor }\"]"
+            })
+    void a_path_that_may_leave_its_folder_depends_on_files_elsewhere(String url) {
+        given(ROOT, "data \"http\" \"x\" { url = " + url + " }");
+        given("prod/url", "a");
+        add("prod/url", "b");
+
+        assertThat(altered()).contains("capability-network-read");
+    }
+
+    @Test
+    void a_secret_is_followed_through_unread_modules_that_feed_each_other() {
+        secrets = Set.of("token");
+        given(ROOT, """
+                variable "token" { sensitive = true }
+                module "a" {
+                  source = "acme/a/aws"
+                  inputs = [module.b.id, var.token]
+                }
+                module "b" {
+                  source = "acme/b/aws"
+                  input  = module.a.id
+                }""");
+        replace(ROOT, "delay = 1", "delay = 2");
+        assertThat(altered()).isEmpty();
+
+        add(ROOT, "output \"x\" { value = module.b.id }");
+        assertThat(altered()).containsExactly("capability-secret");
+    }
 }

@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class SecretChangesTest {
@@ -366,6 +367,118 @@ class SecretChangesTest {
         given(ROOT, block + " \"x\" {\n chart = \"./chart\"\n values = [var.password]\n}");
         add("prod/chart/templates/a.yaml", "{{ fail .Values }}");
 
+        assertRefused("scan-secret-use");
+    }
+
+    private void givenApplication() {
+        given(ROOT, """
+                variable "tag" { default = "1.0" }
+                variable "user" { default = "app" }
+                module "net" { source = "../modules/net" }
+                resource "aws_instance" "bastion" {}
+                resource "aws_security_group" "db" { cidr_blocks = ["10.0.0.0/16"] }
+                resource "aws_cloudwatch_log_group" "app" { retention_in_days = 7 }
+                resource "aws_db_instance" "shop" {
+                  engine_version       = "15.12"
+                  password             = var.password
+                  db_subnet_group_name = module.net.group
+                  security_group_ids   = [aws_security_group.db.id]
+                }
+                resource "aws_ecs_task_definition" "app" {
+                  container_definitions = jsonencode([{
+                    image = "shop:${var.tag}"
+                    logs  = aws_cloudwatch_log_group.app.name
+                    environment = [
+                      { name = "BASTION", value = aws_instance.bastion.private_ip },
+                      { name = "URL", value = "${var.user}:${var.password}@${aws_db_instance.shop.address}" },
+                      { name = "KEY", value = var.password },
+                    ]
+                  }])
+                }""");
+        given("modules/net/main.tf", "output \"group\" { value = \"one\" }");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            prod/main.tf        | "1.0"               | "1.1"
+            prod/main.tf        | shop:${var.tag}     | shop:2
+            prod/main.tf        | 15.12               | 15.13
+            prod/main.tf        | 10.0.0.0/16         | 10.1.0.0/16
+            prod/main.tf        | days = 7            | days = 30
+            prod/main.tf        | environment = [     | environment = [{ name = "QUEUE", value = "jobs" },
+            prod/main.tf        | { default = "app" } | {; default = "app"; sensitive = true; description = "Login"; }
+            modules/net/main.tf | "one"               | "two"
+            """)
+    void everyday_edits_of_an_application_are_planned(String file, String old, String now) {
+        givenApplication();
+        replace(file, old, now.replace(';', '\n'));
+
+        assertThat(findings()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            shop:${var.tag}      | shop:${var.password}
+            value = var.password | value = nonsensitive(var.password)
+            name = "KEY"         | (var.password) = "KEY"
+            environment = [      | environment = [{ name = "COPY", value = var.password },
+            { sensitive = true } | {}
+            """)
+    void edits_that_could_show_the_secret_of_an_application_are_refused(String old, String now) {
+        givenApplication();
+        replace(ROOT, old, now);
+
+        assertRefused("scan-secret-use");
+    }
+
+    @Test
+    void a_secret_variable_can_be_marked_sensitive() {
+        givenApplication();
+        before.put(ROOT, before.get(ROOT).replace("{ sensitive = true }", "{}"));
+
+        assertThat(findings()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"aws_instance, BASTION", "aws_db_instance, URL"})
+    void a_resource_can_be_removed_with_its_item_in_a_document(String type, String item) {
+        givenApplication();
+        after.put(
+                ROOT,
+                after.get(ROOT)
+                        .replaceFirst("resource \"" + type + "\"[^}]*}", "")
+                        .replaceFirst(".*\"" + item + "\".*", ""));
+        assertThat(after.get(ROOT)).doesNotContain(type);
+        assertThat(findings()).isEmpty();
+
+        add(ROOT, "output \"x\" { value = aws_ecs_task_definition.app.container_definitions }");
+        assertRefused("scan-secret-use");
+    }
+
+    @Test
+    void a_secret_cannot_be_shifted_to_an_index_that_is_shown() {
+        given(ROOT, "locals { all = [{ v = 1 }, { v = var.password }] }\noutput \"x\" { value = local.all[0].v }");
+        replace(ROOT, "{ v = 1 }, ", "");
+
+        assertRefused("scan-secret-use");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "import {\n to = aws_db_instance.orders\n id = \"other\"\n}",
+                "moved {\n from = aws_db_instance.orders\n to = aws_db_instance.plain\n}",
+                "resource \"aws_db_instance\" \"shop\" {}",
+                "output \"x\" { value = aws_db_instance.orders.password }"
+            })
+    void a_resource_with_a_secret_can_be_renamed_and_no_more(String more) {
+        givenApplication();
+        replace(ROOT, "\"shop\" {", "\"orders\" {");
+        replace(ROOT, ".shop.", ".orders.");
+        add(ROOT, "moved {\n from = aws_db_instance.shop\n to = aws_db_instance.orders\n}");
+        assertThat(findings()).isEmpty();
+
+        add(ROOT, more);
         assertRefused("scan-secret-use");
     }
 }

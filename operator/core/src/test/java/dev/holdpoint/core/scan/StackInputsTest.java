@@ -213,4 +213,22 @@ class StackInputsTest {
 
         assertThat(refusals()).extracting(EditFinding::rule).containsExactly("tree-too-large");
     }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "output \"x\" { value = filemd5(\"site/film.bin\") }",
+                "output \"x\" { value = fileset(var.folder, \"*\") }",
+                "data \"archive_file\" \"x\" { source_dir = \"${path.module}/${var.name}\" }",
+                "resource \"docker_image\" \"x\" { context = path.module }",
+                "data \"external\" \"x\" { program = [\"make\"] }"
+            })
+    void a_large_file_is_left_out_unless_it_may_be_read(String reader) {
+        file("live/prod/main.tf", "locals { a = split(\".\", file(\"${path.module}/${var.name}.json\")) }");
+        file("live/prod/site/film.bin", "x".repeat(Tree.MAX_FILE + 1));
+        assertThat(files()).containsExactly("live/prod/main.tf");
+
+        file("live/prod/reader.tf", reader);
+        assertThat(refusals()).extracting(EditFinding::rule).containsExactly("tree-too-large");
+    }
 }

@@ -303,4 +303,13 @@ class TerragruntCapabilitiesTest {
             assertThat(repo.alteredRules()).as("edit %d", edits.indexOf(edit)).contains(SECRET);
         }
     }
+
+    @Test
+    void a_path_takes_the_default_of_get_env_unless_the_stack_sets_the_variable() {
+        repo.replace(UNIT, "modules//app", "modules//${get_env(\"PASSWORD\", \"app\")}");
+        assertThat(repo.alteredRules()).containsExactly("capability-secret");
+
+        givenSecret("get_env(\"PASSWORD\")");
+        assertThat(repo.problems()).anyMatch(it -> it.rule().equals("terragrunt-unsupported"));
+    }
 }

@@ -24,6 +24,10 @@ public final class TerragruntUnit {
 
     public static final String FILE = "terragrunt.hcl";
 
+    /** Environment variables that a run usually has, or gets for its cloud. */
+    private static final Pattern SET_BY_RUNS =
+            Pattern.compile("PATH|HOME|TMPDIR|(AWS|ARM|AZURE|GOOGLE|CLOUDSDK|HOLDPOINT)_.*");
+
     /** Files that Terragrunt loads without being told to, beside any file that it parses. */
     private static final List<String> IMPLICIT =
             List.of("terragrunt.hcl.json", "terragrunt.values.hcl", "terragrunt.autoinclude.hcl");
@@ -74,8 +78,28 @@ public final class TerragruntUnit {
      * @param folder of the unit, from the repository's root
      */
     public static TerragruntUnit read(Function<String, List<TreeEntry>> repository, String folder) {
-        TerragruntUnit unit = new TerragruntUnit(new UnitReader(new RepositoryFiles(repository), folder));
-        String path = UnitReader.child(folder, FILE);
+        return read(repository, folder, Set.of());
+    }
+
+    /**
+     * The same for a stack whose plans get these environment variables from Secrets. Normally only a run knows the result of
+     * {@code get_env}. If a path needs it, its default is used, and the run checks that the variable is not set.
+     */
+    public static TerragruntUnit read(
+            Function<String, List<TreeEntry>> repository, String folder, Set<String> secretEnvironment) {
+        TerragruntUnit unit = read(new UnitReader(new RepositoryFiles(repository), folder, name -> false));
+        return unit.problems().isEmpty() || unit.reader.environment.isEmpty()
+                ? unit
+                : read(new UnitReader(
+                        new RepositoryFiles(repository),
+                        folder,
+                        name -> !secretEnvironment.contains(name)
+                                && !SET_BY_RUNS.matcher(name).matches()));
+    }
+
+    private static TerragruntUnit read(UnitReader reader) {
+        TerragruntUnit unit = new TerragruntUnit(reader);
+        String path = UnitReader.child(reader.folder, FILE);
         try {
             UnitFile.parse(unit.reader, path, UnitFile.Role.UNIT).ifPresent(unit::evaluate);
         } catch (UnitBudget.Exceeded e) {
@@ -285,7 +309,8 @@ public final class TerragruntUnit {
                 List.copyOf(reader.folders),
                 List.copyOf(reader.unfound),
                 reader.parsed.stream().map(UnitFile::path).distinct().toList(),
-                reader.effects.stream().anyMatch(it -> it.reach() == UnitEffect.Reach.FILES));
+                reader.effects.stream().anyMatch(it -> it.reach() == UnitEffect.Reach.FILES),
+                List.copyOf(reader.unset));
     }
 
     public List<UnitManifest.Hook> hooks() {

@@ -94,6 +94,12 @@ final class UnitCalls {
                 boolean fixed = !call.spread()
                         && call.arguments().stream().allMatch(it -> it.literal().isPresent());
                 note(SECRET, call, fixed ? UnitEffect.Reach.FIXED : UnitEffect.Reach.CODE);
+                if (arguments.size() == 2
+                        && first.filter(reader.isUnset).isPresent()
+                        && arguments.getLast().printed().isPresent()) {
+                    reader.unset.add(first.get());
+                    return UnitValue.of(arguments.getLast().printed().orElseThrow());
+                }
             }
             case "sops_decrypt_file" -> {
                 first.flatMap(path -> UnitReader.resolve(file.workingFolder(), path))

@@ -69,9 +69,15 @@ public record UnitManifest(
      * @param unfound names that it looks for in parent folders, and that the repository lacks
      * @param code the files that it parses
      * @param wholeTree whether it may read other files too, as a program may
+     * @param unset the environment variables for which the scan used the default of {@code get_env}
      */
     public record Rendering(
-            List<String> files, List<String> folders, List<String> unfound, List<String> code, boolean wholeTree) {}
+            List<String> files,
+            List<String> folders,
+            List<String> unfound,
+            List<String> code,
+            boolean wholeTree,
+            List<String> unset) {}
 
     /**
      * @param computed whether the plan run writes the file
@@ -106,6 +112,10 @@ public record UnitManifest(
                         rendering.unfound(),
                         rendering.code(),
                         rendering.wholeTree()));
+        // Left out when empty, so that the trees of other units keep their digests.
+        if (!rendering.unset().isEmpty()) {
+            all.put("unset", UnitValue.of(rendering.unset()));
+        }
         all.put("generate", rows(generate, it -> row(it.label(), it.name(), it.computed(), it.refers())));
         all.put("hooks", rows(hooks, it -> row(it.label(), it.when(), it.folder(), it.execute())));
         all.put("uses", rows(uses, it -> row(it.rule(), it.what(), it.file(), it.line(), it.digest(), it.files())));
@@ -151,7 +161,8 @@ public record UnitManifest(
                                     rendering.texts(1),
                                     rendering.texts(2),
                                     rendering.texts(3),
-                                    rendering.flag(4)),
+                                    rendering.flag(4),
+                                    all.get("unset").strings().orElse(List.of())),
                             each(
                                     all.get("generate"),
                                     it -> new Generate(it.text(0), it.text(1), it.flag(2), it.flag(3))),

@@ -20,6 +20,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 
 /** Reads the files of one unit from a repository, and collects what their evaluation finds. */
 final class UnitReader {
@@ -63,11 +64,18 @@ final class UnitReader {
     final Set<String> unfound = new TreeSet<>();
 
     final Set<String> requiredEnvironment = new TreeSet<>();
+
+    /** The environment variables for which {@code get_env} may be taken to return its default, and those for which it was. */
+    final Predicate<String> isUnset;
+
+    final Set<String> unset = new TreeSet<>();
+
     final Set<EditFinding> problems = new LinkedHashSet<>();
 
     private final RepositoryFiles repository;
 
-    UnitReader(RepositoryFiles repository, String folder) {
+    UnitReader(RepositoryFiles repository, String folder, Predicate<String> isUnset) {
+        this.isUnset = isUnset;
         this.repository = repository;
         this.folder = folder;
     }

@@ -1,0 +1,174 @@
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import dev.holdpoint.api.StackSpec;
+import dev.holdpoint.cli.AdoptCommand;
+import dev.holdpoint.cli.ScanCommand;
+import dev.holdpoint.cli.adopt.RepositoryIndex;
+import dev.holdpoint.review.scan.StaticScan;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import picocli.CommandLine;
+
+/**
+ * Adopts the parent of each commit, and scans the commit for every stack whose inputs it edits, in one process. Arguments:
+ * a folder of clones, an empty folder, and the number of commits per clone.
+ */
+public final class CommitReplay {
+    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final ObjectMapper YAML = new YAMLMapper();
+    private static final String TERRAFORM = "-- *.tf *.tf.json *.tofu *.tfvars *terragrunt.hcl";
+
+    private record Ran(int exit, String output, String errors) {}
+
+    private record Stack(String name, Path file, StackSpec spec) {}
+
+    /** @param causes the first example of each reason for an extra step */
+    private record Outcome(String commit, int stacks, Map<String, String> causes) {
+        boolean counts() {
+            return stacks > 0 || !causes.isEmpty();
+        }
+    }
+
+    private final Path work;
+    private final Path base;
+    private final Path head;
+
+    private CommitReplay(Path clone, Path work) throws IOException, InterruptedException {
+        this.work = work;
+        this.base = work.resolve("base").resolve(clone.getFileName());
+        this.head = work.resolve("head").resolve(clone.getFileName());
+        for (Path checkout : List.of(base, head)) {
+            git(work, "clone --quiet --shared --no-checkout", clone, checkout);
+        }
+    }
+
+    public static void main(String[] words) throws IOException, InterruptedException {
+        List<Outcome> all = new ArrayList<>();
+        System.out.println("| Repository | Head | Commits | Affect a stack | No extra step |\n|---|---|---|---|---|");
+        try (Stream<Path> clones = Files.list(Path.of(words[0]).toAbsolutePath())) {
+            for (Path clone : clones.filter(Files::isDirectory).sorted().toList()) {
+                CommitReplay replay = new CommitReplay(clone, Path.of(words[1]).toAbsolutePath());
+                List<Outcome> outcomes = new ArrayList<>();
+                String last = "rev-list --first-parent --min-parents=1 -n " + words[2] + " HEAD " + TERRAFORM;
+                for (String commit : git(clone, last)) {
+                    outcomes.add(replay.replay(commit));
+                }
+                row(clone.getFileName() + " | " + git(clone, "rev-parse --short=8 HEAD").getFirst(), outcomes);
+                all.addAll(outcomes);
+            }
+        }
+        row("All |", all);
+        Map<String, Integer> counts = new TreeMap<>();
+        all.stream()
+                .filter(one -> !one.causes().isEmpty())
+                .forEach(one -> counts.merge(String.join(", ", one.causes().keySet()), 1, Integer::sum));
+        System.out.println("\n| Causes | Commits |\n|---|---|");
+        counts.forEach((causes, count) -> System.out.println("| " + causes + " | " + count + " |"));
+        System.out.println();
+        all.forEach(one ->
+                one.causes().forEach((cause, saw) -> System.out.println(one.commit() + " " + cause + ": " + saw)));
+    }
+
+    private static void row(String name, List<Outcome> outcomes) {
+        List<Outcome> counted = outcomes.stream().filter(Outcome::counts).toList();
+        long plain = counted.stream().filter(one -> one.causes().isEmpty()).count();
+        System.out.printf(
+                "| %s | %d | %d | %d (%.0f%%) |%n",
+                name, outcomes.size(), counted.size(), plain, 100.0 * plain / Math.max(counted.size(), 1));
+    }
+
+    private Outcome replay(String commit) throws IOException, InterruptedException {
+        git(base, "checkout --quiet --force --detach", commit + "^");
+        git(head, "checkout --quiet --force --detach", commit);
+        List<String> edited = git(head, "diff --name-only --no-renames HEAD^ HEAD");
+        List<Stack> stacks = adopt(base);
+        RepositoryIndex files = RepositoryIndex.of(base, Set.of());
+        List<Stack> affected = stacks.stream()
+                .filter(stack -> edited.stream()
+                        .anyMatch(StaticScan.inputs(files::list, stack.spec()).used()::contains))
+                .toList();
+        Map<String, String> causes = new TreeMap<>();
+        List<String> before = stacks.stream().map(Stack::name).toList();
+        boolean sameFiles = git(head, "diff --name-only --no-renames --diff-filter=AD HEAD^ HEAD " + TERRAFORM)
+                .isEmpty();
+        List<String> after =
+                sameFiles ? before : adopt(head).stream().map(Stack::name).toList();
+        after.stream().filter(name -> !before.contains(name)).forEach(name -> causes.putIfAbsent("new stack", name));
+        for (Stack stack : affected) {
+            if (after.contains(stack.name())) {
+                scan(stack, causes);
+            } else {
+                causes.putIfAbsent("removed stack", stack.name());
+            }
+        }
+        return new Outcome(head.getFileName() + " " + commit.substring(0, 8), affected.size(), causes);
+    }
+
+    private List<Stack> adopt(Path checkout) throws IOException {
+        Path out = Files.createTempDirectory(work, "stacks");
+        Ran adopt = run(new AdoptCommand(), checkout, "--out", out);
+        if (adopt.exit() != 0) {
+            throw new IOException("adopt failed on " + checkout + ": " + adopt.errors());
+        }
+        List<Stack> stacks = new ArrayList<>();
+        for (JsonNode stack : JSON.readTree(adopt.output()).path("stacks")) {
+            Path file = out.resolve(stack.path("file").asText());
+            StackSpec spec = YAML.treeToValue(YAML.readTree(file.toFile()).path("spec"), StackSpec.class);
+            // The name that adopt chooses depends on the other stacks.
+            String name = stack.path("path").asText() + " " + Objects.toString(spec.varFiles, "");
+            stacks.add(new Stack(name.strip(), file, spec));
+        }
+        return stacks;
+    }
+
+    private void scan(Stack stack, Map<String, String> causes) throws IOException {
+        Path folder = head.resolve(Objects.toString(stack.spec().path, ""));
+        Ran scan = run(new ScanCommand(), folder, "--stack", stack.file(), "--repo", head, "--base", base);
+        if (scan.exit() == 0) {
+            return;
+        }
+        JsonNode findings = JSON.readTree(scan.output()).path(scan.exit() == 3 ? "needsPermission" : "refused");
+        if (findings.isEmpty()) {
+            throw new IOException("scan failed on " + folder + ": " + scan.errors());
+        }
+        findings.forEach(one -> causes.putIfAbsent(
+                one.path("rule").asText(), stack.name() + ": " + one.path("saw").asText()));
+    }
+
+    private static List<String> git(Path folder, String words, Object... more) throws IOException, InterruptedException {
+        List<String> command = new ArrayList<>(List.of("git", "-c", "core.quotePath=false", "-C", folder.toString()));
+        command.addAll(List.of(words.split(" ")));
+        Stream.of(more).map(Object::toString).forEach(command::add);
+        ProcessBuilder builder = new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT);
+        builder.environment().put("GIT_LFS_SKIP_SMUDGE", "1");
+        Process git = builder.start();
+        String output = new String(git.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        if (git.waitFor() != 0) {
+            throw new IOException(String.join(" ", command) + " failed");
+        }
+        return output.lines().toList();
+    }
+
+    private static Ran run(Object command, Object... arguments) {
+        StringWriter output = new StringWriter();
+        StringWriter errors = new StringWriter();
+        int exit = new CommandLine(command)
+                .setOut(new PrintWriter(output, true))
+                .setErr(new PrintWriter(errors, true))
+                .execute(Stream.concat(Stream.of(arguments).map(Object::toString), Stream.of("--offline", "-o", "json"))
+                        .toArray(String[]::new));
+        return new Ran(exit, output.toString(), errors.toString());
+    }
+}
