@@ -14,6 +14,7 @@ import dev.holdpoint.e2e.aws.AwsPackage;
 import dev.holdpoint.e2e.aws.ProviderPackage;
 import dev.holdpoint.e2e.cluster.Command;
 import dev.holdpoint.review.catalog.CatalogFiles;
+import dev.holdpoint.review.derive.EncodedDiffs;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -73,6 +74,14 @@ class CatalogSchemaTest {
                 .filter(type -> type.startsWith(name + "_"))
                 .toList();
         assertThat(types).isNotEmpty();
+        EncodedDiffs.DOCUMENTS.forEach((type, attribute) -> {
+            if (type.startsWith(name + "_")) {
+                JsonNode document = schemas.path(type).at("/block/attributes/" + attribute);
+                assertThat(document.isObject() && !document.path("sensitive").asBoolean())
+                        .as("%s.%s exists and is not sensitive", type, attribute)
+                        .isTrue();
+            }
+        });
         List<String> wrong = new ArrayList<>();
         for (String entry : types) {
             List<String> real = schemas.properties().stream()

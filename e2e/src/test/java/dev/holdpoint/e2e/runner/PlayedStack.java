@@ -65,6 +65,7 @@ final class PlayedStack {
     private final InfrastructureStack stack;
     private final Map<String, byte[]> files = new TreeMap<>();
     private Optional<byte[]> state = Optional.empty();
+    private Optional<Tree> base = Optional.empty();
 
     PlayedStack(Path folder, RealEngine engine, Shop shop) {
         this.folder = folder;
@@ -81,6 +82,11 @@ final class PlayedStack {
     PlayedStack file(String path, String text) {
         files.put(path, text.getBytes(StandardCharsets.UTF_8));
         return this;
+    }
+
+    /** Makes the current files the base of later changes. */
+    void commit() {
+        base = Optional.of(tree());
     }
 
     /** What a plan run hands over. */
@@ -190,7 +196,7 @@ final class PlayedStack {
                 planFile,
                 json,
                 tree(),
-                Optional.of(tree()),
+                Optional.of(base.orElseGet(this::tree)),
                 Shop.PREVIEW,
                 shop.changeCommit,
                 state,

@@ -22,6 +22,7 @@ import dev.holdpoint.core.approval.Parsed;
 import dev.holdpoint.core.approval.Quorum;
 import dev.holdpoint.core.approval.Roster;
 import dev.holdpoint.core.approval.SignedAutoApprovalRule;
+import dev.holdpoint.core.change.Tree;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.plan.Effect;
 import dev.holdpoint.core.plan.PlanContents;
@@ -30,6 +31,7 @@ import dev.holdpoint.core.plan.PlanReading;
 import dev.holdpoint.core.plan.PriorState;
 import dev.holdpoint.core.plan.StateReading;
 import dev.holdpoint.core.plan.StateResource;
+import dev.holdpoint.core.plan.Value;
 import dev.holdpoint.core.scan.ConfigurationSnapshot;
 import dev.holdpoint.core.scan.StackSource;
 import dev.holdpoint.core.verdict.Finding;
@@ -116,6 +118,11 @@ class PlanDerivationTest {
         Formats engine = new EngineFormats();
         Formats formats = new Formats() {
             @Override
+            public Map<String, Value> priorValues(byte[] text) {
+                return engine.priorValues(text);
+            }
+
+            @Override
             public PlanReading plan(byte[] text) {
                 return engine.plan(text);
             }
@@ -166,7 +173,9 @@ class PlanDerivationTest {
                         established,
                         new StackSource(NO_FILES, Map.of(), Map.of()),
                         Optional.of(List.of()),
-                        List.of()));
+                        List.of(),
+                        ((Tree.Reading.Sound) Tree.read(List.of())).tree(),
+                        Optional.empty()));
     }
 
     /** A plan file that was made on a state with the same things as the registered one. */

@@ -1,5 +1,6 @@
 package dev.holdpoint.review.derive;
 
+import dev.holdpoint.core.change.Tree;
 import dev.holdpoint.core.scan.QuietChange;
 import dev.holdpoint.core.scan.ScanFinding;
 import dev.holdpoint.core.scan.StackSource;
@@ -25,6 +26,8 @@ import java.util.Optional;
  * @param source what Git has for the engine to load
  * @param quiet what changed in the configuration and shows in no plan; empty where the one before cannot be read
  * @param scan what the static scan of the tree found
+ * @param tree of the stack with the change
+ * @param baseTree of the stack before the change; empty if it cannot be read
  */
 public record Evidence(
         ChangeFacts change,
@@ -39,7 +42,9 @@ public record Evidence(
         boolean established,
         StackSource source,
         Optional<List<QuietChange>> quiet,
-        List<ScanFinding> scan) {
+        List<ScanFinding> scan,
+        Tree tree,
+        Optional<Tree> baseTree) {
     public Evidence {
         remarks = List.copyOf(remarks);
         scan = List.copyOf(scan);

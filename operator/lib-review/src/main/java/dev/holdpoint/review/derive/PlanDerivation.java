@@ -196,8 +196,9 @@ public final class PlanDerivation implements Derivation {
         return write(seen, judge.apply(seen), evidence, "The plan could not be read. ");
     }
 
-    private static Derived write(CheckInput seen, Verdict raw, Evidence evidence, String place) {
+    private Derived write(CheckInput seen, Verdict raw, Evidence evidence, String place) {
         Redactor redactor = Redactor.of(seen);
+        redactor.showInPart(EncodedDiffs.of(evidence, seen.plan(), formats, catalog));
         Verdict verdict = redactor.verdict(raw);
         Quorum quorum = evidence.settings().toApply(verdict.tier());
         ChangeFacts change = evidence.change();

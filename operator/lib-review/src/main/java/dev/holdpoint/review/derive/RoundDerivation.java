@@ -217,7 +217,9 @@ public final class RoundDerivation {
                                 sources.tree(),
                                 sources.settings().stack().getSpec()))
                         .orElse(List.of(new QuietChange.Unread()))),
-                findings);
+                findings,
+                sources.tree(),
+                sources.baseTree());
     }
 
     /** Nobody may read this change, so what only readers would notice is looked for; where no rule stands, they read it. */

@@ -3,7 +3,9 @@ package dev.holdpoint.review.engine;
 import dev.holdpoint.core.plan.PlanContents;
 import dev.holdpoint.core.plan.PlanReading;
 import dev.holdpoint.core.plan.StateReading;
+import dev.holdpoint.core.plan.Value;
 import dev.holdpoint.review.derive.Formats;
+import java.util.Map;
 
 /** The formats of Terraform and OpenTofu, which are one in what we read of them. */
 public final class EngineFormats implements Formats {
@@ -15,6 +17,11 @@ public final class EngineFormats implements Formats {
     @Override
     public PlanReading plan(byte[] json) {
         return PlanJson.read(json);
+    }
+
+    @Override
+    public Map<String, Value> priorValues(byte[] planJson) {
+        return PriorStateJson.valuesOf(planJson);
     }
 
     @Override

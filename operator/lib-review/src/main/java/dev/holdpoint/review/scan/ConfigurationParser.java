@@ -4,6 +4,7 @@ import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.core.change.Tree;
 import dev.holdpoint.core.change.TreeEntry;
 import dev.holdpoint.core.scan.LoadedModules;
+import dev.holdpoint.core.scan.PublicValues;
 import dev.holdpoint.core.scan.SecretVariables;
 import dev.holdpoint.core.scan.hcl.Body;
 import dev.holdpoint.core.scan.hcl.HclReader;
@@ -22,6 +23,11 @@ public final class ConfigurationParser {
     /** See {@link SecretVariables#override}. */
     public static Optional<TreeEntry> secretOverride(Tree tree, StackSpec stack) {
         return SecretVariables.override(tree, StaticScan.loading(stack));
+    }
+
+    /** See {@link PublicValues#of}. */
+    public static Optional<PublicValues> publicValues(Tree tree, StackSpec stack, PublicValues.Outside outside) {
+        return PublicValues.of(tree, StaticScan.loading(stack), outside);
     }
 
     /** The file's body; empty if it has a syntax error. The name selects the syntax. */

@@ -33,6 +33,9 @@ final class AttributeDiff {
     private final List<DiffLine> lines = new ArrayList<>();
     private boolean cut;
 
+    /** Whether every unmarked new value is known to be public. */
+    private final boolean exactMarks;
+
     /**
      * Where a value is.
      *
@@ -55,7 +58,8 @@ final class AttributeDiff {
         }
     }
 
-    private AttributeDiff(Redactor redactor, Set<String> causes) {
+    private AttributeDiff(Redactor redactor, Set<String> causes, boolean exactMarks) {
+        this.exactMarks = exactMarks;
         this.redactor = redactor;
         this.causes = causes;
     }
@@ -63,12 +67,22 @@ final class AttributeDiff {
     /** @param causes paths that force a replacement */
     static List<DiffLine> of(
             String name, Value before, Value after, boolean access, Set<String> causes, Redactor redactor) {
-        AttributeDiff diff = new AttributeDiff(redactor, causes);
-        diff.value(new Place(name, name, 1, access), before, after);
-        if (diff.cut) {
-            diff.lines.add(DiffLine.comment(1, "cut here; the rest is in plan.json"));
+        return new AttributeDiff(redactor, causes, false).render(name, before, after, access);
+    }
+
+    /** For a sensitive document that is shown in part. */
+    static List<DiffLine> of(
+            String name, EncodedDocument.Sides sides, boolean access, Set<String> causes, Redactor redactor) {
+        return new AttributeDiff(redactor.withoutTaint(), causes, true)
+                .render(name, redactor.masked(sides.before()), redactor.masked(sides.after()), access);
+    }
+
+    private List<DiffLine> render(String name, Value before, Value after, boolean access) {
+        value(new Place(name, name, 1, access), before, after);
+        if (cut) {
+            lines.add(DiffLine.comment(1, "cut here; the rest is in plan.json"));
         }
-        return diff.lines;
+        return lines;
     }
 
     /** Providers write "not set" as null, an empty string, list or map. */
@@ -93,7 +107,7 @@ final class AttributeDiff {
         if (cut) {
             return;
         }
-        if (before instanceof Value.Secret || after instanceof Value.Secret) {
+        if (after instanceof Value.Secret || (before instanceof Value.Secret && !exactMarks)) {
             leaf(at, masked(before), masked(after)); // the mark may be missing on one side
         } else if (before.equals(after) && isBrief(after)) {
             add(UNCHANGED, at, redactor.show(after, LONGEST_VALUE));
@@ -182,7 +196,7 @@ final class AttributeDiff {
         }
         List<Value> all = Stream.concat(old.stream(), now.stream()).toList();
         boolean blocks = !at.name().isEmpty() && all.stream().allMatch(Value.Fields.class::isInstance);
-        boolean secret = all.stream().anyMatch(Value.Secret.class::isInstance);
+        boolean secret = !exactMarks && all.stream().anyMatch(Value.Secret.class::isInstance);
         if (!blocks) {
             add(sign, at, "[" + forces(at.path()));
         }
@@ -265,7 +279,7 @@ final class AttributeDiff {
     }
 
     private String key(Place at) {
-        return Excerpt.marked(redactor.string(Excerpt.marked(at.name(), 1_000)), LONGEST_KEY);
+        return Excerpt.marked(redactor.name(Excerpt.marked(at.name(), 1_000)), LONGEST_KEY);
     }
 
     private void add(char sign, Place at, String text) {

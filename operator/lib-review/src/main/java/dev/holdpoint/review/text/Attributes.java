@@ -7,6 +7,7 @@ import dev.holdpoint.core.plan.Value;
 import dev.holdpoint.core.text.Excerpt;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableSet;
 import java.util.TreeSet;
 import java.util.function.Supplier;
@@ -35,7 +36,10 @@ record Attributes(List<Supplier<Row>> all) {
         if (after instanceof Value.Null) {
             return new Attributes(List.of());
         }
+        Map<String, EncodedDocument.Sides> inPart = redactor.inPart(action);
+        inPart.forEach((name, sides) -> rows.addAll(inPart(name, sides, redactor.withoutTaint())));
         List<Difference> all = Difference.toRead(before, after).stream()
+                .filter(one -> !inPart.containsKey(one.path().split("\\.", 2)[0]))
                 .flatMap(one -> TextChange.parts(one, redactor))
                 .toList();
         for (Difference one : all) {
@@ -45,11 +49,20 @@ record Attributes(List<Supplier<Row>> all) {
             }
             boolean secret = one.before() instanceof Value.Secret || one.after() instanceof Value.Secret;
             rows.add(() -> new Row(
-                    redactor.string(one.path()),
+                    redactor.name(one.path()),
                     show(one.path(), one.before(), one.after(), secret, redactor),
                     show(one.path(), one.after(), one.before(), secret, redactor)));
         }
         return new Attributes(List.copyOf(rows));
+    }
+
+    private static List<Supplier<Row>> inPart(String name, EncodedDocument.Sides sides, Redactor redactor) {
+        return Difference.toRead(redactor.masked(sides.before()), redactor.masked(sides.after())).stream()
+                .<Supplier<Row>>map(one -> () -> new Row(
+                        one.path().isEmpty() ? name : name + "." + redactor.string(one.path()),
+                        show(one.path(), one.before(), one.after(), one.after() instanceof Value.Secret, redactor),
+                        show(one.path(), one.after(), one.before(), false, redactor)))
+                .toList();
     }
 
     Stream<Row> rows() {

@@ -68,8 +68,8 @@ final class ChangesSection {
         StringBuilder out = new StringBuilder();
         int count = 0;
         for (; count < Math.min(MOST_OUTPUTS, outputs.size()) && out.length() < room; count++) {
-            String name =
-                    MarkdownText.line(model.redactor().string(outputs.get(count).name()));
+            String name = MarkdownText.line(
+                    model.redactor().ownSentence(outputs.get(count).name()));
             out.append(ResourceDiff.sign(outputs.get(count).effect()))
                     .append(" output \"")
                     .append(Excerpt.marked(name, 100))

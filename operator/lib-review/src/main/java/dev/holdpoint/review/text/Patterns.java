@@ -48,6 +48,10 @@ final class Patterns {
     private static final Pattern CLOUD_ID = Pattern.compile(
             "(?:acl|ami|eipalloc|eni|i|igw|lt|nat|rtb|sg|snap|subnet|tgw|vol|vpc|vpce)" + "-[0-9a-f]{8,17}");
 
+    /** An image that is tagged with a Git commit. */
+    private static final Pattern IMAGE_OF_COMMIT =
+            Pattern.compile("[a-z0-9.-]++(?::\\d++)?/[a-z0-9._/-]++:(?:[a-z0-9.]{1,15}+-)?[0-9a-f]{40}");
+
     private static final double RANDOM = 3.6;
 
     private Patterns() {}
@@ -61,7 +65,7 @@ final class Patterns {
 
     /** The text without what looks like a secret. */
     static String scrub(String text) {
-        return randomWords(withoutShapes(text));
+        return IMAGE_OF_COMMIT.matcher(text).matches() ? withoutShapes(text) : randomWords(withoutShapes(text));
     }
 
     /** The text without what has the shape of a credential; what is only random stays, as in names that people chose. */

@@ -57,7 +57,7 @@ public final class PlanSummary {
             json.writeArrayFieldStart("outputs");
             for (OutputChange output : model.plan().outputs()) {
                 json.writeStartObject();
-                json.writeStringField("name", safe(output.name(), model));
+                json.writeStringField("name", MarkdownText.line(model.redactor().ownSentence(output.name())));
                 json.writeStringField("effect", output.effect().word());
                 json.writeEndObject();
             }
@@ -115,7 +115,7 @@ public final class PlanSummary {
                     "previousAddress",
                     MarkdownText.line(redactor.address(action.previousAddress().get())));
         }
-        json.writeStringField("type", safe(action.type(), model));
+        json.writeStringField("type", MarkdownText.line(redactor.name(action.type())));
         json.writeStringField("effect", action.effect().word());
         json.writeStringField("holds", one.facts().known() ? one.facts().holds().word() : "unknown");
         Attributes attributes = Attributes.of(action, redactor);

@@ -20,6 +20,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -39,9 +40,14 @@ public final class Redactor {
 
     private static final String KEY_TO_WRITE = "[\"(put the key here)\"]";
 
-    /** Rules whose sentences Holdpoint writes itself. Custom rules and the scan pass on other people's text. */
-    private static final Set<String> OWN_WORDS =
-            RuleBook.names().stream().filter(rule -> !rule.equals("own-rule")).collect(Collectors.toSet());
+    /** Rules whose sentences Holdpoint writes itself. Custom rules pass on other people's text. */
+    private static final Set<String> OWN_WORDS = Stream.concat(
+                    RuleBook.names().stream(), RuleBook.beside().lines().map(line -> line.split(" ", 2)[0]))
+            .filter(rule -> !rule.equals("own-rule"))
+            .collect(Collectors.toSet());
+
+    /** The scan quotes in this way. */
+    private static final Pattern QUOTED = Pattern.compile("\"[^\"]*+\"");
 
     /** Reads what stands in strings; for a verdict's plan it remembers what the rules have read. */
     private final Catalog documents;
@@ -57,7 +63,11 @@ public final class Redactor {
     /** Address → what is marked there and too short to be looked for elsewhere. */
     private final Map<String, Set<String>> shortOnes = new HashMap<>();
 
-    private Redactor(Catalog documents, Taint taint) {
+    private final SchemaNames schema;
+    private Map<PlannedAction, Map<String, EncodedDocument.Sides>> inPart = Map.of();
+
+    private Redactor(Catalog documents, Plan plan, Taint taint) {
+        this.schema = new SchemaNames(plan, taint);
         this.documents = documents;
         this.taint = taint;
     }
@@ -79,7 +89,15 @@ public final class Redactor {
         all.addAll(secrets);
         plan.actions().forEach(action -> all.addAll(Marks.replacedSecrets(action.before(), action.after())));
         plan.actions().forEach(action -> all.addAll(HiddenFields.of(documents, action)));
-        Redactor redactor = new Redactor(documents, new Taint(all));
+        // A document that is given as a secret has no harmless parts.
+        plan.variables()
+                .values()
+                .forEach(value -> value.plain()
+                        .filter(all::contains)
+                        .flatMap(SecretParts::document)
+                        .map(NestedJson::scalars)
+                        .ifPresent(all::addAll));
+        Redactor redactor = new Redactor(documents, plan, new Taint(all));
         redactor.knownKeys.addAll(plan.words().literals());
         registered.forEach(address -> redactor.knownKeys.addAll(Address.keys(address)));
         // In the order of the plan, which engines have sorted: to sort them once more then costs next to nothing.
@@ -119,6 +137,30 @@ public final class Redactor {
     /** Whether a word looks like a credential, whoever chose it. */
     public static boolean suspects(String word) {
         return !Patterns.scrub(word).equals(word);
+    }
+
+    /** Whether a name says that its value is a credential. */
+    public static boolean isCredentialName(String name) {
+        return Patterns.secretName(name);
+    }
+
+    /** Sets the sensitive attributes whose public parts the diff shows. */
+    public void showInPart(Map<PlannedAction, Map<String, EncodedDocument.Sides>> attributes) {
+        inPart = attributes;
+    }
+
+    Map<String, EncodedDocument.Sides> inPart(PlannedAction action) {
+        return inPart.isEmpty() ? Map.of() : inPart.getOrDefault(action, Map.of());
+    }
+
+    /** For the public parts of a document. Masking a literal because it equals a secret would confirm a guess. */
+    Redactor withoutTaint() {
+        return new Redactor(documents, Plan.nothing(), new Taint(Set.of()));
+    }
+
+    /** A resource type, an attribute's name or a dotted path. Only the keys of maps are redacted. */
+    String name(String path) {
+        return schema.redact(path, this::string);
     }
 
     private void noteShort(PlannedAction action) {
@@ -166,7 +208,10 @@ public final class Redactor {
                     .split("`", -1);
             for (int i = 0; i < parts.length; i++) {
                 quoted[0] ^= i > 0;
-                parts[i] = quoted[0] ? taint.scrub(parts[i]) : parts[i];
+                parts[i] = quoted[0]
+                        ? schema.redact(parts[i], taint::scrub)
+                        : QUOTED.matcher(parts[i])
+                                .replaceAll(value -> Matcher.quoteReplacement(taint.scrub(value.group())));
             }
             return String.join("`", parts);
         });
@@ -227,7 +272,7 @@ public final class Redactor {
                 raw.rule(),
                 raw.severity(),
                 raw.tier(),
-                raw.type().isEmpty() && raw.effect().isEmpty() ? sentence(raw.address()) : address(raw.address()),
+                raw.type().isEmpty() && raw.effect().isEmpty() ? sentence.apply(raw.address()) : address(raw.address()),
                 raw.effect(),
                 raw.type(),
                 sentence.apply(withoutShort(raw.saw(), shortOnes.getOrDefault(raw.address(), Set.of()))),
@@ -296,6 +341,6 @@ public final class Redactor {
 
     /** One value as one short text. */
     public String show(Value value, int most) {
-        return new ValueExcerpt(this::string).show(value, most);
+        return new ValueExcerpt(this::string, this::name).show(value, most);
     }
 }

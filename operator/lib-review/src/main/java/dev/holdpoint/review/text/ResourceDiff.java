@@ -113,6 +113,7 @@ record ResourceDiff(String shown, String collapsed) {
         private final boolean flagged;
         private final Redactor redactor;
         private final KeyAttributes keys;
+        private final Map<String, EncodedDocument.Sides> inPart;
         private final Set<String> causes;
         private final Set<String> configured;
         private final Map<String, Value> before;
@@ -129,6 +130,7 @@ record ResourceDiff(String shown, String collapsed) {
             this.flagged = flagged;
             redactor = model.redactor();
             keys = new KeyAttributes(one.facts());
+            inPart = redactor.inPart(one.action());
             causes = new TreeSet<>(one.action().replacePaths());
             configured = model.plan()
                     .configured()
@@ -229,8 +231,11 @@ record ResourceDiff(String shown, String collapsed) {
         }
 
         private List<DiffLine> render(String name) {
-            return characters > MOST_CHARACTERS
-                    ? List.of()
+            if (characters > MOST_CHARACTERS) {
+                return List.of();
+            }
+            return inPart.containsKey(name)
+                    ? AttributeDiff.of(name, inPart.get(name), keys.isAccess(name), causes, redactor)
                     : AttributeDiff.of(name, old(name), now(name), keys.isAccess(name), causes, redactor);
         }
 

@@ -1,7 +1,6 @@
 package dev.holdpoint.review.text;
 
 import dev.holdpoint.core.plan.Phrases;
-import dev.holdpoint.core.scan.SecretVariables;
 import dev.holdpoint.core.text.Excerpt;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -54,14 +53,15 @@ final class Taint {
     }
 
     Taint(Set<String> secrets) {
+        SecretParts inside = new SecretParts(secrets);
         for (String secret : secrets) {
-            parts(secret).forEach(this::addForms);
+            parts(secret, inside).forEach(this::addForms);
         }
         phrases = new Phrases(forms.keySet());
     }
 
     /** The secret, its lines, and the values inside when it is JSON or HCL itself: each may turn up without the others. */
-    private static Set<String> parts(String secret) {
+    private static Set<String> parts(String secret, SecretParts inside) {
         Set<String> parts = new LinkedHashSet<>();
         parts.add(secret);
         parts.add(secret.strip());
@@ -70,10 +70,7 @@ final class Taint {
                 .filter(line -> line.length() >= SHORTEST)
                 .limit(MOST_PARTS)
                 .forEach(parts::add);
-        NestedJson.parse(secret)
-                .or(() -> SecretVariables.json(secret).flatMap(NestedJson::parse))
-                .ifPresent(value ->
-                        NestedJson.scalars(value).stream().limit(MOST_PARTS).forEach(parts::add));
+        inside.of(secret).stream().limit(MOST_PARTS).forEach(parts::add);
         return parts;
     }
 

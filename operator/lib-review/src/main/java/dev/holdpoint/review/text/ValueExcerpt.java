@@ -13,7 +13,10 @@ final class ValueExcerpt {
 
     private final UnaryOperator<String> redact;
 
-    ValueExcerpt(UnaryOperator<String> redact) {
+    private final UnaryOperator<String> redactKey;
+
+    ValueExcerpt(UnaryOperator<String> redact, UnaryOperator<String> redactKey) {
+        this.redactKey = redactKey;
         this.redact = redact;
     }
 
@@ -60,7 +63,7 @@ final class ValueExcerpt {
         for (Map.Entry<String, Value> entry : entries.entrySet()) {
             if (!entry.getValue().isEmpty()) {
                 out.append(out.length() > 1 ? ", " : "")
-                        .append(redact.apply(entry.getKey()))
+                        .append(redactKey.apply(entry.getKey()))
                         .append(" = ")
                         .append(show(entry.getValue(), most));
             }

@@ -9,6 +9,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.holdpoint.core.plan.EffectCounts;
 import dev.holdpoint.core.verdict.Finding;
+import dev.holdpoint.core.verdict.Rule;
+import dev.holdpoint.core.verdict.Tier;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -77,6 +79,33 @@ class RedactionTest {
                     .doesNotContain("Sup3r-S3cret-DB-pw", "tok_live_51NotMarkedSensitive", "hardcoded-pw")
                     .doesNotContain("AKIAFAKEFAKEFAKEFAKE", "fake/secret/key");
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"VERSION", "version", "instance"})
+    void names_and_our_sentences_survive_a_secret_that_is_one_of_their_words(String secret) {
+        byte[] plan = """
+    {"format_version": "1.2", "terraform_version": "1.11.4", "errored": false, "resource_changes": [
+      {"address": "aws_db_instance.a", "mode": "managed", "type": "aws_db_instance", "name": "a",
+       "change": {"actions": ["delete", "create"], "replace_paths": [["engine_version"]],
+         "before": {"engine_version": "15.12", "s3_import": [{"source_version": "1"}], "x": "WORD"},
+         "after": {"engine_version": "15.13", "s3_import": [{"source_version": "2"}], "tags": {"my_WORD": "a WORD"}},
+         "before_sensitive": {"x": true}}}]}""".replace("WORD", secret).getBytes(StandardCharsets.UTF_8);
+        String saw = "Provider hashicorp/aws runs at version 6.46.0.";
+        Finding note = new Rule("scan-provider-unlocked", "when", "note", "Why.")
+                .note(Tier.NONE)
+                .saw(saw)
+                .requester("Pin it.");
+
+        assertThat(everythingThatLeaves(plan))
+                .contains(
+                        "engine_version = \"15.12\" -> \"15.13\"",
+                        "because `engine_version` changes",
+                        "s3_import.0.source_version",
+                        "\"type\" : \"aws_db_instance\"",
+                        "my_(sensitive) = \"a (sensitive)\"");
+        assertThat(Corpus.model(plan, Optional.empty()).redactor().finding(note).saw())
+                .isEqualTo(saw);
     }
 
     @Test

@@ -47,6 +47,29 @@ class TaintTest {
     }
 
     @Test
+    void the_plain_names_in_a_document_that_embeds_a_secret_are_not_secret() {
+        String containers = """
+    [{"image": "ghcr.io/shop/web:1.4.2", "region": "eu-west-1", "environment": [{"name": "VERSION", "value": "production"},\
+    {"name": "A", "value": "plum-horse"}, {"name": "B", "value": "x7Kq29fj"}, {"name": "TOKEN", "value": "banana"}]}]""";
+        Taint embedded = new Taint(Set.of(containers, "plum-horse"));
+        String harmless = "version ghcr.io/shop/web:1.4.2 in production, eu-west-1";
+
+        assertThat(embedded.scrub(harmless)).isEqualTo(harmless);
+        assertThat(embedded.scrub("plum-horse x7Kq29fj banana")).isEqualTo("(sensitive) (sensitive) (sensitive)");
+        assertThat(new Taint(Set.of(containers)).scrub("version plum-horse")).isEqualTo("version (sensitive)");
+        assertThat(new Taint(Set.of("{ a = \"plum-horse\" }")).scrub("plum-horse"))
+                .isEqualTo(Taint.MASK);
+    }
+
+    @Test
+    void a_commit_is_shown_as_an_image_tag_only() {
+        String commit = "66e7d4ff0a1b2c3d4e5f60718293a4b5c6d7e8f9";
+
+        assertThat(Patterns.scrub("ghcr.io/shop/web:" + commit)).endsWith(commit);
+        assertThat(Patterns.scrub("user:" + commit)).isEqualTo("user:(masked)");
+    }
+
+    @Test
     void each_line_of_a_secret_is_secret_alone_too() {
         Taint codes = new Taint(Set.of("8f3kq-99dzp\n  71mxv-02lqw\n"));
         assertThat(codes.scrub("- 71mxv-02lqw\n    8f3kq-99dzp")).isEqualTo("- (sensitive)\n    (sensitive)");

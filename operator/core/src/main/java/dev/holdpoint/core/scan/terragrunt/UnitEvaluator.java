@@ -22,6 +22,11 @@ final class UnitEvaluator {
         UnitValue reference(List<String> names);
 
         UnitValue call(Expr.Call call, List<UnitValue> arguments);
+
+        /** The value of an expression that this meaning evaluates by itself; empty for all others. */
+        default Optional<UnitValue> own(Expr expr, Map<String, UnitValue> bound) {
+            return Optional.empty();
+        }
     }
 
     private static final Meaning LITERAL = new Meaning() {
@@ -61,13 +66,19 @@ final class UnitEvaluator {
     /** @param bound names that hide those of the file */
     UnitValue of(Expr expr, Map<String, UnitValue> bound) {
         budget.enter();
+        UnitValue value = meaning.own(expr, bound).orElseGet(() -> fromParts(expr, bound));
+        budget.leave(value);
+        return value;
+    }
+
+    private UnitValue fromParts(Expr expr, Map<String, UnitValue> bound) {
         Map<String, UnitValue> inside = expr.bound().isEmpty() ? bound : new HashMap<>(bound);
         expr.bound().forEach(name -> inside.put(name, UNKNOWN));
         List<UnitValue> parts = new ArrayList<>();
         for (Expr child : expr.children()) {
             parts.add(of(child, inside));
         }
-        UnitValue value = switch (expr) {
+        return switch (expr) {
             case Expr.Text text -> text(text, parts);
             case Expr.Reference reference -> reference(reference.names(), bound);
             case Expr.Call call -> meaning.call(call, call.spread() ? List.of(UNKNOWN) : parts);
@@ -77,8 +88,6 @@ final class UnitEvaluator {
             case Expr.Scalar scalar -> scalar(scalar.text());
             case Expr.Compound compound -> compound(compound.how(), parts);
         };
-        budget.leave(value);
-        return value;
     }
 
     private UnitValue reference(List<String> names, Map<String, UnitValue> bound) {
