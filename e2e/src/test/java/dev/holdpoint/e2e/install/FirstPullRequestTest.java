@@ -98,7 +98,7 @@ class FirstPullRequestTest {
                         .anyMatch(comment -> comment.contains("Plan: 2 to add")
                                 && comment.contains("module.checkout.terraform_data.deployment"));
                 assertThat(installed).contains(commands.get(2), "create secret generic", "state import");
-                onlyTheSharedAccountIsReported(installed);
+                theSharedAccountIsAStepBeforeProduction(installed);
                 noKeyIsLeftBehind();
                 otherWorkloadsRun();
                 installAgainChangesNothing(commands.get(1));
@@ -182,18 +182,14 @@ class FirstPullRequestTest {
                 .findValuesAsText("body");
     }
 
-    /** The operator's first audit sees its right to push to the ledger only if the attestor has created that branch by then. */
-    private static void onlyTheSharedAccountIsReported(String installed) {
-        String ledger = "operator account: the account can push to holdpoint-ledger";
-        assertThat(installed.lines().filter(line -> line.startsWith("warn ChangeRepository infra, ")))
-                .isNotEmpty()
-                .allSatisfy(line -> assertThat(line)
-                        .containsAnyOf(
-                                ledger,
-                                "attestor account: the account can push to main",
-                                "attestor account: the token does not need write:issue"));
-        assertThat(installed)
-                .contains(installed.contains(ledger) ? "Correct the forge's settings" : "Holdpoint is ready.");
+    private void theSharedAccountIsAStepBeforeProduction(String installed) {
+        assertThat(installed).contains("Holdpoint is ready.").doesNotContain("warn ChangeRepository");
+        assertThat(ada.type("holdpoint doctor"))
+                .containsSubsequence(
+                        "Before production:",
+                        "todo ChangeRepository infra, operator account: the account can push to holdpoint-ledger",
+                        "Nothing is broken.");
+        assertThat(ada.attempt("holdpoint doctor --strict").exit()).isEqualTo(6);
     }
 
     private void noKeyIsLeftBehind() throws IOException {

@@ -7,8 +7,11 @@ import io.fabric8.generator.annotation.Size;
 /** A setting to change on a forge. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public final class ForgeProblemStatus {
-    @JsonPropertyDescription("True if doctor fails because of this problem; false for a warning.")
+    @JsonPropertyDescription("True if doctor --strict fails because of this problem; false for a warning.")
     public Boolean fatal;
+
+    @JsonPropertyDescription("True if changes work despite this fatal problem, with less protection.")
+    public Boolean beforeProduction;
 
     @Size(max = 1024)
     @JsonPropertyDescription("The problem.")

@@ -153,6 +153,7 @@ final class ControllerObserver {
                             context.settings().digest(),
                             ports.clock().instant()));
             sources = plan.flatMap(p -> branch.standing().flatMap(s -> rounds.sources(context, s, p)));
+            facts.stateImport = neighbours.stateImport(context);
             facts.render = render(context, round, sources.isPresent());
             if (facts.plan instanceof Run.Running && facts.render instanceof Run.NotStarted) {
                 facts.rendersBefore =

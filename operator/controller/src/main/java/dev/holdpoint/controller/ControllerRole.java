@@ -10,6 +10,7 @@ import dev.holdpoint.core.flow.ControllerSnapshot;
 import dev.holdpoint.core.flow.Flow;
 import dev.holdpoint.core.flow.FlowDecision;
 import dev.holdpoint.core.flow.FlowPhase;
+import dev.holdpoint.core.flow.ImportStatus;
 import dev.holdpoint.core.flow.QueuePosition;
 import dev.holdpoint.core.flow.Run;
 import dev.holdpoint.core.flow.Step;
@@ -210,7 +211,10 @@ final class ControllerRole implements Role {
 
     private static Duration planning(ControllerSnapshot seen, Instant now) {
         if (isBehind(seen)) {
-            return RequeueIntervals.BEHIND;
+            // An import that is refused, or starts to wait for a person, wakes no other change.
+            return seen.stateImport() instanceof ImportStatus.Running
+                    ? RequeueIntervals.QUEUED
+                    : RequeueIntervals.BEHIND;
         }
         if (seen.plan() instanceof Run.Resting || seen.render() instanceof Run.Resting) {
             // Settings that are signed wake it.
@@ -221,10 +225,12 @@ final class ControllerRole implements Role {
                 : RequeueIntervals.RUNNING;
     }
 
-    /** No run works for it, because another order of its stack does. */
+    /** Whether the plan waits for another apply of the stack, or for the import of its state. */
     private static boolean isBehind(ControllerSnapshot seen) {
         boolean none = seen.plan() instanceof Run.NotStarted || seen.plan() instanceof Run.Vanished;
-        return none && seen.lane() instanceof QueuePosition.Busy;
+        return none
+                && (seen.lane() instanceof QueuePosition.Busy
+                        || !(seen.stateImport() instanceof ImportStatus.NotNeeded));
     }
 
     @Override

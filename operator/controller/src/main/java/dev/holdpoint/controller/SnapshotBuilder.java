@@ -6,6 +6,7 @@ import dev.holdpoint.core.flow.ApplyRun;
 import dev.holdpoint.core.flow.Basis;
 import dev.holdpoint.core.flow.ControllerSnapshot;
 import dev.holdpoint.core.flow.FlowPhase;
+import dev.holdpoint.core.flow.ImportStatus;
 import dev.holdpoint.core.flow.Judgement;
 import dev.holdpoint.core.flow.QueuePosition;
 import dev.holdpoint.core.flow.Run;
@@ -33,6 +34,7 @@ final class SnapshotBuilder {
     Judgement judgement = new Judgement.None();
     boolean previewed;
     QueuePosition lane = new QueuePosition.Clear();
+    ImportStatus stateImport = new ImportStatus.NotNeeded();
     ApplyRun apply = new ApplyRun.NotStarted();
     Optional<String> said = Optional.empty();
     boolean merged;
@@ -82,6 +84,7 @@ final class SnapshotBuilder {
                 judgement,
                 previewed,
                 lane,
+                stateImport,
                 apply,
                 merged,
                 cleaned,

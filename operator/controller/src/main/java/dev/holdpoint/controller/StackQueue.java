@@ -3,17 +3,26 @@ package dev.holdpoint.controller;
 import dev.holdpoint.api.ChangeStatus;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.Phase;
+import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.core.digest.Sha256;
+import dev.holdpoint.core.flow.Actor;
+import dev.holdpoint.core.flow.ImportStatus;
 import dev.holdpoint.core.flow.QueuePosition;
 import dev.holdpoint.core.ledger.PlanApproved;
 import dev.holdpoint.reconcile.Changes;
 import dev.holdpoint.reconcile.Ports;
 import dev.holdpoint.reconcile.context.ChangeContext;
+import dev.holdpoint.reconcile.context.StateImports;
 import dev.holdpoint.reconcile.context.StateView;
+import dev.holdpoint.review.text.ImportCommandLine;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 
@@ -21,6 +30,9 @@ import java.util.TreeMap;
 final class StackQueue {
     /** How long the attestor may take from the number to the mark; seconds are usual. */
     private static final Duration TO_MARK = Duration.ofMinutes(3);
+
+    /** An approval that was given just before a change was proposed is counted within this time. */
+    private static final Duration TO_COUNT = Duration.ofSeconds(45);
 
     private final Changes changes;
     private final Ports ports;
@@ -47,6 +59,38 @@ final class StackQueue {
                 .filter(now -> new StateView(now).lastOrder() == state.lastOrder())
                 .<QueuePosition>map(now -> new QueuePosition.Clear())
                 .orElseGet(() -> new QueuePosition.Busy("another change's apply started first"));
+    }
+
+    /** Finds the import that a change on a stack with {@code existingState} waits for. */
+    ImportStatus stateImport(ChangeContext context) {
+        StackSpec stack = context.settings().stack().getSpec();
+        if (stack.existingState == null
+                || StateImports.source(context).isPresent()
+                || new StateView(context.state()).current().isPresent()) {
+            return new ImportStatus.NotNeeded();
+        }
+        boolean justProposed = Instant.parse(context.change().getMetadata().getCreationTimestamp())
+                .plus(TO_COUNT)
+                .isAfter(ports.clock().instant());
+        List<ImportStatus> imports = new ArrayList<>();
+        changes.eachOpen(context.stack(), other -> asImport(other, justProposed).ifPresent(imports::add));
+        return imports.stream()
+                .max(Comparator.comparing(ImportStatus.Running.class::isInstance))
+                .orElseGet(() -> new ImportStatus.Missing(
+                        context.stack(), stack.existingState, ImportCommandLine.of(context.stack(), stack)));
+    }
+
+    private static Optional<ImportStatus> asImport(InfrastructureChange change, boolean justProposed) {
+        ChangeStatus status = Objects.requireNonNullElseGet(change.getStatus(), ChangeStatus::new);
+        if (change.getSpec().source.state == null || status.phase == Phase.Refused || status.phase == Phase.Rejected) {
+            return Optional.empty();
+        }
+        String id =
+                change.getMetadata().getNamespace() + "/" + change.getMetadata().getName();
+        boolean running = status.nextActor == null
+                || status.nextActor.equals(Actor.HOLDPOINT.word())
+                || (justProposed && status.nextActor.equals(Actor.APPROVERS.word()));
+        return Optional.of(running ? new ImportStatus.Running(id) : new ImportStatus.Waiting(id));
     }
 
     /** The order that is being applied, or is applied and not in Git yet: until it is, state and files do not fit together. */

@@ -81,7 +81,7 @@ public final class GitHubAudit implements ForgeAudit {
         String login = "the account " + JsonFields.text(user.body(), "/login");
         List<Problem> problems = new ArrayList<>();
         if (user.body().path("site_admin").asBoolean()) {
-            problems.add(new Problem(
+            problems.add(Problem.unsafe(
                     true,
                     login + " is a site administrator, who can approve as anybody",
                     "Use a GitHub App, or an ordinary account for this role."));
@@ -101,10 +101,12 @@ public final class GitHubAudit implements ForgeAudit {
         boolean classic = user.headers().firstValue("X-OAuth-Scopes").isPresent();
         if (may.path(account == Account.READER ? "push" : "admin").asBoolean()) {
             // A fine-grained token may be narrower than its account.
-            problems.add(new Problem(
+            problems.add(Problem.unsafe(
                     account == Account.READER && classic,
                     login + (account == Account.READER ? " can push" : " administers the repository"),
-                    ACCESS + "give it the role " + (account == Account.READER ? "Read." : "Write.")));
+                    account == Account.READER
+                            ? "Use a separate account for the reader. " + ACCESS + "give it the role Read."
+                            : ACCESS + "give it the role Write."));
         }
         if (classic) {
             problems.add(new Problem(

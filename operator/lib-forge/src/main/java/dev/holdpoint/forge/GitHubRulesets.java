@@ -66,12 +66,12 @@ final class GitHubRulesets {
         List<JsonNode> updates =
                 rules.stream().filter(rule -> type(rule).equals("update")).toList();
         if (updates.stream().allMatch(this::bypasses)) {
-            problems.add(new Problem(
+            problems.add(Problem.unsafe(
                     !classicProtection(LEDGER).path("enabled").asBoolean(),
                     "no ruleset keeps the operator from pushing to " + LEDGER,
                     RULESETS + "add one for " + LEDGER
                             + " that restricts creations, updates and deletions, with only the"
-                            + " attestor on its bypass list."));
+                            + " attestor on its bypass list. The attestor needs an App or an account of its own."));
         }
     }
 
@@ -103,7 +103,7 @@ final class GitHubRulesets {
     private void baseProtection(List<Problem> problems, String base, List<JsonNode> rules) {
         JsonNode classic = classicProtection(base);
         if (!classic.path("enabled").asBoolean() && rules.stream().noneMatch(rule -> NO_PUSH.contains(type(rule)))) {
-            problems.add(new Problem(
+            problems.add(Problem.unsafe(
                     true,
                     base + " is not protected",
                     RULESETS + "add one for " + base + " that requires a pull request and the status check "

@@ -60,7 +60,8 @@ public final class GitLabAudit implements ForgeAudit {
             return problems;
         }
         if (user.body().path("is_admin").asBoolean()) {
-            problems.add(fatal(
+            problems.add(Problem.unsafe(
+                    true,
                     "the account is an administrator of GitLab, and can approve as anybody",
                     "use a project access token (Settings > Access tokens) or an ordinary account"));
         }
@@ -89,7 +90,7 @@ public final class GitLabAudit implements ForgeAudit {
         boolean writes = scopes.contains("write_repository");
         if (scopes.contains("api") ? account != Account.OPERATOR : writes && account == Account.READER) {
             problems.add(
-                    new Problem(account == Account.READER, "the token may write more than this role needs", remedy));
+                    Problem.unsafe(account == Account.READER, "the token may write more than this role needs", remedy));
         } else if (!scopes.contains("api") && !scopes.containsAll(needed)) {
             String missing = needed.stream().filter(it -> !scopes.contains(it)).collect(Collectors.joining(" and "));
             problems.add(fatal("the token lacks the scope " + missing, remedy));
@@ -180,7 +181,7 @@ public final class GitLabAudit implements ForgeAudit {
     private void checkProtection(JsonNode branch, String role, List<Problem> problems) {
         String name = text(branch, "/name");
         if (!flag(branch, "/protected") || flag(branch, "/developers_can_push")) {
-            problems.add(new Problem(
+            problems.add(Problem.unsafe(
                     !flag(branch, "/protected") || name.equals(LEDGER),
                     "every Developer can push to " + name,
                     protect(name, role)));

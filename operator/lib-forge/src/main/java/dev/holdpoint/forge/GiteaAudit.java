@@ -67,17 +67,17 @@ public final class GiteaAudit implements ForgeAudit {
         // A token without the scope read:user cannot tell; a site administrator also has admin on every repository.
         RestClient.Response user = api.get("/user", 403);
         if (user.body().path("is_admin").asBoolean()) {
-            return List.of(new Problem(
+            return List.of(Problem.unsafe(
                     true, "the account is a site administrator, so its token can approve as anyone", notAdministrator));
         }
         if (permissions.path("admin").asBoolean()) {
             return List.of(
                     user.ok()
-                            ? new Problem(
+                            ? Problem.unsafe(
                                     reader,
                                     "the account administers the repository, so it can remove branch protection",
                                     remedy)
-                            : new Problem(
+                            : Problem.unsafe(
                                     true,
                                     "the account administers the repository or the whole site",
                                     remedy + "; " + notAdministrator));
@@ -89,10 +89,13 @@ public final class GiteaAudit implements ForgeAudit {
                     "use the token of an account that can only read"));
         }
         if (permissions.path("push").asBoolean() == reader) {
-            return List.of(new Problem(
-                    true,
-                    reader ? "the account can push, and apply pods get its token" : "the account cannot push",
-                    remedy));
+            return List.of(
+                    reader
+                            ? Problem.unsafe(
+                                    true,
+                                    "the account can push, and apply pods get its token",
+                                    "use the token of a separate account; " + remedy)
+                            : new Problem(true, "the account cannot push", remedy));
         }
         return List.of();
     }
@@ -108,7 +111,8 @@ public final class GiteaAudit implements ForgeAudit {
                     : List.of(new Problem(
                             false,
                             "the account can push to " + name,
-                            rule + "select \"Allowlist Restricted Push\" and leave the attestor out"));
+                            "give the attestor an account of its own; then " + rule
+                                    + "select \"Allowlist Restricted Push\" and leave the attestor out"));
         }
         if (found.isEmpty()) {
             return List.of(
@@ -161,8 +165,10 @@ public final class GiteaAudit implements ForgeAudit {
             return found.filter(branch -> isProtected(branch) && canPush(branch))
                             .isEmpty()
                     ? List.of()
-                    : List.of(new Problem(
-                            true, "the account can push to " + LEDGER, remedy + ", who needs an account of its own"));
+                    : List.of(Problem.unsafe(
+                            true,
+                            "the account can push to " + LEDGER,
+                            "give the attestor an account of its own; then " + remedy));
         }
         if (found.isEmpty()) {
             return List.of(new Problem(
@@ -179,7 +185,7 @@ public final class GiteaAudit implements ForgeAudit {
     }
 
     private Problem unprotected(String branch, String pusher) {
-        return new Problem(
+        return Problem.unsafe(
                 true,
                 "the branch " + branch + " is not protected, so every writer can rewrite it",
                 "at " + settings + "/branches, select \"Add New Rule\" for " + branch

@@ -18,7 +18,18 @@ public interface ForgeAudit {
      * A setting to change.
      *
      * @param fatal false for a warning, also when the token may not read the setting
+     * @param beforeProduction whether changes work despite a fatal problem, with less protection
      * @param remedy what to click
      */
-    record Problem(boolean fatal, String message, String remedy) {}
+    record Problem(boolean fatal, boolean beforeProduction, String message, String remedy) {
+        /** A problem that, if fatal, keeps the role from working. */
+        public Problem(boolean fatal, String message, String remedy) {
+            this(fatal, false, message, remedy);
+        }
+
+        /** An account with too many rights, or a branch with too little protection. */
+        public static Problem unsafe(boolean fatal, String message, String remedy) {
+            return new Problem(fatal, fatal, message, remedy);
+        }
+    }
 }

@@ -6,6 +6,7 @@ import dev.holdpoint.cli.Results;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.Workstation;
 import dev.holdpoint.cli.doctor.DoctorChecks;
+import dev.holdpoint.cli.doctor.DoctorReport;
 import dev.holdpoint.cli.doctor.OwnAccess;
 import dev.holdpoint.cli.workstation.Login;
 import dev.holdpoint.core.approval.Roster;
@@ -35,10 +36,9 @@ import picocli.CommandLine.Spec;
         name = "doctor",
         mixinStandardHelpOptions = true,
         description =
-                "Says whether every promise is in force on the cluster that kubectl talks to, and what to do where"
-                        + " not. Everything is read, or tried as a dry run.",
+                "Checks an installation, and lists what is broken and what to do before production. It changes nothing.",
         exitCodeListHeading = "%nExit codes:%n",
-        exitCodeList = {"0:all is well", "5:the cluster does not answer", "6:an administrator must act"})
+        exitCodeList = {"0:nothing is broken", "5:the cluster does not answer", "6:an administrator must act"})
 final class DoctorCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec;
@@ -48,6 +48,11 @@ final class DoctorCommand implements Callable<Integer> {
 
     @Mixin
     private ClusterOptions cluster = new ClusterOptions();
+
+    @Option(
+            names = "--strict",
+            description = "also fail for the steps before production; implied once a policy pins the release")
+    private boolean strict;
 
     @ArgGroup(exclusive = false)
     private Here here;
@@ -70,19 +75,19 @@ final class DoctorCommand implements Callable<Integer> {
 
     /** {@code doctor -o json}. */
     record Answer(String format, boolean well, List<Finding> findings) {
-        static Answer of(List<DoctorChecks.Finding> findings) {
+        static Answer of(DoctorReport report) {
             return new Answer(
                     "holdpoint.dev/doctor/v1",
-                    findings.stream().allMatch(DoctorChecks.Finding::well),
-                    findings.stream()
+                    report.passes(),
+                    report.findings().stream()
                             .map(it -> new Finding(
-                                    it.well(), it.what(), it.remedy().orElse(null)))
+                                    it.well(), it.what(), it.remedy().orElse(null), it.beforeProduction()))
                             .toList());
         }
     }
 
     /** @param remedy what to do; with {@code well}, the finding is a warning */
-    record Finding(boolean well, String what, String remedy) {}
+    record Finding(boolean well, String what, String remedy, boolean beforeProduction) {}
 
     @Override
     public Integer call() {
@@ -101,14 +106,18 @@ final class DoctorCommand implements Callable<Integer> {
 
     private int examine() {
         try (KubernetesClient client = client()) {
-            List<DoctorChecks.Finding> findings =
-                    here == null ? new DoctorChecks(client, Clock.systemUTC()).findings() : workstation(client);
+            DoctorChecks checks = new DoctorChecks(client, Clock.systemUTC());
+            DoctorReport report = here == null
+                    ? new DoctorReport(checks.findings(), strict || checks.pinsRelease())
+                    : new DoctorReport(workstation(client), true);
             if (results.areJson()) {
-                results.print(Answer.of(findings));
+                results.print(Answer.of(report));
             } else {
-                print(findings);
+                PrintWriter out = spec.commandLine().getOut();
+                out.print(here == null ? report.sections() : report.lines(any -> true));
+                out.flush();
             }
-            return findings.stream().allMatch(DoctorChecks.Finding::well) ? Exit.DONE : Exit.STALLED;
+            return report.passes() ? Exit.DONE : Exit.STALLED;
         } catch (Unavailable e) {
             spec.commandLine().getErr().println(e.getMessage());
             return Exit.UNAVAILABLE;
@@ -138,15 +147,5 @@ final class DoctorCommand implements Callable<Integer> {
                     "keep each in a file of its own, and ask again with KUBECONFIG=FILE"));
         }
         return all;
-    }
-
-    private void print(List<DoctorChecks.Finding> findings) {
-        PrintWriter out = spec.commandLine().getOut();
-        for (DoctorChecks.Finding finding : findings) {
-            String mark = !finding.well() ? "!!" : finding.remedy().isPresent() ? "warn" : "ok";
-            out.printf("%-4s %s%n", mark, finding.what());
-            finding.remedy().ifPresent(remedy -> out.printf("     → %s%n", remedy));
-        }
-        out.flush();
     }
 }

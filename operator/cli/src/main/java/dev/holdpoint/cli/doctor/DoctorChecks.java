@@ -1,17 +1,16 @@
 package dev.holdpoint.cli.doctor;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.holdpoint.admission.canary.InstalledRules;
 import dev.holdpoint.admission.canary.ProbeRound;
 import dev.holdpoint.admission.canary.SecretReaders;
 import dev.holdpoint.admission.policy.NamespaceLabels;
 import dev.holdpoint.admission.policy.Profile;
+import dev.holdpoint.admission.policy.RuleText;
 import dev.holdpoint.admission.policy.RuleTrouble;
-import dev.holdpoint.api.ApproverRoster;
 import dev.holdpoint.api.ChangePolicy;
 import dev.holdpoint.api.ChangeRepository;
-import dev.holdpoint.api.DeletionGuard;
 import dev.holdpoint.api.InfrastructureStack;
-import dev.holdpoint.api.SettingsStatus;
 import dev.holdpoint.kubernetes.KubeAdmissionHealth;
 import dev.holdpoint.kubernetes.KubeFailure;
 import dev.holdpoint.kubernetes.Namespaces;
@@ -21,7 +20,6 @@ import dev.holdpoint.settings.ApplyPreconditions;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.DeploymentStatus;
-import io.fabric8.kubernetes.client.CustomResource;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Clock;
 import java.util.ArrayList;
@@ -30,7 +28,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** The cluster checks of {@code doctor}. They run with the caller's credentials; a cluster-admin can see everything. */
 public final class DoctorChecks {
@@ -42,21 +39,30 @@ public final class DoctorChecks {
         this.clock = clock;
     }
 
-    /** One thing that was looked at, and what to do when it is not well. */
-    public record Finding(boolean well, String what, Optional<String> remedy) {
+    /**
+     * The result of one check.
+     *
+     * @param beforeProduction whether changes work although the check is not well, with less protection
+     */
+    public record Finding(boolean well, boolean beforeProduction, String what, Optional<String> remedy) {
         /** Nothing is to be done. */
         public static Finding well(String what) {
-            return new Finding(true, what, Optional.empty());
+            return new Finding(true, false, what, Optional.empty());
         }
 
         /** Worth changing, but doctor does not fail for it. */
         public static Finding warning(String what, String remedy) {
-            return new Finding(true, what, Optional.of(remedy));
+            return new Finding(true, false, what, Optional.of(remedy));
+        }
+
+        /** A protection to set up before production. */
+        public static Finding todo(String what, String remedy) {
+            return new Finding(false, true, what, Optional.of(remedy));
         }
 
         /** Somebody must act. */
         public static Finding ill(String what, String remedy) {
-            return new Finding(false, what, Optional.of(remedy));
+            return new Finding(false, false, what, Optional.of(remedy));
         }
     }
 
@@ -68,34 +74,41 @@ public final class DoctorChecks {
      */
     public List<Finding> findings() {
         List<Finding> all = new ArrayList<>();
-        rules(all);
+        List<JsonNode> policies = rules(all);
         namespaces(all);
-        all.addAll(WebhookFindings.of(client));
+        all.addAll(WebhookFindings.of(
+                client, RuleText.chosen(policies, Profile.API).getOrDefault("mutator", "")));
         canary(all);
         release(all);
         deployments(all);
         stateStore(all);
-        KubeFailure.of("read the settings", () -> all.addAll(settings()));
+        KubeFailure.of("read the settings", () -> all.addAll(SettingsFindings.of(client)));
         all.addAll(CopyFindings.of(client));
         forges(all);
         readers(all);
         return all;
     }
 
-    private void rules(List<Finding> all) {
+    /** Whether a policy pins the release, which marks an installation as being in production. */
+    public boolean pinsRelease() {
+        return !pinningPolicies().isEmpty();
+    }
+
+    /** Checks the admission policies, and returns those that it could read. */
+    private List<JsonNode> rules(List<Finding> all) {
         ProbeRound round = ProbeRound.run(client);
         round.troubles()
                 .forEach(
                         trouble -> all.add(
                                 Finding.ill(
                                         trouble.what(),
-                                        "install the rules again: ./holdpoint policies --values FILE | kubectl apply --server-side --force-conflicts -f -")));
+                                        "install the rules again: run `holdpoint install` with your folder, or `helm upgrade` with your values")));
         round.untried()
                 .forEach(what ->
                         all.add(Finding.ill("you may not try " + what, "ask somebody with cluster-admin to run this")));
         if (!round.untried().isEmpty()) {
             // Nobody knows then where the rules are, as objects or as files.
-            return;
+            return List.of();
         }
         InstalledRules installed = new InstalledRules(client);
         Profile profile = round.isStatic() && installed.pretenders().isEmpty() ? Profile.STATIC : Profile.API;
@@ -109,6 +122,7 @@ public final class DoctorChecks {
         if (profile == Profile.API && texts.isEmpty()) {
             all.addAll(HardeningFindings.of(client, installed.json(rules)));
         }
+        return installed.json(rules);
     }
 
     /** The first installation makes them before there is a rule that would keep other labels away. */
@@ -121,7 +135,7 @@ public final class DoctorChecks {
                                 .getItems())
                 .forEach(namespace -> NamespaceLabels.strange(
                                 namespace.getMetadata().getLabels())
-                        .forEach(label -> all.add(Finding.ill(
+                        .forEach(label -> all.add(Finding.todo(
                                 "the namespace " + namespace.getMetadata().getName() + " has the label " + label
                                         + ", and a webhook for namespaces with it may rewrite what lies there",
                                 "install Holdpoint without that label, and have the installer take it off"))));
@@ -135,17 +149,19 @@ public final class DoctorChecks {
                 .orElseGet(() -> Finding.well("the canary watches the rules")));
     }
 
-    /** Whoever controls the installer's source should still need signatures, for each stack. */
+    private Map<String, ChangePolicy> pinningPolicies() {
+        return KubeFailure.of(
+                        "read the policies",
+                        () -> client.resources(ChangePolicy.class).list().getItems())
+                .stream()
+                .filter(policy -> policy.getSpec().releases != null
+                        && SettingsProblem.of(policy).isEmpty())
+                .collect(Collectors.toMap(policy -> policy.getMetadata().getName(), policy -> policy));
+    }
+
+    /** Each stack's policies should pin the release, so that an upgrade needs signatures. */
     private void release(List<Finding> all) {
-        Map<String, ChangePolicy> signed =
-                KubeFailure.of(
-                                "read the policies",
-                                () -> client.resources(ChangePolicy.class)
-                                        .list()
-                                        .getItems())
-                        .stream()
-                        .filter(policy -> policy.getSpec().releases != null && isReady(policy.getStatus()))
-                        .collect(Collectors.toMap(policy -> policy.getMetadata().getName(), policy -> policy));
+        Map<String, ChangePolicy> signed = pinningPolicies();
         ApplyPreconditions preconditions =
                 new ApplyPreconditions(Optional.empty(), new KubeAdmissionHealth(client, clock).installed());
         for (InfrastructureStack stack : KubeFailure.of(
@@ -158,10 +174,10 @@ public final class DoctorChecks {
                     .toList();
             all.add(
                     own.isEmpty()
-                            ? Finding.ill(
-                                    "nobody signed for the Holdpoint that applies to " + name
-                                            + ": whoever controls the installer's source can bring another",
-                                    "docs/releases.md says how to sign for it")
+                            ? Finding.todo(
+                                    "no policy of " + name
+                                            + " pins the Holdpoint release, so an installer can replace it without signatures",
+                                    "pin the release as the last step before production (docs/releases.md)")
                             : preconditions
                                     .problem(own)
                                     .map(why -> Finding.ill(
@@ -217,44 +233,14 @@ public final class DoctorChecks {
                         .get()));
     }
 
-    private List<Finding> settings() {
-        return Stream.of(
-                        ApproverRoster.class,
-                        ChangeRepository.class,
-                        ChangePolicy.class,
-                        InfrastructureStack.class,
-                        DeletionGuard.class)
-                .flatMap(kind -> client.resources(kind).list().getItems().stream())
-                .map(DoctorChecks::setting)
-                .toList();
-    }
-
     /** A repository that is not in force is reported as such, and no role sends a token to its forge. */
     private void forges(List<Finding> all) {
         KubeFailure.of(
                         "read the repositories",
                         () -> client.resources(ChangeRepository.class).list().getItems())
                 .stream()
-                .filter(repository -> isReady(repository.getStatus()))
+                .filter(repository -> SettingsProblem.of(repository).isEmpty())
                 .forEach(repository -> all.addAll(ForgeFindings.of(repository, clock.instant())));
-    }
-
-    private static Finding setting(CustomResource<?, ? extends SettingsStatus> object) {
-        String name = object.getKind() + " " + object.getMetadata().getName();
-        SettingsStatus status = object.getStatus();
-        String why = status == null || status.message == null ? "nobody has looked at it yet" : status.message;
-        return isReady(status)
-                ? Finding.well(name + " is in force")
-                : Finding.ill(name + ": " + why, "./holdpoint settings verify -f FILE says whose signature is missing");
-    }
-
-    /** Signed by enough people, so that it counts. */
-    private static boolean isReady(SettingsStatus status) {
-        return status != null
-                && status.conditions != null
-                && status.conditions.stream()
-                        .anyMatch(c ->
-                                c.getType().equals("Ready") && c.getStatus().equals("True"));
     }
 
     /** A read passes no gate: whoever is in these lists holds what the Secrets hold. */
@@ -269,7 +255,7 @@ public final class DoctorChecks {
                 .forEach((what, who) -> all.add(
                         who.isEmpty()
                                 ? Finding.well("nobody but Holdpoint and Kubernetes itself reads " + what)
-                                : Finding.ill(
+                                : Finding.todo(
                                         what + " can be read by " + String.join(", ", who),
                                         what.equals(SecretReaders.IMPERSONATION)
                                                 ? "take the verb `impersonate` from them: who has it can be the attestor, or two people"

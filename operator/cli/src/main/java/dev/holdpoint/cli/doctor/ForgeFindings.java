@@ -58,10 +58,14 @@ public final class ForgeFindings {
 
     private static Finding finding(String what, ForgeProblemStatus problem) {
         String remedy = Objects.requireNonNullElse(problem.remedy, "see docs/forges.md");
+        if (Boolean.TRUE.equals(problem.beforeProduction)) {
+            return Finding.todo(what, remedy);
+        }
         return Boolean.FALSE.equals(problem.fatal) ? Finding.warning(what, remedy) : Finding.ill(what, remedy);
     }
 
-    private static Optional<ForgeAuditStatus> current(ChangeRepository repository, Account account, Instant now) {
+    /** The account's audit, unless it is old or of other settings. */
+    public static Optional<ForgeAuditStatus> current(ChangeRepository repository, Account account, Instant now) {
         return Optional.ofNullable(repository.getStatus()).map(status -> status.forgeAudits).stream()
                 .flatMap(List::stream)
                 .filter(audit -> word(account).equals(audit.account))

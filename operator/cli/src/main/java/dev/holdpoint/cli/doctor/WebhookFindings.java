@@ -24,7 +24,8 @@ final class WebhookFindings {
 
     private WebhookFindings() {}
 
-    static List<Finding> of(KubernetesClient client) {
+    /** @param mutators the chart value, as the policies quote it */
+    static List<Finding> of(KubernetesClient client, String mutators) {
         var registered = client.admissionRegistration().v1();
         List<Finding> all = new ArrayList<>();
         KubeFailure.of(
@@ -32,6 +33,7 @@ final class WebhookFindings {
                         () -> registered.mutatingWebhookConfigurations().list().getItems())
                 .forEach(webhook -> judge(
                                 client,
+                                mutators,
                                 webhook,
                                 "may rewrite Holdpoint's pods, settings or permissions",
                                 "name the groups that it is for, and leave Holdpoint's namespaces out of it (namespaceSelector:"
@@ -45,6 +47,7 @@ final class WebhookFindings {
                                 .getItems())
                 .forEach(webhook -> judge(
                                 client,
+                                mutators,
                                 webhook,
                                 "is sent the tokens of Holdpoint's runs",
                                 "add to its matchConditions: request.resource.group != 'authentication.k8s.io'")
@@ -52,17 +55,23 @@ final class WebhookFindings {
         return all;
     }
 
-    private static Optional<Finding> judge(KubernetesClient client, HasMetadata webhook, String may, String remedy) {
-        String what = "the webhook " + webhook.getMetadata().getName() + " " + may;
+    private static Optional<Finding> judge(
+            KubernetesClient client, String mutators, HasMetadata webhook, String may, String remedy) {
+        String name = webhook.getMetadata().getName();
+        if (mutators.contains("'" + name + "'") || mutators.contains("'" + name + "=")) {
+            return Optional.of(Finding.well("the webhook " + name + " is trusted: the value `mutators` lists it"));
+        }
+        String what = "the webhook " + name + " " + may;
         // Not by a name of ours: rule G1 denies those to everybody but the installer, whatever they do.
         webhook.setMetadata(new ObjectMetaBuilder().withName("doctors-copy").build());
         HttpResponse<String> answer = dryRun(client, webhook);
         boolean broken = String.valueOf(answer.body()).contains(G2)
                 || answer.headers("Warning").stream().anyMatch(warning -> warning.contains(G2));
         return broken || !answer.isSuccessful()
-                ? Optional.of(Finding.ill(
+                ? Optional.of(Finding.todo(
                         broken ? what : "nobody knows whether " + what,
-                        remedy + ", or trust it as you trust Holdpoint"))
+                        "if Holdpoint's pods need it or you trust it, list it in the value `mutators`; otherwise "
+                                + remedy))
                 : Optional.empty();
     }
 

@@ -3,7 +3,12 @@ package dev.holdpoint.cli.install;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.holdpoint.api.ChangeRepository;
 import dev.holdpoint.api.SettingsStatus;
+import dev.holdpoint.cli.Exit;
+import dev.holdpoint.cli.ShellWord;
+import dev.holdpoint.cli.UserError;
+import dev.holdpoint.cli.doctor.SettingsProblem;
 import dev.holdpoint.kubernetes.KubeFailure;
+import dev.holdpoint.settings.SettingsReferences;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.CustomResource;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -11,7 +16,6 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -54,19 +58,24 @@ final class ClusterSettings {
 
     Map<String, HasMetadata> inForce() {
         return all().values().stream()
-                .filter(ClusterSettings::isInForce)
+                .filter(it -> SettingsProblem.of(it).isEmpty())
                 .collect(Collectors.toMap(FolderSettings::id, it -> it));
     }
 
-    static boolean isInForce(CustomResource<?, ? extends SettingsStatus> object) {
-        SettingsStatus status = object.getStatus();
-        return status != null
-                && Objects.equals(
-                        status.observedGeneration, object.getMetadata().getGeneration())
-                && status.conditions != null
-                && status.conditions.stream()
-                        .anyMatch(it ->
-                                it.getType().equals("Ready") && it.getStatus().equals("True"));
+    /** @throws UserError if a stack names a repository or a policy that neither the folder nor the cluster has */
+    void requireReferences(FolderSettings settings) {
+        Set<String> ids = new TreeSet<>(all().keySet());
+        settings.documents().forEach(document -> ids.add(document.id()));
+        for (FolderSettings.Document document : settings.documents()) {
+            SettingsReferences.missing(document.object(), ids).ifPresent(missing -> {
+                throw new UserError(
+                        Exit.BAD_INPUT,
+                        document.id() + " names " + missing
+                                + ", which is neither in the folder nor in the cluster. Nothing was installed."
+                                + " Add it, or correct the name: holdpoint settings edit -f "
+                                + ShellWord.of(document.file()));
+            });
+        }
     }
 
     /**

@@ -1,6 +1,8 @@
 package dev.holdpoint.cli.install;
 
 import dev.holdpoint.api.ChangeRepository;
+import dev.holdpoint.api.InfrastructureStack;
+import dev.holdpoint.api.StackState;
 import dev.holdpoint.cli.ClusterOptions;
 import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.SettingsInput;
@@ -9,6 +11,7 @@ import dev.holdpoint.cli.StandardOutput;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.kubernetes.KubeFailure;
 import dev.holdpoint.kubernetes.Namespaces;
+import dev.holdpoint.kubernetes.storage.StateClient;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.NamespaceBuilder;
 import io.fabric8.kubernetes.api.model.ServiceAccount;
@@ -17,6 +20,7 @@ import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -39,8 +43,8 @@ import picocli.CommandLine.Spec;
         description = {
             "Installs or updates Holdpoint from the folder that `holdpoint init` wrote: checks the cluster and the signatures,"
                     + " installs the chart, creates the Secrets, applies the settings, and waits until all is ready."
-                    + " It is safe to run again, and deletes nothing in the cluster.",
-            "Exit 0 when ready; 2 for bad input; 4 when signatures are missing; 5 when the cluster does not answer;"
+                    + " It then offers to import the states that init found. It is safe to run again, and deletes nothing in the cluster.",
+            "Exit 0 when ready; 2 for bad input; 4 when signatures are missing or an import is refused; 5 when the cluster does not answer;"
                     + " 6 when an administrator must act."
         })
 public final class InstallCommand implements Callable<Integer> {
@@ -70,6 +74,11 @@ public final class InstallCommand implements Callable<Integer> {
     private boolean keepSecrets;
 
     @Option(
+            names = "--import-states",
+            description = "open the import of each local state that `holdpoint init` found, without asking")
+    private boolean importStates;
+
+    @Option(
             names = "--change-policies",
             description = "install even if applies then stop until the changed admission policies are acknowledged")
     private boolean changePolicies;
@@ -77,7 +86,8 @@ public final class InstallCommand implements Callable<Integer> {
     @Option(
             names = "--timeout",
             paramLabel = "SECONDS",
-            description = "how long to wait until all is ready (default: ${DEFAULT-VALUE})")
+            description =
+                    "how long to wait until all is ready, and again for the plans of imports (default: ${DEFAULT-VALUE})")
     private int timeout = 600;
 
     @Override
@@ -106,9 +116,8 @@ public final class InstallCommand implements Callable<Integer> {
                 return Exit.DONE;
             }
             try (KubernetesClient client = cluster.client()) {
-                install(client, helm, values, agents, settings);
+                return install(client, helm, values, agents, settings);
             }
-            return Exit.DONE;
         });
     }
 
@@ -133,24 +142,36 @@ public final class InstallCommand implements Callable<Integer> {
         StandardOutput.write(System.out, (chart.stripTrailing() + "\n" + rest).getBytes(StandardCharsets.UTF_8));
         Path file = privateFolder(values).secrets();
         if (Files.exists(file)) {
-            err.println("The Secrets are not included. Create them once: kubectl create -f " + file);
+            err.println("The Secrets are not included. Create them once: kubectl create -f " + ShellWord.of(file));
         }
+        StackSecretFiles.read(privateFolder(values), settings)
+                .forEach(files ->
+                        err.println("Create this stack's Secret once, and delete the folder: " + files.command()));
+        existingStates(settings.all(InfrastructureStack.class), privateFolder(values))
+                .forEach(state -> err.println("Import this state once, after the first sync: " + state.command()));
         err.flush();
     }
 
-    private void install(
+    private int install(
             KubernetesClient client, Helm helm, ChartValues values, List<HasMetadata> agents, FolderSettings settings) {
         PrintWriter out = spec.commandLine().getOut();
         ProgressLog log = new ProgressLog(out, Duration.ofSeconds(timeout));
         ClusterCheck check = new ClusterCheck(client, values, log::warn);
         log.ok(check.require());
+        Home.ofLauncher()
+                .image()
+                .filter(own -> !values.image().endsWith(own.substring(own.indexOf('@') + 1)))
+                .ifPresent(own -> log.warn(values.file() + " names another image than this release's, " + own
+                        + ". With an image of another release, nothing is applied (docs/install.md#upgrades)."));
         ClusterSettings stored = new ClusterSettings(client);
         PendingRecovery recovery = new PendingRecovery(settings);
         new FolderSignatures(values.rosterPin(), recovery.inForce(stored.inForce())).require(settings);
+        stored.requireReferences(settings);
         log.ok(settings.documents().size() + " settings have their signatures");
         PrivateFolder local = privateFolder(values);
         RoleSecretFile keys = new RoleSecretFile(client, local.secrets(), new SettingsInput(spec));
         keys.require(values, settings.all(ChangeRepository.class));
+        List<StackSecretFiles> stackSecrets = StackSecretFiles.read(local, settings);
         Optional<BucketKey> bucketKey =
                 BucketKey.of(System.getenv(), settings.all(ChangeRepository.class), values.usesKms());
         Optional<String> acknowledgement = check.policyChange(helm)
@@ -171,47 +192,90 @@ public final class InstallCommand implements Callable<Integer> {
         List<String> differing = keys.differing();
         differing.forEach(name -> log.warn("the Secret " + name + " differs from " + local.secrets()
                 + ", and is kept. To use the file's, delete that Secret and run this again."));
-        Readiness ready = new Readiness(client);
-        log.await(ready::crds);
+        stackSecrets.forEach(files -> files.store(client, log));
+        log.await(new Readiness(client)::crds);
         agents.forEach(object -> KubeFailure.of(
                 "apply " + FolderSettings.id(object),
                 () -> client.resource(object)
                         .fieldManager("holdpoint")
                         .forceConflicts()
                         .serverSideApply()));
+        ForgeReadiness forge = new ForgeReadiness(client, settings, Clock.systemUTC());
+        forge.repeatFailedChecks();
         int applied = stored.apply(settings);
         log.ok(applied + " settings applied, " + (settings.documents().size() - applied) + " unchanged");
 
-        log.await(ready::pods);
+        log.await(new PodReadiness(client)::obstacle);
         log.ok("all pods are ready");
         Set<String> unrecovered = recovery.waiting(client);
         FolderSettings usable = recovery.without(unrecovered);
-        log.await(() -> ready.settings(usable));
-        log.ok("the settings are in force");
+        Readiness ready = new Readiness(client);
+        // A refused token keeps the settings from being recorded, so both are watched together.
+        log.await(() -> Obstacle.worst(Stream.of(ready.accepted(usable), forge.obstacle())));
+        log.ok("the settings are accepted, and the repository is accessible");
         acknowledgement.ifPresentOrElse(log::warn, () -> {
             log.await(() -> ready.canary(values.image()));
             log.ok("the admission policies deny what they must");
+            log.await(() -> ready.inForce(usable));
+            log.ok("the settings are in force");
         });
-        boolean forgeWorks = new ForgeReport(stored, log).print();
         stored.besides(settings)
                 .forEach(id -> log.warn(id + " is in the cluster but not in the folder, and stays in force"));
         if (!keepSecrets && differing.isEmpty() && keys.deleteFile()) {
             log.ok("deleted the local copy of keys and tokens, " + local.secrets());
         }
-        Optional<String> agent = agents.stream()
-                .filter(ServiceAccount.class::isInstance)
-                .map(account -> account.getMetadata().getName())
-                .findFirst();
+        if (!keepSecrets) {
+            stackSecrets.forEach(files -> files.deleteStored(log));
+        }
         out.println();
         out.println(
-                forgeWorks
+                acknowledgement.isEmpty()
                         ? "Holdpoint is ready."
-                        : "Holdpoint is installed. Correct the forge's settings first, as the warnings say.");
+                        : "Holdpoint is installed. Applies wait for the acknowledgement.");
         if (!unrecovered.isEmpty()) {
             out.println("Stacks that wait for their state: " + unrecovered.size() + ". Run: holdpoint recover "
                     + ShellWord.of(root) + " --state-key FILE");
         }
-        new NextSteps(client, settings, out).print(local, agent, usable);
+        return finish(client, local, agents, settings, usable);
+    }
+
+    /** @param usable the settings without the stacks that wait for a recovery */
+    private int finish(
+            KubernetesClient client,
+            PrivateFolder local,
+            List<HasMetadata> agents,
+            FolderSettings settings,
+            FolderSettings usable) {
+        Optional<String> agent = agents.stream()
+                .filter(ServiceAccount.class::isInstance)
+                .map(account -> account.getMetadata().getName())
+                .findFirst();
+        StateClient states = new StateClient(client);
+        List<InfrastructureStack> stateless = usable.all(InfrastructureStack.class).stream()
+                .filter(stack -> states.stackState(stack.getMetadata().getName())
+                        .map(StackState::getStatus)
+                        .map(status -> status.current)
+                        .isEmpty())
+                .toList();
+        String flags = Stream.of("--kubeconfig", "--context")
+                .filter(spec.commandLine().getParseResult()::hasMatchedOption)
+                .map(flag ->
+                        " " + flag + " " + ShellWord.of(spec.findOption(flag).getValue()))
+                .collect(Collectors.joining());
+        new NextSteps(client, settings, spec.commandLine().getOut()).print(local, agent, stateless, flags);
+        return new ImportOffer(
+                        states,
+                        spec,
+                        question -> importStates || ImportOffer.ask(question),
+                        flags,
+                        Duration.ofSeconds(timeout))
+                .run(existingStates(stateless, local), settings);
+    }
+
+    private List<ExistingState> existingStates(List<InfrastructureStack> stacks, PrivateFolder local) {
+        return stacks.stream()
+                .flatMap(stack -> ExistingState.of(stack, local, new SettingsInput(spec)).stream())
+                .toList();
     }
 
     private static void createReleaseNamespace(KubernetesClient client) {

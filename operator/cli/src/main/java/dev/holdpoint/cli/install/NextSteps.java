@@ -1,18 +1,16 @@
 package dev.holdpoint.cli.install;
 
 import dev.holdpoint.api.InfrastructureStack;
-import dev.holdpoint.api.StackSpec;
-import dev.holdpoint.api.StackState;
-import dev.holdpoint.cli.ShellWord;
 import dev.holdpoint.kubernetes.KubeFailure;
 import dev.holdpoint.kubernetes.KubeSecrets;
 import dev.holdpoint.kubernetes.Namespaces;
-import dev.holdpoint.kubernetes.storage.StateClient;
 import dev.holdpoint.review.text.Sentences;
+import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -37,22 +35,31 @@ final class NextSteps {
         this.out = out;
     }
 
-    /** @param usable the settings without the stacks that wait for a recovery */
-    void print(PrivateFolder secrets, Optional<String> agent, FolderSettings usable) {
+    /**
+     * @param stateless the stacks without stored state
+     * @param clusterFlags select this cluster in a printed command
+     */
+    void print(
+            PrivateFolder secrets, Optional<String> agent, List<InfrastructureStack> stateless, String clusterFlags) {
 
         if (Files.exists(secrets.statesKey())) {
             section(
                     "Move this key to a safe place. Without it, a backup of your states cannot be decrypted:",
                     List.of(secrets.statesKey().toString()));
         }
-        section("These Secrets are named by stacks, which cannot be planned without them:", missingSecrets());
+        section(
+                "These Secrets are named by stacks, which cannot be planned without them:",
+                missingSecrets(clusterFlags));
         section(
                 "A stack that already has resources needs its state first, or a plan would create them again:",
-                imports(usable));
+                stateless.stream()
+                        .filter(stack -> stack.getSpec().existingState == null)
+                        .map(stack -> ExistingState.commandFor(stack) + clusterFlags)
+                        .toList());
         agent.ifPresent(name -> section(
                 "To open the first change, edit a stack's files in your checkout, and run there:",
                 List.of(
-                        "holdpoint agent kubeconfig " + name + " --out ~/" + name + ".kubeconfig",
+                        "holdpoint agent kubeconfig " + name + " --out ~/" + name + ".kubeconfig" + clusterFlags,
                         "holdpoint propose --kubeconfig ~/" + name + ".kubeconfig --title 'What the edit does'")));
         if (KubeFailure.of(
                         "look for the console",
@@ -60,10 +67,11 @@ final class NextSteps {
                 != null) {
             section(
                     "To see changes in the console at http://localhost:8090, unless you gave it an address:",
-                    List.of("kubectl port-forward -n " + Namespaces.CONSOLE + " deployment/console 8090"));
+                    List.of("kubectl port-forward -n " + Namespaces.CONSOLE + " deployment/console 8090"
+                            + clusterFlags));
         }
         out.println();
-        out.println("`holdpoint doctor` lists what to tighten before production.");
+        out.println("`holdpoint doctor" + clusterFlags + "` lists what to tighten before production.");
         out.flush();
     }
 
@@ -79,7 +87,7 @@ final class NextSteps {
         }
     }
 
-    private List<String> missingSecrets() {
+    private List<String> missingSecrets(String clusterFlags) {
         Map<String, Set<String>> keys = new TreeMap<>();
         settings.all(InfrastructureStack.class).stream()
                 .map(stack -> stack.getSpec().secrets)
@@ -89,45 +97,37 @@ final class NextSteps {
                 .flatMap(List::stream)
                 .forEach(value -> keys.computeIfAbsent(value.secret, name -> new TreeSet<>())
                         .add(value.key));
-        keys.keySet().removeIf(this::exists);
-        return keys.entrySet().stream()
-                .map(secret -> "kubectl create secret generic " + secret.getKey() + " -n " + KubeSecrets.NAMESPACE
-                        + secret.getValue().stream()
+        List<String> commands = new ArrayList<>();
+        keys.forEach((name, wanted) -> {
+            Optional<Secret> found = find(name);
+            found.ifPresent(secret -> wanted.removeAll(secret.getData().keySet()));
+            if (!wanted.isEmpty()) {
+                String target = name + " -n " + KubeSecrets.NAMESPACE + clusterFlags;
+                commands.add("kubectl create secret generic " + target
+                        + wanted.stream()
                                 .map(key -> " --from-file=" + key + "=FILE")
-                                .collect(Collectors.joining()))
-                .toList();
+                                .collect(Collectors.joining())
+                        + (found.isEmpty()
+                                ? ""
+                                : " --dry-run=client -o json | kubectl patch secret " + target
+                                        + " --patch-file=/dev/stdin"));
+            }
+        });
+        return commands;
     }
 
     /** A user who may not read the Secret is reminded of it too. */
-    private boolean exists(String name) {
+    private Optional<Secret> find(String name) {
         try {
-            return client.secrets()
-                            .inNamespace(KubeSecrets.NAMESPACE)
-                            .withName(name)
-                            .get()
-                    != null;
+            return Optional.ofNullable(client.secrets()
+                    .inNamespace(KubeSecrets.NAMESPACE)
+                    .withName(name)
+                    .get());
         } catch (KubernetesClientException e) {
             if (e.getCode() == java.net.HttpURLConnection.HTTP_FORBIDDEN) {
-                return false;
+                return Optional.empty();
             }
             throw KubeFailure.of("read the Secret " + name, e);
         }
-    }
-
-    private List<String> imports(FolderSettings usable) {
-        StateClient states = new StateClient(client);
-        return usable.all(InfrastructureStack.class).stream()
-                .filter(stack -> states.stackState(stack.getMetadata().getName())
-                        .map(StackState::getStatus)
-                        .map(status -> status.current)
-                        .isEmpty())
-                .map(stack -> "terraform -chdir=" + folder(stack.getSpec()) + " state pull | holdpoint state import "
-                        + stack.getMetadata().getName() + " -")
-                .toList();
-    }
-
-    private static String folder(StackSpec stack) {
-        String path = stack.path == null || stack.path.isEmpty() ? "." : stack.path;
-        return ShellWord.of(path);
     }
 }

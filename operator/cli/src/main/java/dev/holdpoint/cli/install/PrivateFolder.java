@@ -21,6 +21,16 @@ public record PrivateFolder(Path root) {
         return root.resolve("secrets.yaml");
     }
 
+    /** The values for a stack's Secret, one file for each key. {@code install} deletes those that are in the cluster. */
+    public Path stackSecrets(String stack) {
+        return root.resolve("stack-secrets").resolve(stack);
+    }
+
+    /** A file of one line: the absolute path of the local state that {@code init} found for a stack. */
+    public Path statePointer(String stack) {
+        return root.resolve("states").resolve(stack);
+    }
+
     /** The copy of the state key that the user must back up. */
     public Path statesKey() {
         return root.resolve("states.key");

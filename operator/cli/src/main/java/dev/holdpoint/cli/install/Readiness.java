@@ -2,27 +2,30 @@ package dev.holdpoint.cli.install;
 
 import dev.holdpoint.api.InfrastructureStack;
 import dev.holdpoint.api.StackState;
+import dev.holdpoint.cli.doctor.SettingsProblem;
 import dev.holdpoint.kubernetes.KubeAdmissionHealth;
 import dev.holdpoint.kubernetes.KubeFailure;
 import dev.holdpoint.kubernetes.Namespaces;
-import io.fabric8.kubernetes.api.model.ContainerStatus;
+import dev.holdpoint.settings.SettingsReferences;
 import io.fabric8.kubernetes.api.model.HasMetadata;
-import io.fabric8.kubernetes.api.model.Pod;
-import io.fabric8.kubernetes.api.model.apps.Deployment;
-import io.fabric8.kubernetes.api.model.apps.DeploymentStatus;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.time.Clock;
-import java.util.List;
-import java.util.Objects;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Says what an installation still lacks. Each method returns empty once its part is ready. */
 final class Readiness {
-    private static final List<String> ROLES = List.of("operator", "attestor", "canary", "retention");
+    /** The operator checks the settings every few seconds, and may have seen only some of the new ones. */
+    private static final Duration RECHECK = Duration.ofSeconds(10);
+
+    /** A stack's status follows the canary and the ledger, in a large installation after 30 seconds. */
+    private static final Duration STACK_RECHECK = Duration.ofSeconds(40);
+
+    /** The canary's first probe can come before the API server has loaded the policies. It probes every minute. */
+    private static final Duration NEXT_PROBES = Duration.ofSeconds(150);
 
     private final KubernetesClient client;
 
@@ -30,12 +33,12 @@ final class Readiness {
         this.client = client;
     }
 
-    Optional<String> crds() {
+    Optional<Obstacle> crds() {
         return FolderSettings.KINDS.stream()
                 .map(HasMetadata::getFullResourceName)
                 .filter(name -> !isEstablished(name))
                 .findFirst()
-                .map(name -> "the API server does not serve " + name + " yet");
+                .map(name -> Obstacle.temporary("the API server does not serve " + name + " yet"));
     }
 
     private boolean isEstablished(String name) {
@@ -54,83 +57,41 @@ final class Readiness {
                                 && it.getStatus().equals("True"));
     }
 
-    Optional<String> pods() {
-        return ROLES.stream().map(this::role).flatMap(Optional::stream).findFirst();
+    /** Waits until the settings are accepted and each stack has its StackState. Neither depends on the canary. */
+    Optional<Obstacle> accepted(FolderSettings settings) {
+        return problem(settings, cause -> cause != SettingsProblem.Cause.BLOCKED)
+                .or(() -> states(settings));
     }
 
-    private Optional<String> role(String name) {
-        Deployment deployment = KubeFailure.of(
-                "read the Deployment " + name,
-                () -> client.apps()
-                        .deployments()
-                        .inNamespace(Namespaces.SYSTEM)
-                        .withName(name)
-                        .require());
-        DeploymentStatus status = Objects.requireNonNullElseGet(deployment.getStatus(), DeploymentStatus::new);
-        Integer wanted = deployment.getSpec().getReplicas();
-        if (Objects.equals(
-                        status.getObservedGeneration(), deployment.getMetadata().getGeneration())
-                && Stream.of(status.getReplicas(), status.getUpdatedReplicas(), status.getReadyReplicas())
-                        .allMatch(wanted::equals)) {
-            return Optional.empty();
-        }
-        Optional<String> denied = status.getConditions().stream()
-                .filter(it -> it.getType().equals("ReplicaFailure"))
-                .map(it -> "cannot create its pod: " + it.getMessage())
-                .findFirst();
-        return Optional.of(
-                "the " + name + " " + denied.or(() -> podProblem(name)).orElse("is starting"));
+    /** Waits until nothing blocks the stacks. */
+    Optional<Obstacle> inForce(FolderSettings settings) {
+        return problem(settings, cause -> true);
     }
 
-    private Optional<String> podProblem(String role) {
-        List<Pod> pods = KubeFailure.of("list the pods of the " + role, () -> {
-            try {
-                return client.pods()
-                        .inNamespace(Namespaces.SYSTEM)
-                        .withLabel("app.kubernetes.io/name", role)
-                        .list()
-                        .getItems();
-            } catch (KubernetesClientException e) {
-                // A dedicated installer may not read pods, and gets no details.
-                if (e.getCode() == java.net.HttpURLConnection.HTTP_FORBIDDEN) {
-                    return List.of();
-                }
-                throw e;
-            }
-        });
-        return pods.stream().flatMap(Readiness::problems).findFirst();
-    }
-
-    private static Stream<String> problems(Pod pod) {
-        return Stream.concat(
-                pod.getStatus().getConditions().stream()
-                        .filter(it -> it.getType().equals("PodScheduled")
-                                && it.getStatus().equals("False"))
-                        .map(it -> "has no node: " + it.getMessage()),
-                pod.getStatus().getContainerStatuses().stream().flatMap(container -> problem(pod, container).stream()));
-    }
-
-    private static Optional<String> problem(Pod pod, ContainerStatus container) {
-        if (container.getRestartCount() > 0 && !container.getReady()) {
-            return Optional.of("exits after it starts; see `kubectl logs --previous -n " + Namespaces.SYSTEM + " "
-                    + pod.getMetadata().getName() + " -c " + container.getName() + "`");
-        }
-        return Optional.ofNullable(container.getState().getWaiting())
-                .filter(waiting -> waiting.getMessage() != null)
-                .map(waiting -> "cannot start (" + waiting.getReason() + "): " + waiting.getMessage());
-    }
-
-    Optional<String> settings(FolderSettings settings) {
+    private Optional<Obstacle> problem(FolderSettings settings, Predicate<SettingsProblem.Cause> counted) {
         var found = new ClusterSettings(client).all();
-        for (FolderSettings.Document document : settings.documents()) {
-            var object = found.get(document.id());
-            if (object == null || !ClusterSettings.isInForce(object)) {
-                return Optional.of(document.id() + " is not in force"
-                        + (object == null || object.getStatus() == null || object.getStatus().message == null
-                                ? " yet"
-                                : ": " + object.getStatus().message));
-            }
-        }
+        SettingsReferences references = new SettingsReferences(settings.all(InfrastructureStack.class));
+        return Obstacle.worst(settings.documents().stream()
+                .filter(document -> !references.isUnused(document.object()))
+                .map(document -> found.containsKey(document.id())
+                        ? SettingsProblem.of(found.get(document.id()))
+                                .filter(it -> counted.test(it.cause()))
+                                .map(it -> obstacle(document, it))
+                        : Optional.of(new Obstacle(
+                                document.id() + " was deleted", "find out who deleted it", Duration.ZERO))));
+    }
+
+    private static Obstacle obstacle(FolderSettings.Document document, SettingsProblem problem) {
+        String why = document.id() + " (" + document.file() + "): " + problem.message();
+        return switch (problem.cause()) {
+            case UNREPORTED, NO_STATE_YET -> Obstacle.temporary(why);
+            case BLOCKED -> new Obstacle(why, problem.cause().remedy(), STACK_RECHECK);
+            case UNREADABLE, REJECTED, INVALID, STATE_LOST ->
+                new Obstacle(why, problem.cause().remedy(), RECHECK);
+        };
+    }
+
+    private Optional<Obstacle> states(FolderSettings settings) {
         Set<String> states = KubeFailure.of(
                         "list the StackStates",
                         () -> client.resources(StackState.class)
@@ -145,17 +106,17 @@ final class Readiness {
                 .filter(stack -> !states.contains(stack))
                 .findFirst()
                 .map(stack -> "the attestor has not created the StackState of " + stack + " yet; see `kubectl logs -n "
-                        + Namespaces.SYSTEM + " deployment/attestor`");
+                        + Namespaces.SYSTEM + " deployment/attestor`")
+                .map(Obstacle::temporary);
     }
 
     /** Waits for the canary of this image, since an upgrade leaves the former one's result for a while. */
-    Optional<String> canary(String image) {
+    Optional<Obstacle> canary(String image) {
         KubeAdmissionHealth health = new KubeAdmissionHealth(client, Clock.systemUTC());
-        return health.trouble()
-                .or(() -> health.installed()
-                                .filter(it -> it.image().equals(image))
-                                .isPresent()
-                        ? Optional.empty()
-                        : Optional.of("the canary has not checked the new admission policies yet"));
+        if (health.installed().filter(it -> it.image().equals(image)).isEmpty()) {
+            return Optional.of(Obstacle.temporary(
+                    health.trouble().orElse("the canary has not checked the new admission policies yet")));
+        }
+        return health.trouble().map(why -> new Obstacle(why, "follow the advice of `holdpoint doctor`", NEXT_PROBES));
     }
 }

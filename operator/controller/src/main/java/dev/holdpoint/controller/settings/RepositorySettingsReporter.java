@@ -18,6 +18,7 @@ import dev.holdpoint.reconcile.Ports;
 import dev.holdpoint.reconcile.context.MissingState;
 import dev.holdpoint.settings.ApplyPreconditions;
 import dev.holdpoint.settings.LiftHistory;
+import dev.holdpoint.settings.SettingsReferences;
 import dev.holdpoint.settings.StagingSettings;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.HashSet;
@@ -25,6 +26,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Writes the status of one repository and of its stacks, policies and guards, under a roster that is in force. */
 final class RepositorySettingsReporter {
@@ -87,6 +89,19 @@ final class RepositorySettingsReporter {
                         .forEach(p -> judge(p, ground));
             }
         }
+    }
+
+    /** Policies and guards that no stack uses belong to no repository, so they must be valid under every ledger. */
+    void reportUnused(List<InfrastructureStack> stacks, List<Ground> grounds) {
+        SettingsReferences references = new SettingsReferences(stacks);
+        Stream.<HasMetadata>concat(lister.list(ChangePolicy.class).stream(), lister.list(DeletionGuard.class).stream())
+                .filter(references::isUnused)
+                .forEach(object -> grounds.stream()
+                        .filter(it -> ports.settingsVerifier().standing(object, it.roster(), it.history()::settings)
+                                instanceof Standing.NotInForce)
+                        .findFirst()
+                        .or(() -> grounds.stream().findFirst())
+                        .ifPresent(ground -> judge(object, ground)));
     }
 
     private void judge(HasMetadata object, Ground ground) {

@@ -20,6 +20,7 @@ import dev.holdpoint.settings.ApplyPreconditions;
 import dev.holdpoint.settings.RosterFloor;
 import dev.holdpoint.settings.SettingsVerifier;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -77,15 +78,15 @@ public final class SettingsReporter {
                 .flatMap(roster -> ports.settingsVerifier().problem(roster, floor).stream())
                 .findFirst();
         Optional<SettingsVerifier.Finding<Roster>> roster = Optional.empty();
+        List<RepositorySettingsReporter.Ground> grounds = new ArrayList<>();
         for (Map.Entry<ChangeRepository, History> ledger : histories.entrySet()) {
             SettingsVerifier.Finding<Roster> here = finding(ledger.getValue(), outdated);
             switch (here) {
-                case SettingsVerifier.Finding.InForce<Roster>(var judges) ->
-                    objects.report(
-                            ledger.getKey(),
-                            stacks,
-                            new RepositorySettingsReporter.Ground(
-                                    judges, ledger.getValue(), installation, preconditions));
+                case SettingsVerifier.Finding.InForce<Roster>(var judges) -> {
+                    grounds.add(new RepositorySettingsReporter.Ground(
+                            judges, ledger.getValue(), installation, preconditions));
+                    objects.report(ledger.getKey(), stacks, grounds.getLast());
+                }
                 case SettingsVerifier.Finding.Missing<Roster>(var why)
                 when isUnopened(ledger.getValue()) ->
                     writer.write(
@@ -98,6 +99,7 @@ public final class SettingsReporter {
             roster = roster.filter(SettingsVerifier.Finding.InForce.class::isInstance)
                     .or(() -> Optional.of(here));
         }
+        objects.reportUnused(stacks, grounds);
         roster.map(it -> outdated.<SettingsVerifier.Finding<Roster>>map(SettingsVerifier.Finding.Missing::new)
                         .orElse(it))
                 .ifPresent(it -> rosters.forEach(object -> write(object, it, floor)));

@@ -24,6 +24,7 @@ import java.util.Optional;
  * @param judgement the verdict
  * @param previewed whether the branch's head is the signed preview commit of exactly this plan
  * @param lane whether the stack is free: for this change's order once it is approved, and for a plan before that
+ * @param stateImport whether the stack's existing state must be imported before this change is planned
  * @param apply the apply run
  * @param merged whether the edits are on the base branch
  * @param cleaned whether the branch and tags are deleted
@@ -48,6 +49,7 @@ public record ControllerSnapshot(
         Judgement judgement,
         boolean previewed,
         QueuePosition lane,
+        ImportStatus stateImport,
         ApplyRun apply,
         boolean merged,
         boolean cleaned,

@@ -58,9 +58,38 @@ final class PlanningFlow {
      * and be refused for that. Nobody could apply that plan anyway.
      */
     private static FlowDecision<Step> behind(ControllerSnapshot seen, FlowDecision<Step> otherwise) {
-        return otherwise.step() instanceof Step.StartPlan && seen.lane() instanceof QueuePosition.Busy busy
+        if (!(otherwise.step() instanceof Step.StartPlan)) {
+            return otherwise;
+        }
+        return seen.lane() instanceof QueuePosition.Busy busy
                 ? decision(new Step.Wait(), "planned as soon as the stack is free: " + busy.why(), Actor.HOLDPOINT)
-                : otherwise;
+                : afterImport(seen.stateImport(), otherwise);
+    }
+
+    private static FlowDecision<Step> afterImport(ImportStatus status, FlowDecision<Step> plan) {
+        return switch (status) {
+            case ImportStatus.NotNeeded none -> plan;
+            case ImportStatus.Running(var change) ->
+                decision(
+                        new Step.Wait(),
+                        "planned as soon as " + change + " has imported the stack's state",
+                        Actor.HOLDPOINT);
+            case ImportStatus.Waiting(var change) ->
+                decision(
+                        new Step.Wait(),
+                        "planned as soon as the stack's state is imported. The import waits for a person; see `holdpoint status "
+                                + change + "`",
+                        Actor.PLATFORM);
+            case ImportStatus.Missing(var stack, var location, var command) ->
+                decision(
+                        new Step.Wait(),
+                        "not planned yet: the state of " + stack + " (" + location
+                                + ") is not imported, so a plan would create its resources again."
+                                + " A person imports it from the repository's root with `" + command
+                                + "`, and this change is then planned automatically."
+                                + " If that state is empty, remove spec.existingState from the stack's settings and sign them again.",
+                        Actor.PLATFORM);
+        };
     }
 
     /**

@@ -66,6 +66,7 @@ final class Transcript {
                 f.getOrDefault("lane", "clear").equals("clear")
                         ? new QueuePosition.Clear()
                         : new QueuePosition.Busy(f.get("lane")),
+                new ImportStatus.NotNeeded(),
                 apply(f.getOrDefault("apply", "none")),
                 f.getOrDefault("merged", "no").equals("yes"),
                 f.getOrDefault("cleaned", "no").equals("yes"),

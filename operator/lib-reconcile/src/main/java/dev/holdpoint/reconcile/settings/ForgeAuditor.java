@@ -54,9 +54,16 @@ public final class ForgeAuditor implements Runnable {
 
     /**
      * @param at by the steady clock
+     * @param ledgerOpen whether the ledger's branch existed, which the audits look at
      * @param failures how many audits in a row had a fatal problem
      */
-    private record Result(Long generation, String request, Instant at, int failures, List<ForgeAuditStatus> audits) {
+    private record Result(
+            Long generation,
+            String request,
+            Instant at,
+            boolean ledgerOpen,
+            int failures,
+            List<ForgeAuditStatus> audits) {
         boolean isOutdated(ChangeRepository repository, Instant now) {
             return !Objects.equals(generation, repository.getMetadata().getGeneration())
                     || !now.isBefore(at.plus(request.equals(requestOf(repository)) ? interval() : SHORTEST_INTERVAL));
@@ -110,20 +117,53 @@ public final class ForgeAuditor implements Runnable {
         String uid = repository.getMetadata().getUid();
         Instant now = ports.steady().instant();
         Result last = byUid.get(uid);
-        if (last != null && !last.isOutdated(repository, now)) {
+        boolean current = last != null && !last.isOutdated(repository, now);
+        if (current && last.ledgerOpen()) {
             write(repository, last.audits());
-        } else if (isInForce(repository)) {
-            List<ForgeAuditStatus> results =
-                    accounts.stream().map(account -> audit(repository, account)).toList();
+            return;
+        }
+        History history;
+        try {
+            history = ports.ledgers().apply(repository).read(Optional.empty());
+        } catch (Stalled | Unavailable e) {
+            write(repository, unreadable(repository, e));
+            throw e;
+        }
+        boolean ledgerOpen = !history.proven().isEmpty();
+        if (current && !ledgerOpen) {
+            write(repository, last.audits());
+        } else if (isInForce(repository, history)) {
+            List<ForgeAuditStatus> results = accounts.stream()
+                    .map(account -> audit(repository, account, problems(repository, account), ChronoUnit.SECONDS))
+                    .toList();
             boolean fatal =
                     results.stream().flatMap(audit -> audit.problems.stream()).anyMatch(problem -> problem.fatal);
             int failures = fatal ? (last == null ? 0 : last.failures()) + 1 : 0;
             byUid.put(
                     uid,
                     new Result(
-                            repository.getMetadata().getGeneration(), requestOf(repository), now, failures, results));
+                            repository.getMetadata().getGeneration(),
+                            requestOf(repository),
+                            now,
+                            ledgerOpen,
+                            failures,
+                            results));
             write(repository, results);
         }
+    }
+
+    /** No other status shows that the attestor's token is refused. The time is rounded, so that retries seldom write. */
+    private List<ForgeAuditStatus> unreadable(ChangeRepository repository, RuntimeException why) {
+        Problem problem = new Problem(
+                true,
+                "not checked: " + why.getMessage(),
+                why instanceof Stalled
+                        ? "correct that; the credentials are in the Secret " + word(accounts.getFirst())
+                                + "-git in holdpoint-system (docs/forges.md#rotate-a-token)"
+                        : "check that pods can reach the forge (docs/cluster-settings.md#networks)");
+        return accounts.stream()
+                .map(account -> audit(repository, account, List.of(problem), ChronoUnit.MINUTES))
+                .toList();
     }
 
     private static String requestOf(ChangeRepository repository) {
@@ -133,20 +173,19 @@ public final class ForgeAuditor implements Runnable {
     }
 
     /** The token goes to the address in the settings, so their signatures are verified here; the status is not trusted. */
-    private boolean isInForce(ChangeRepository repository) {
-        History history = ports.ledgers().apply(repository).read(Optional.empty());
+    private boolean isInForce(ChangeRepository repository, History history) {
         SettingsVerifier verifier = ports.settingsVerifier();
         return verifier.roster(history::settings) instanceof SettingsVerifier.Finding.InForce<Roster>(var roster)
                 && verifier.standing(repository, roster, history::settings) instanceof Standing.InForce;
     }
 
-    private ForgeAuditStatus audit(ChangeRepository repository, Account account) {
+    private ForgeAuditStatus audit(
+            ChangeRepository repository, Account account, List<Problem> problems, ChronoUnit precision) {
         ForgeAuditStatus status = new ForgeAuditStatus();
         status.account = word(account);
-        status.checkedAt =
-                ports.clock().instant().truncatedTo(ChronoUnit.SECONDS).toString();
+        status.checkedAt = ports.clock().instant().truncatedTo(precision).toString();
         status.observedGeneration = repository.getMetadata().getGeneration();
-        status.problems = problems(repository, account).stream()
+        status.problems = problems.stream()
                 .sorted(Comparator.comparing(Problem::fatal).reversed())
                 .limit(MAX_PROBLEMS)
                 .map(ForgeAuditor::status)
@@ -174,6 +213,7 @@ public final class ForgeAuditor implements Runnable {
     private static ForgeProblemStatus status(Problem problem) {
         ForgeProblemStatus status = new ForgeProblemStatus();
         status.fatal = problem.fatal();
+        status.beforeProduction = problem.beforeProduction() ? true : null;
         status.message = line(problem.message());
         status.remedy = line(problem.remedy());
         return status;

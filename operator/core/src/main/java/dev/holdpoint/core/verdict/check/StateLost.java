@@ -131,8 +131,8 @@ final class StateLost implements Check {
                         + " whether or not they already exist.")
                 .approvers(
                         "Check the cloud account: approve only if none of these resources exist yet.",
-                        "For existing resources, the requester writes `import` blocks; then the plan shows what would really"
-                                + " change."));
+                        "If they are in an earlier state, do not approve: a person imports that state first, with `holdpoint state import`.",
+                        "For existing resources that are in no state, the requester writes `import` blocks."));
     }
 
     private static long outside(CheckInput seen) {

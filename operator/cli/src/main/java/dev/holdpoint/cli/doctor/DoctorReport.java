@@ -1,0 +1,58 @@
+package dev.holdpoint.cli.doctor;
+
+import dev.holdpoint.cli.doctor.DoctorChecks.Finding;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/**
+ * Sorts the findings of {@code doctor} by urgency, and decides whether it passes.
+ *
+ * @param strict whether the steps before production count as failures
+ */
+public record DoctorReport(List<Finding> findings, boolean strict) {
+
+    public boolean passes() {
+        return findings.stream().noneMatch(this::fails);
+    }
+
+    private boolean fails(Finding finding) {
+        return strict ? !finding.well() : isBroken(finding);
+    }
+
+    private static boolean isBroken(Finding finding) {
+        return !finding.well() && !finding.beforeProduction();
+    }
+
+    /** The most urgent section is last, where it stays on the screen. */
+    public String sections() {
+        String later = lines(it -> it.remedy().isPresent() && !isBroken(it));
+        String broken = lines(DoctorReport::isBroken);
+        String text = lines(it -> it.remedy().isEmpty())
+                + (later.isEmpty() ? "" : "\nBefore production:\n" + later)
+                + (broken.isEmpty() ? "\nNothing is broken.\n" : "\nBroken:\n" + broken);
+        if (findings.stream().noneMatch(Finding::beforeProduction)) {
+            return text;
+        }
+        return text
+                + (strict
+                        ? "The steps before production count as failures with --strict, and once a policy pins the release.\n"
+                        : "`holdpoint doctor --strict` fails until each todo is done.\n");
+    }
+
+    /** The selected findings with their remedies, in their own order. */
+    public String lines(Predicate<Finding> selected) {
+        return findings.stream()
+                .filter(selected)
+                .map(it -> "%-4s %s\n".formatted(mark(it), it.what())
+                        + it.remedy().map(remedy -> "     → " + remedy + "\n").orElse(""))
+                .collect(Collectors.joining());
+    }
+
+    private String mark(Finding finding) {
+        if (!finding.well()) {
+            return fails(finding) ? "!!" : "todo";
+        }
+        return finding.remedy().isPresent() ? "warn" : "ok";
+    }
+}

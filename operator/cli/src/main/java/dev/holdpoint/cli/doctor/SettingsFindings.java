@@ -1,0 +1,68 @@
+package dev.holdpoint.cli.doctor;
+
+import dev.holdpoint.api.ApproverRoster;
+import dev.holdpoint.api.ChangePolicy;
+import dev.holdpoint.api.ChangeRepository;
+import dev.holdpoint.api.DeletionGuard;
+import dev.holdpoint.api.InfrastructureStack;
+import dev.holdpoint.api.SettingsStatus;
+import dev.holdpoint.cli.doctor.DoctorChecks.Finding;
+import dev.holdpoint.settings.SettingsReferences;
+import io.fabric8.kubernetes.client.CustomResource;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Reports whether each settings object is in force. One that no stack uses breaks nothing. */
+public final class SettingsFindings {
+    private SettingsFindings() {}
+
+    public static List<Finding> of(KubernetesClient client) {
+        Map<String, CustomResource<?, ? extends SettingsStatus>> all = new LinkedHashMap<>();
+        Stream.of(
+                        ApproverRoster.class,
+                        ChangeRepository.class,
+                        ChangePolicy.class,
+                        InfrastructureStack.class,
+                        DeletionGuard.class)
+                .flatMap(kind -> client.resources(kind).list().getItems().stream())
+                .forEach(it -> all.put(it.getKind() + " " + it.getMetadata().getName(), it));
+        SettingsReferences references = new SettingsReferences(all.values().stream()
+                .filter(InfrastructureStack.class::isInstance)
+                .map(InfrastructureStack.class::cast)
+                .toList());
+        List<Finding> findings = new ArrayList<>();
+        all.forEach((id, object) ->
+                findings.add(references.isUnused(object) ? unused(id, object) : used(id, object, all.keySet())));
+        return findings;
+    }
+
+    private static Finding used(String id, CustomResource<?, ? extends SettingsStatus> object, Set<String> existing) {
+        return SettingsReferences.missing(object, existing)
+                .map(missing -> Finding.ill(
+                        id + " names " + missing + ", which does not exist",
+                        "apply " + missing + ", or correct the name in the stack"))
+                .or(() -> SettingsProblem.of(object)
+                        .map(it ->
+                                Finding.ill(id + ": " + it.message(), it.cause().remedy())))
+                .orElseGet(() -> Finding.well(id + " is in force"));
+    }
+
+    private static Finding unused(String id, CustomResource<?, ? extends SettingsStatus> object) {
+        if (object instanceof DeletionGuard guard) {
+            return Finding.todo(
+                    id + " protects nothing: there is no stack " + guard.getSpec().stack,
+                    "add that stack, correct spec.stack, or delete the guard (docs/two-people.md)");
+        }
+        String what = id + " is not used by any stack";
+        return SettingsProblem.of(object)
+                .filter(it -> it.cause() != SettingsProblem.Cause.UNREPORTED)
+                .map(it ->
+                        Finding.warning(what + "; " + it.message(), it.cause().remedy()))
+                .orElseGet(() -> Finding.well(what));
+    }
+}

@@ -1,0 +1,48 @@
+package dev.holdpoint.cli.install;
+
+import dev.holdpoint.api.InfrastructureStack;
+import dev.holdpoint.cli.SettingsInput;
+import dev.holdpoint.review.text.ImportCommandLine;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * A stack without stored state that is known to have state elsewhere.
+ *
+ * @param file the local state file, if {@code init} found one on this machine
+ */
+record ExistingState(InfrastructureStack stack, Optional<Path> file) {
+
+    static Optional<ExistingState> of(InfrastructureStack stack, PrivateFolder local, SettingsInput input) {
+        Optional<Path> file = Optional.of(local.statePointer(stack.getMetadata().getName()))
+                .filter(Files::exists)
+                .flatMap(pointer -> input.text(pointer)
+                        .lines()
+                        .filter(line -> !line.isBlank())
+                        .findFirst())
+                .map(Path::of);
+        // Removing existingState from the stack is how a user says that there is nothing to import.
+        return stack.getSpec().existingState == null ? Optional.empty() : Optional.of(new ExistingState(stack, file));
+    }
+
+    String name() {
+        return stack.getMetadata().getName();
+    }
+
+    String command() {
+        return file.filter(Files::exists)
+                .map(it -> ImportCommandLine.ofFile(name(), it.toString()))
+                .orElseGet(() -> commandFor(stack));
+    }
+
+    /** The import from the repository's root, with an engine that this machine has. */
+    static String commandFor(InfrastructureStack stack) {
+        return ImportCommandLine.of(
+                stack.getMetadata().getName(),
+                stack.getSpec(),
+                program -> Stream.of(System.getenv().getOrDefault("PATH", "").split(java.io.File.pathSeparator))
+                        .anyMatch(folder -> Files.isExecutable(Path.of(folder, program))));
+    }
+}
