@@ -383,8 +383,11 @@ spec:
                       description: The settings to change; empty when there are none.
                       items:
                         properties:
+                          beforeProduction:
+                            description: "True if changes work despite this fatal problem, with less protection."
+                            type: boolean
                           fatal:
-                            description: True if doctor fails because of this problem; false for a warning.
+                            description: True if doctor --strict fails because of this problem; false for a warning.
                             type: boolean
                           message:
                             description: The problem.

@@ -102,6 +102,38 @@ spec:
                     maxItems: 32
                     type: array
                     x-kubernetes-list-type: atomic
+                  awsProfiles:
+                    description: Profiles that AWS provider blocks name. Each run gets an AWS config file with the roles of its phase.
+                    items:
+                      properties:
+                        applyRole:
+                          description: ARN of the role that apply runs assume with their token.
+                          maxLength: 512
+                          pattern: "^arn:aws[a-z-]{0,16}:iam::[0-9]{12}:role/[A-Za-z0-9_+=,.@/-]{1,400}$"
+                          type: string
+                        name:
+                          description: The value of `profile` in a provider block.
+                          maxLength: 128
+                          pattern: "^[A-Za-z0-9_+=,.@:/-]{1,128}$"
+                          type: string
+                        planRole:
+                          description: ARN of the read-only role that plan runs assume with their token.
+                          maxLength: 512
+                          pattern: "^arn:aws[a-z-]{0,16}:iam::[0-9]{12}:role/[A-Za-z0-9_+=,.@/-]{1,400}$"
+                          type: string
+                        region:
+                          description: "The region, if neither the provider block nor AWS_REGION sets one."
+                          maxLength: 64
+                          pattern: "^[a-z]{2,4}(-[a-z]{1,16}){1,2}-[0-9]{1,2}$"
+                          type: string
+                      required:
+                      - applyRole
+                      - name
+                      - planRole
+                      type: object
+                    maxItems: 32
+                    type: array
+                    x-kubernetes-list-type: atomic
                   plan:
                     description: Environment variables of plan runs. Name a read-only role.
                     items:
@@ -937,8 +969,11 @@ spec:
                       description: The settings to change; empty when there are none.
                       items:
                         properties:
+                          beforeProduction:
+                            description: "True if changes work despite this fatal problem, with less protection."
+                            type: boolean
                           fatal:
-                            description: True if doctor fails because of this problem; false for a warning.
+                            description: True if doctor --strict fails because of this problem; false for a warning.
                             type: boolean
                           message:
                             description: The problem.

@@ -2,6 +2,7 @@ package dev.holdpoint.cli.install;
 
 import dev.holdpoint.api.ApproverRoster;
 import dev.holdpoint.cli.Exit;
+import dev.holdpoint.cli.ShellWord;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.core.approval.Parsed;
 import dev.holdpoint.core.approval.Roster;
@@ -11,10 +12,14 @@ import dev.holdpoint.core.approval.Standing;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.settings.CanonicalSettings;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Finds the settings that the cluster would not put in force. Applying one of those would stop its stacks. */
 final class FolderSignatures {
@@ -38,6 +43,7 @@ final class FolderSignatures {
         ApproverRoster object = (ApproverRoster) settings.roster().object();
         Roster roster = roster(object, settings.roster().file().toString());
         List<String> problems = new ArrayList<>();
+        Set<Path> files = new LinkedHashSet<>();
         for (FolderSettings.Document document : settings.documents()) {
             SettingsDocument text = texts.document(document.object());
             Optional<HasMetadata> before = Optional.ofNullable(inForce.get(document.id()));
@@ -47,6 +53,7 @@ final class FolderSignatures {
                             .orElseGet(() -> SignaturePolicy.firstRoster(text, roster, pin))
                     : SignaturePolicy.settings(text, before.map(texts::document), roster);
             if (standing instanceof Standing.NotInForce(var reasons)) {
+                files.add(document.file());
                 problems.add("  " + document.file() + " (" + document.id() + "): " + String.join("; ", reasons));
             }
         }
@@ -54,8 +61,10 @@ final class FolderSignatures {
             throw new UserError(
                     Exit.REFUSED,
                     "these settings would not be in force, so nothing was installed:\n" + String.join("\n", problems)
-                            + "\nAdd a signature with `holdpoint settings sign`. After an edit, `holdpoint settings edit`"
-                            + " raises the version and signs.");
+                            + "\nAfter an edit, `holdpoint settings edit` raises the version and signs. To add a signature:"
+                            + files.stream()
+                                    .map(file -> "\n  holdpoint settings sign -f " + ShellWord.of(file))
+                                    .collect(Collectors.joining()));
         }
     }
 

@@ -5,6 +5,7 @@ import dev.holdpoint.api.InfrastructureStack;
 import dev.holdpoint.api.StackState;
 import dev.holdpoint.cli.ClusterOptions;
 import dev.holdpoint.cli.Exit;
+import dev.holdpoint.cli.KnownFolders;
 import dev.holdpoint.cli.SettingsInput;
 import dev.holdpoint.cli.ShellWord;
 import dev.holdpoint.cli.StandardOutput;
@@ -204,6 +205,9 @@ public final class InstallCommand implements Callable<Integer> {
         forge.repeatFailedChecks();
         int applied = stored.apply(settings);
         log.ok(applied + " settings applied, " + (settings.documents().size() - applied) + " unchanged");
+        new KnownFolders(System.getenv())
+                .remember(root)
+                .ifPresent(why -> log.warn(why + "; pass --dir when you lift a guard"));
 
         log.await(new PodReadiness(client)::obstacle);
         log.ok("all pods are ready");
