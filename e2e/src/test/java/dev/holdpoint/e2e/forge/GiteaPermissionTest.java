@@ -4,7 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdpoint.api.CapabilitiesSpec;
 import dev.holdpoint.api.InfrastructureStack;
+import dev.holdpoint.api.LocalModules;
+import dev.holdpoint.api.Permission;
+import dev.holdpoint.api.Phase;
+import dev.holdpoint.api.ProviderDownloads;
 import dev.holdpoint.api.TierName;
+import dev.holdpoint.cli.Cli;
+import dev.holdpoint.cli.VerifyCommand;
+import dev.holdpoint.ports.RunKind;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -45,5 +52,65 @@ final class GiteaPermissionTest extends OnTriggeredStack {
         assertThat(shop.status().tier).isEqualTo(TierName.High);
         assertThat(hosted.comments(number).getFirst())
                 .contains("Waiting for approval", "`carl` allowed", "capability-file-read");
+    }
+
+    @Test
+    void the_attestor_reads_the_comment_that_allows_a_provider_and_records_it() throws IOException {
+        install(settings -> {
+            if (settings instanceof InfrastructureStack stack) {
+                stack.getSpec().capabilities = new CapabilitiesSpec();
+                stack.getSpec().capabilities.newProviders = Permission.Ask;
+                stack.getSpec().providerDownloads = new ProviderDownloads();
+            }
+        });
+        cloneAs("dora")
+                .commit(FILE, "terraform {\n required_providers {\n dns = { source = \"acme/dns\" }\n }\n}\n")
+                .push(BRANCH);
+        long number = hosted.open("dora", BRANCH, "Manage DNS", "It is needed.");
+        nextChange();
+        shop.roles.control();
+        sync();
+        assertThat(shop.comment()).contains("the provider \"acme/dns\" is new");
+        String command = "/holdpoint allow " + shop.status().permission.commit;
+        hosted.comment("dora", number, command);
+        long comment = hosted.comment("carl", number, command);
+        assertThat(replyTo(number, comment)).contains("will be planned");
+        publish();
+
+        hosted.editComment("ben", number, comment, command + " please");
+        shop.roles.vote("ada", 1, "approve");
+        shop.roles.vote("ben", 1, "approve");
+        shop.roles.attest();
+        assertThat(shop.status().message).contains("no valid permission for the provider acme/dns");
+
+        hosted.comment("carl", number, command);
+        attestUntil("the approval", () -> shop.status().phase == Phase.Approved);
+        Cli verified = Cli.run(
+                new VerifyCommand(),
+                "--repo=" + shop.world.git.clone("audit"),
+                "--root=" + shop.world.shop.root().hex());
+        assertThat(verified.exit()).as(verified.output()).isZero();
+        assertThat(verified.output()).contains("carl allowed the provider acme/dns");
+    }
+
+    @Test
+    void a_pull_request_with_a_new_local_module_and_an_ignore_rule_needs_no_permission() throws IOException {
+        install(settings -> {
+            if (settings instanceof InfrastructureStack stack) {
+                stack.getSpec().capabilities = new CapabilitiesSpec();
+                stack.getSpec().capabilities.localModules = LocalModules.Called;
+            }
+        });
+        cloneAs("dora")
+                .commit(FILE, "module \"b\" { source = \"../modules/bell\" }\n")
+                .commit("modules/bell/main.tf", "locals {}\n")
+                .commit("shop/.gitignore", "*.bak\n")
+                .push(BRANCH);
+        hosted.open("dora", BRANCH, "Add a bell", "It is needed.");
+        nextChange();
+        shop.roles.control();
+
+        assertThat(shop.world.runs.sights).as(shop.status().message).containsKey(RunKind.PLAN);
+        assertThat(filesOf(shop.status().branch.changeCommit)).contains("modules/bell/main.tf", "shop/.gitignore");
     }
 }

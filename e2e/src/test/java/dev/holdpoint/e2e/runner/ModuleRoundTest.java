@@ -30,7 +30,6 @@ import dev.holdpoint.reconcile.context.ChangeContext;
 import dev.holdpoint.reconcile.context.ChangeContextLoader;
 import dev.holdpoint.reconcile.context.IntakeEdits;
 import dev.holdpoint.reconcile.context.ModuleStore;
-import dev.holdpoint.review.derive.RoundDerivation;
 import dev.holdpoint.review.scan.StaticScan;
 import dev.holdpoint.runner.EngineRun;
 import dev.holdpoint.testing.Processes;
@@ -168,22 +167,7 @@ final class ModuleRoundTest {
     }
 
     private void allow() {
-        String commit = shop.status().permission.commit;
-        String tag = RoundDerivation.branch(shop.roles.change()) + "/allow/" + commit.substring(0, 12) + "/ada";
-        people.git("ada", "fetch", "-q", "origin");
-        people.git(
-                "ada",
-                "-c",
-                "gpg.format=ssh",
-                "-c",
-                "user.signingkey=" + shop.world.shop.keyFile("ada"),
-                "tag",
-                "-s",
-                "-m",
-                "allow",
-                tag,
-                commit);
-        people.git("ada", "push", "-q", "origin", tag);
+        shop.allow(people);
     }
 
     private void apply() throws Exception {

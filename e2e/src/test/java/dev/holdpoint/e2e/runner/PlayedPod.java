@@ -14,6 +14,7 @@ import dev.holdpoint.ports.RunApi.Receipt;
 import dev.holdpoint.ports.RunClient;
 import dev.holdpoint.ports.RunKind;
 import dev.holdpoint.ports.RunPaths;
+import dev.holdpoint.providercache.PackageRunClient;
 import dev.holdpoint.review.engine.TofuEngine;
 import dev.holdpoint.runner.ApplyGate;
 import dev.holdpoint.runner.EngineRun;
@@ -22,6 +23,7 @@ import dev.holdpoint.testing.MemoryGate;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
+import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
@@ -48,6 +50,9 @@ final class PlayedPod implements RunClient, AutoCloseable {
     final RunKind kind;
     final MemoryGate gate;
     Assignment assignment;
+    /** The provider cache that the sidecar copies packages from. */
+    Optional<InetSocketAddress> packages = Optional.empty();
+
     private Sidecar sidecar;
 
     PlayedPod(Path root, RunKind kind, Assignment assignment, MemoryGate gate) throws IOException {
@@ -181,7 +186,9 @@ final class PlayedPod implements RunClient, AutoCloseable {
     /** The same in front of another gate. */
     PlayedPod sidecar(Function<Assignment, ApplyGate> gates) throws IOException {
         PrintStream out = new PrintStream(log, true, StandardCharsets.UTF_8);
-        Sidecar.Parts parts = new Sidecar.Parts(paths, this, new TofuEngine(), PATIENCE, out, FIRST_PROGRESS);
+        RunClient client = packages.<RunClient>map(server -> new PackageRunClient(this, server, paths))
+                .orElse(this);
+        Sidecar.Parts parts = new Sidecar.Parts(paths, client, new TofuEngine(), PATIENCE, out, FIRST_PROGRESS);
         sidecar = new Sidecar(kind, parts, gates);
         sidecar.start();
         return this;

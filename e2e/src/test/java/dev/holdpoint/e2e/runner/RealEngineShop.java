@@ -19,6 +19,7 @@ import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.ports.RunApi.Assignment;
 import dev.holdpoint.ports.RunApi.Delivery;
 import dev.holdpoint.ports.RunKind;
+import dev.holdpoint.reconcile.BaseBranchShop;
 import dev.holdpoint.reconcile.ShopAtWork;
 import dev.holdpoint.reconcile.ShopWorld;
 import dev.holdpoint.review.derive.RoundDerivation;
@@ -28,6 +29,7 @@ import dev.holdpoint.testing.MemoryGate;
 import dev.holdpoint.testing.Shop;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -48,6 +50,9 @@ final class RealEngineShop implements AutoCloseable {
 
     /** The providers that runs get. */
     Optional<Path> mirror = Optional.empty();
+
+    /** The provider cache that runs copy downloads from. */
+    Optional<InetSocketAddress> packages = Optional.empty();
 
     RealEngineShop(Path folder) throws IOException {
         this(folder, spec -> {});
@@ -112,6 +117,27 @@ final class RealEngineShop implements AutoCloseable {
 
     void plan() {
         roles.plan(given -> product(RunKind.PLAN, given), given -> product(RunKind.RENDER, given));
+    }
+
+    /** Ada allows the commit that waits for permission. Returns the name of her tag. */
+    String allow(BaseBranchShop people) {
+        String commit = status().permission.commit;
+        String tag = RoundDerivation.branch(roles.change()) + "/allow/" + commit.substring(0, 12) + "/ada";
+        people.git("ada", "fetch", "-q", "origin");
+        people.git(
+                "ada",
+                "-c",
+                "gpg.format=ssh",
+                "-c",
+                "user.signingkey=" + world.shop.keyFile("ada"),
+                "tag",
+                "-s",
+                "-m",
+                "allow",
+                tag,
+                commit);
+        people.git("ada", "push", "-q", "origin", tag);
+        return tag;
     }
 
     /** Approves the plan and starts its apply; the result is the wrapper's exit code. */
@@ -184,6 +210,7 @@ final class RealEngineShop implements AutoCloseable {
             Files.move(root, folder.resolve("ended-" + System.nanoTime()));
         }
         PlayedPod pod = new PlayedPod(root, kind, given, new MemoryGate());
+        pod.packages = packages;
         if (mirror.isPresent()) {
             Files.createSymbolicLink(pod.paths.providers(), mirror.get());
         }

@@ -20,4 +20,12 @@ public final class CapabilitiesSpec {
     @JsonPropertyDescription("More files or folders, from the repository's root, that runs need and that the scan"
             + " cannot find, such as those that a script reads.")
     public List<@Size(max = 512) String> inputs;
+
+    @JsonPropertyDescription(
+            "Ask lets a person allow a provider that providers does not list. It is downloaded under providerDownloads. Default: Deny.")
+    public Permission newProviders;
+
+    @JsonPropertyDescription(
+            "Called lets a change add and edit the local modules that the configuration calls. Default: Listed, only those in path and sharedPaths.")
+    public LocalModules localModules;
 }

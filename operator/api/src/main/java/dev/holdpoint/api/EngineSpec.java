@@ -14,6 +14,9 @@ import io.fabric8.generator.annotation.ValidationRule;
                 "has(self.image) ? has(self.version) && has(self.sha256) : has(self.version) || (self.name == 'OpenTofu' && !has(self.sha256))",
         message = "holdpoint/S1: write {name: OpenTofu} for the bundled engine; any other engine needs version, and"
                 + " an image needs sha256 too")
+@ValidationRule(
+        value = "!has(self.upgrades) || self.upgrades == 'Deny' || !has(self.sha256)",
+        message = "holdpoint/S1: sha256 pins one release; remove it and image, or remove upgrades")
 public final class EngineSpec {
     @Required
     @JsonPropertyDescription("OpenTofu or Terraform. OpenTofu without a version is the one in Holdpoint's image.")
@@ -36,4 +39,8 @@ public final class EngineSpec {
     @JsonPropertyDescription(
             "SHA-256 of the binary, checked before each use. Required with image, optional for a download.")
     public String sha256;
+
+    @JsonPropertyDescription(
+            "Allow lets required_version or a version file select a newer release, which is downloaded under providerDownloads. Default: Deny.")
+    public EngineUpgrades upgrades;
 }

@@ -113,10 +113,13 @@ final class CapabilityGateTest {
                 .extracting(it -> it.rule + " " + it.address)
                 .containsExactly("capability-file-read shop/read.tf:1");
         assertThat(status().message)
-                .contains(tag("YOUR-NAME") + " " + status().branch.changeCommit)
+                .contains("holdpoint allow agents/more-memory --commit " + status().branch.changeCommit)
                 .doesNotContain("/holdpoint allow");
         assertThat(new PullRequestText(roles.change()).comment("", Optional.empty(), "", 60_000))
-                .contains("Waiting for permission to plan", "shop/read.tf:1", tag("YOUR-NAME"));
+                .contains(
+                        "Waiting for permission to plan",
+                        "shop/read.tf:1",
+                        "holdpoint allow agents/more-memory --commit " + status().branch.changeCommit);
 
         allow("ben", tag("ben"), status().permission.commit);
         assertHeld();

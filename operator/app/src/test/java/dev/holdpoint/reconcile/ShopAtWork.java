@@ -13,7 +13,9 @@ import dev.holdpoint.git.ledger.GitLedger;
 import dev.holdpoint.ports.Forges;
 import dev.holdpoint.ports.Ledger;
 import dev.holdpoint.ports.ModuleDownloader;
+import dev.holdpoint.ports.NotYet;
 import dev.holdpoint.ports.Plans;
+import dev.holdpoint.ports.ProviderCache;
 import dev.holdpoint.ports.Repository;
 import dev.holdpoint.ports.RunApi;
 import dev.holdpoint.ports.RunApi.RunPod;
@@ -21,6 +23,7 @@ import dev.holdpoint.ports.RunKind;
 import dev.holdpoint.ports.Runs;
 import dev.holdpoint.ports.StateStore;
 import dev.holdpoint.reconcile.context.StateView;
+import dev.holdpoint.reconcile.runs.ProviderRunApi;
 import dev.holdpoint.runner.ApplyGate;
 import dev.holdpoint.runner.gate.ShopGate;
 import dev.holdpoint.settings.CanonicalSettings;
@@ -58,6 +61,7 @@ public final class ShopAtWork {
     private String name = "more-memory";
     private String template = "";
     private String plan = "opentofu-1.11.14";
+    private Optional<ProviderCache> cache = Optional.empty();
 
     public ShopAtWork(ShopWorld world) {
         this(world, Shop.NOW);
@@ -95,6 +99,23 @@ public final class ShopAtWork {
         Ledger ledger = new GitLedger(repository, world.shop.root(), world.shop.key("attestor"));
         ledger.read(Optional.empty());
         return ledger;
+    }
+
+    /** Runs get their providers and engine from this cache, as in a cluster. */
+    public void downloadWith(ProviderCache providers) {
+        cache = Optional.of(providers);
+    }
+
+    private Optional<RunApi.Assignment> supplied(RunApi desk, RunKind kind) {
+        RunApi downloading = cache.<RunApi>map(it -> new ProviderRunApi(desk, it, world.ports(), world.changes()))
+                .orElse(desk);
+        for (int attempts = 1; ; attempts++) {
+            try {
+                return downloading.assignment(pod(kind));
+            } catch (NotYet e) {
+                assertThat(attempts).as(e.getMessage()).isLessThan(30);
+            }
+        }
     }
 
     /** The engine will make this plan, of those below {@code engine}. */
@@ -186,7 +207,7 @@ public final class ShopAtWork {
     }
 
     private void play(RunApi desk, RunKind kind, Function<RunApi.Assignment, RunApi.Delivery> run) {
-        hand(desk, kind, run.apply(desk.assignment(pod(kind)).orElseThrow()));
+        hand(desk, kind, run.apply(supplied(desk, kind).orElseThrow()));
     }
 
     private void readTemplate() {
@@ -296,7 +317,7 @@ public final class ShopAtWork {
 
     /** What the controller hands to the apply pod. */
     public RunApi.Assignment assignment() {
-        return controller.desk().assignment(pod(RunKind.APPLY)).orElseThrow();
+        return supplied(controller.desk(), RunKind.APPLY).orElseThrow();
     }
 
     /** The same with another state and another plan. */

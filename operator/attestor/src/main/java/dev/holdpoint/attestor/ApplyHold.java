@@ -14,6 +14,11 @@ interface ApplyHold {
     /** The reason to wait, or empty when the order may be numbered. */
     Optional<Outcome> check(AttestorObservation seen);
 
+    /** The reason not to start the attestor's render run, which starts the plan's providers. The observation has no preview. */
+    default Optional<Outcome> beforeRender(AttestorObservation seen) {
+        return Optional.empty();
+    }
+
     /** Adds evidence to the ledger entry of the order, right after {@link #check} was met. */
     default PlanApproved withEvidence(AttestorObservation seen, PlanApproved approved) {
         return approved;

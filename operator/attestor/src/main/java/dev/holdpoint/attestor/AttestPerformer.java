@@ -52,10 +52,7 @@ final class AttestPerformer {
 
     Outcome perform(AttestStep step, AttestorObservation seen) {
         return switch (step) {
-            case AttestStep.StartRender start -> {
-                ports.runs().start(render(start.attempt(), seen));
-                yield Outcome.DONE;
-            }
+            case AttestStep.StartRender start -> startRender(start, seen);
             case AttestStep.RecordVotes record -> recordVotes(seen);
             case AttestStep.NumberOrder number ->
                 closed(seen).or(() -> held(seen)).orElseGet(() -> numberOrder(seen));
@@ -119,6 +116,15 @@ final class AttestPerformer {
     /** The first hold that is not met. Later ones are not checked, because a check may start a backup. */
     private Optional<Outcome> held(AttestorObservation seen) {
         return holds.stream().flatMap(hold -> hold.check(seen).stream()).findFirst();
+    }
+
+    private Outcome startRender(AttestStep.StartRender start, AttestorObservation seen) {
+        Optional<Outcome> held =
+                holds.stream().flatMap(hold -> hold.beforeRender(seen).stream()).findFirst();
+        if (held.isEmpty()) {
+            ports.runs().start(render(start.attempt(), seen));
+        }
+        return held.orElse(Outcome.DONE);
     }
 
     private Outcome release(AttestStep.PushIntent intent, AttestorObservation seen) {

@@ -93,6 +93,7 @@ public final class AttestorWiring {
         StatusWriter reporter = new StatusWriter(parts.client(), ports.clock(), eventRecorder::announce);
         LedgerAppendQueue turns = new LedgerAppendQueue(this::wake, this::exists, ports.steady());
         List<ApplyHold> holds = new ArrayList<>();
+        holds.add(new ProviderHold(parts.forges(), ports.clock()));
         holds.add(new StagingHold(changes, ports.clock()));
         StateCopier copier = new StateCopier(copies, parts.client(), ports.clock());
         Executor copying = task -> Thread.ofPlatform().daemon().name("copies").start(task);

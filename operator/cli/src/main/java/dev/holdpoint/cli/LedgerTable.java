@@ -8,6 +8,7 @@ import dev.holdpoint.core.ledger.ChangeRefused;
 import dev.holdpoint.core.ledger.PlanApproved;
 import dev.holdpoint.core.ledger.PodIntended;
 import dev.holdpoint.core.ledger.Proven;
+import dev.holdpoint.core.ledger.ProviderPermission;
 import dev.holdpoint.core.ledger.ReviewWitnessed;
 import dev.holdpoint.core.ledger.SettingsRecorded;
 import dev.holdpoint.core.ledger.StagingRecord;
@@ -54,7 +55,8 @@ final class LedgerTable {
                 change(approved.template()) + ", plan " + runConfig(approved.plan()) + ": order "
                         + approved.place().order() + " of " + approved.place().stack() + ", by "
                         + by(approved.ballot())
-                        + approved.staging().map(StagingRecord::words).orElse("");
+                        + approved.staging().map(StagingRecord::words).orElse("")
+                        + approved.providers().map(ProviderPermission::words).orElse("");
             case ChangeRefused refused ->
                 refused.subject().change() + " round " + refused.subject().round()
                         + refused.plan()

@@ -82,8 +82,10 @@ public final class ScanCommand implements Callable<Integer> {
         }
         ScanResult result;
         try {
-            result = new CheckoutScan(modules, offline)
-                    .of(checkout, Optional.ofNullable(stack).map(file -> given), baseline(checkout));
+            CheckoutScan scan = new CheckoutScan(modules, offline);
+            result = repository != null && base != null
+                    ? scan.ofChange(checkout, given, baseline(checkout).orElseThrow())
+                    : scan.of(checkout, Optional.ofNullable(stack).map(file -> given), baseline(checkout));
         } catch (PlanOptions.BadInput e) {
             throw new CommandLine.ParameterException(spec.commandLine(), e.getMessage(), e);
         }

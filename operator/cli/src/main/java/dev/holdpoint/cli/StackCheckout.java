@@ -1,8 +1,11 @@
 package dev.holdpoint.cli;
 
 import dev.holdpoint.api.StackSpec;
+import dev.holdpoint.core.change.EditScope;
+import dev.holdpoint.core.change.TreeEntry;
 import dev.holdpoint.core.scan.InputPaths;
 import dev.holdpoint.core.scan.ScanFinding;
+import dev.holdpoint.review.scan.StackScope;
 import dev.holdpoint.review.scan.StaticScan;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -10,6 +13,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 
 /** A stack's files in a checkout, read as the operator would read them. */
 public record StackCheckout(Path root, StackSpec stack) {
@@ -18,6 +22,12 @@ public record StackCheckout(Path root, StackSpec stack) {
         InputPaths used = StaticScan.inputs(path -> FolderTree.list(root, path, false), stack)
                 .used();
         return paths.stream().anyMatch(used::contains);
+    }
+
+    /** The folders in which these edits may be. The base is not at hand, so the operator checks each module's folder again. */
+    public EditScope scope(Collection<String> edited) {
+        Function<String, List<TreeEntry>> files = path -> FolderTree.list(root, path, false);
+        return StackScope.of(stack, edited, files, files);
     }
 
     /** What the scan refuses, a line each. Nothing is downloaded, so modules from elsewhere are left to the operator. */

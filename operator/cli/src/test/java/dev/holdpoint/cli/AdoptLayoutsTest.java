@@ -163,7 +163,9 @@ final class AdoptLayoutsTest {
                 }
                 """);
 
-        assertThat(run.spec("logs").providers).extracting(one -> one.source).containsExactly("hashicorp/google");
+        assertThat(run.spec("logs").providers)
+                .extracting(one -> one.source)
+                .containsExactly("hashicorp/google", "hashicorp/null", "hashicorp/random", "hashicorp/time");
     }
 
     @Test

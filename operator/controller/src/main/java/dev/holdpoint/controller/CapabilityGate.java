@@ -2,7 +2,6 @@ package dev.holdpoint.controller;
 
 import dev.holdpoint.api.FindingStatus;
 import dev.holdpoint.api.PermissionStatus;
-import dev.holdpoint.core.approval.Origin;
 import dev.holdpoint.core.approval.Parsed;
 import dev.holdpoint.core.approval.PlanAllowance;
 import dev.holdpoint.core.approval.SignedTag;
@@ -10,8 +9,8 @@ import dev.holdpoint.core.flow.Actor;
 import dev.holdpoint.core.flow.FlowDecision;
 import dev.holdpoint.core.flow.Step;
 import dev.holdpoint.core.scan.ScanFinding;
+import dev.holdpoint.core.text.CommandText;
 import dev.holdpoint.core.text.Excerpt;
-import dev.holdpoint.core.verdict.Tier;
 import dev.holdpoint.reconcile.context.ChangeBranch;
 import dev.holdpoint.reconcile.context.ChangeContext;
 import java.time.Instant;
@@ -27,8 +26,12 @@ final class CapabilityGate {
     private static final int MAX_NAMED = 8;
     private static final int MAX_MESSAGE = 2000;
 
+    /** Leaves room in the message for the whole command. */
+    private static final int MAX_QUOTED = 600;
+
     private final List<ScanFinding> altered;
     private final PlanAllowance allowance;
+    private final String command;
     private final boolean byComment;
     private final List<String> ignored = new ArrayList<>();
     private final Optional<String> allowedBy;
@@ -36,13 +39,11 @@ final class CapabilityGate {
     private CapabilityGate(
             ChangeContext context, ChangeBranch.Standing standing, List<ScanFinding> altered, Instant now) {
         this.altered = altered;
-        this.allowance = new PlanAllowance(
-                context.settings().roster(),
-                context.stack(),
-                new Origin(context.change().getSpec().requester, standing.emails()),
-                standing.changeCommit(),
-                context.tagPrefix(),
-                context.settings().toApply(Tier.HIGH));
+        this.allowance = standing.allowance(context);
+        this.command = CommandText.allow(
+                context.change().getMetadata().getNamespace() + "/"
+                        + context.change().getMetadata().getName(),
+                standing.changeCommit());
         this.byComment = context.settings().countsReviews() && allowance.admitsForge();
         this.allowedBy = comment(context).or(() -> tag(context, now));
     }
@@ -80,7 +81,7 @@ final class CapabilityGate {
     FlowDecision<Step> waiting() {
         List<String> people = allowance.eligible();
         ScanFinding first = altered.getFirst();
-        String what = "not planned yet: " + first.place() + ": " + first.saw()
+        String what = "not planned yet: " + Excerpt.marked(first.place() + ": " + first.saw(), MAX_QUOTED)
                 + (altered.size() > 1 ? " See status.permission for " + (altered.size() - 1) + " more." : "");
         if (people.isEmpty()) {
             return new FlowDecision<>(
@@ -89,14 +90,12 @@ final class CapabilityGate {
                             + " Nobody on the roster may allow it: that takes a person who may approve this change at tier high.",
                     Actor.PLATFORM);
         }
-        String tag = allowance.ref().substring("refs/tags/".length()) + "YOUR-NAME";
+
         String message =
                 what + " An approver (" + String.join(", ", people.subList(0, Math.min(people.size(), MAX_NAMED)))
                         + (people.size() > MAX_NAMED ? ", ..." : "") + ") must allow this commit, "
                         + (byComment ? "with the comment `/holdpoint allow " + allowance.commit() + "` or " : "")
-                        + "with a signed tag: `git fetch && git -c gpg.format=ssh tag -s -m allow " + tag + " "
-                        + allowance.commit()
-                        + " && git push origin " + tag + "`"
+                        + "with `" + command + "`"
                         + (ignored.isEmpty() ? "" : ". A tag does not count: " + ignored.getFirst());
         return new FlowDecision<>(new Step.Wait(), Excerpt.marked(message, MAX_MESSAGE), Actor.APPROVERS);
     }

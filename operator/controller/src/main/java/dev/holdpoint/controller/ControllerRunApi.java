@@ -27,6 +27,7 @@ import dev.holdpoint.reconcile.runs.Assignments;
 import dev.holdpoint.reconcile.runs.RunApiDependencies;
 import dev.holdpoint.reconcile.runs.RunRoles;
 import dev.holdpoint.reconcile.runs.Scrubbed;
+import dev.holdpoint.review.derive.EngineUpgrade;
 import dev.holdpoint.review.derive.KnownSecrets;
 import dev.holdpoint.review.derive.RoundDerivation;
 import dev.holdpoint.review.derive.StackEngine;
@@ -277,7 +278,9 @@ final class ControllerRunApi implements RunApi {
         spec.lineage = state.map(v -> v.lineage).orElse(null);
         spec.serial = state.map(v -> v.serial).orElse(null);
         spec.stateDigest = state.map(v -> v.digest).orElse(null);
-        spec.engine = StackEngine.of(context.settings().stack().getSpec()).label();
+        spec.engine = StackEngine.of(EngineUpgrade.forTree(
+                        context.settings().stack().getSpec(), from.standing().tree()))
+                .label();
         spec.ledger = context.history().head().hex();
         spec.hardeningInAudit = ports.admissionHealth().enforcesHardening().orElse(true) ? null : true;
         spec.changeCommit = from.standing().changeCommit();

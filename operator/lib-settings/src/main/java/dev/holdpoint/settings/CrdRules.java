@@ -63,6 +63,9 @@ final class CrdRules {
                             : self.hasNonNull("version")
                                     || (self.path("name").asText().equals("OpenTofu") && !self.hasNonNull("sha256"))),
             Map.entry(
+                    "!has(self.upgrades) || self.upgrades == 'Deny' || !has(self.sha256)",
+                    self -> !self.path("upgrades").asText().equals("Allow") || !self.hasNonNull("sha256")),
+            Map.entry(
                     "!has(self.moduleDownloads) || has(self.capabilities)",
                     self -> !self.hasNonNull("moduleDownloads") || self.hasNonNull("capabilities")),
             Map.entry(

@@ -44,6 +44,7 @@ class ScanBaselineTest {
                   requesters: [a]
                   accounts: {plan: a, apply: b}
                   policies: [p]
+                  sharedPaths: [scripts, urls, lib]
                   capabilities: {}
                 """);
     }

@@ -2,27 +2,22 @@ package dev.holdpoint.cli.adopt;
 
 import dev.holdpoint.api.EngineName;
 import dev.holdpoint.api.EngineSpec;
+import dev.holdpoint.api.EngineUpgrades;
 import dev.holdpoint.cli.adopt.AdoptReport.NeedKind;
 import dev.holdpoint.core.scan.LoadedModules;
 import dev.holdpoint.core.scan.VersionRange;
+import dev.holdpoint.review.scan.EngineReleases;
+import dev.holdpoint.review.scan.ToolVersions;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /** Chooses a stack's engine: the one that the repository pins, else the bundled OpenTofu if {@code required_version} allows it. */
 final class EngineChoice {
-    /** The oldest OpenTofu that Holdpoint's image is built with. */
-    private static final String BUNDLED = "1.11.5";
-
-    /** Late releases of each Terraform series, newest first, for a constraint that rules the bundled engine out. */
-    private static final List<String> TERRAFORM =
-            List.of("1.15.5", "1.13.5", "1.12.2", "1.11.4", "1.10.5", "1.9.8", "1.8.5", "1.7.5", "1.6.6", "1.5.7");
 
     private static final Pattern EXACT = Pattern.compile("[0-9]{1,9}\\.[0-9]{1,9}\\.[0-9]{1,9}");
-    private static final Pattern NUMBERS = Pattern.compile("([0-9]{1,9})\\.([0-9]{1,9})(\\.[0-9]{1,9})?");
 
     private final ToolVersions pins;
     private final Optional<EngineSpec> given;
@@ -47,21 +42,18 @@ final class EngineChoice {
 
     /** Sets the engine of a stack whose modules are known. */
     void choose(StackDraft draft, LoadedModules modules, boolean hasTofuFiles) {
-        List<String> constraints = modules.blocks("terraform")
-                .flatMap(block -> Blocks.literal(block, "required_version").stream())
-                .filter(VersionRange::isValid)
-                .distinct()
-                .toList();
+        List<String> constraints = EngineReleases.constraints(modules);
         EngineSpec engine = pinned(draft.deployment).orElseGet(() -> derived(draft, constraints, hasTofuFiles));
+        engine.upgrades = EngineUpgrades.Allow;
         draft.spec.engine = engine;
-        String version = Objects.requireNonNullElse(engine.version, BUNDLED);
+        String version = Objects.requireNonNullElse(engine.version, EngineReleases.BUNDLED);
         String oldest = engine.name == EngineName.OpenTofu ? "1.6.0" : "1.5.7";
         if (VersionRange.compare(version, oldest) < 0) {
             draft.refuse(
                     "adopt-engine",
                     "the root module needs " + engine.name + " " + version + ", and Holdpoint supports " + oldest
                             + " and later. Upgrade it first.");
-        } else if (!fits(constraints, version)) {
+        } else if (!VersionRange.allowsEngine(constraints, version)) {
             draft.need(
                     NeedKind.TOOL,
                     engine.name.name().toLowerCase(Locale.ROOT),
@@ -72,29 +64,18 @@ final class EngineChoice {
 
     private static EngineSpec derived(StackDraft draft, List<String> constraints, boolean hasTofuFiles) {
         EngineName name = draft.deployment.engine.orElse(
-                hasTofuFiles || fits(constraints, BUNDLED) ? EngineName.OpenTofu : EngineName.Terraform);
-        if (name == EngineName.OpenTofu && fits(constraints, BUNDLED)) {
+                hasTofuFiles || VersionRange.allowsEngine(constraints, EngineReleases.BUNDLED)
+                        ? EngineName.OpenTofu
+                        : EngineName.Terraform);
+        if (name == EngineName.OpenTofu && VersionRange.allowsEngine(constraints, EngineReleases.BUNDLED)) {
             draft.notes.add(
                     "The repository pins no engine version, so the stack uses the bundled OpenTofu. To keep Terraform, pass --engine terraform@VERSION.");
             return engine(name, null);
         }
-        Stream<String> written = NUMBERS.matcher(String.join(",", constraints))
-                .results()
-                .map(number -> number.group(3) == null ? number.group() + ".0" : number.group());
-        Optional<String> version = Stream.concat(
-                        name == EngineName.Terraform ? TERRAFORM.stream() : Stream.empty(), written)
-                .filter(one -> fits(constraints, one))
-                .findFirst();
+        Optional<String> version = EngineReleases.newest(name, constraints);
         version.ifPresent(any -> draft.notes.add(
                 "engine.version is derived from required_version. Set it to the version that last wrote the state."));
         return version.isPresent() ? engine(name, version.get()) : engine(EngineName.OpenTofu, null);
-    }
-
-    /** For the engine's own version, {@code ~> 1} allows every release. */
-    private static boolean fits(List<String> constraints, String version) {
-        return constraints.stream()
-                .allMatch(one ->
-                        VersionRange.allowsProvider(one.replaceAll("~> *v?([0-9]+) *(,|$)", ">= $1$2"), version));
     }
 
     /** Parses {@code terraform@1.9.8}, {@code opentofu@1.10.6} or {@code opentofu}. */

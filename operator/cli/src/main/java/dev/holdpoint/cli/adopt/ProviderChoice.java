@@ -20,6 +20,9 @@ import java.util.regex.Pattern;
 final class ProviderChoice {
     private static final Pattern BOUNDED = Pattern.compile("(?:~>|=)? *v?([0-9]{1,9})(\\.[0-9.]+)?");
 
+    /** These reach no network, file or program. Like all providers, they are downloaded only when used. */
+    private static final List<String> UTILITIES = List.of("hashicorp/null", "hashicorp/random", "hashicorp/time");
+
     private ProviderChoice() {}
 
     /** The lock file also names the providers of modules that were not read. */
@@ -35,18 +38,17 @@ final class ProviderChoice {
                 ranges.merge(source, major(required.constraint()), (first, next) -> first.or(() -> next));
             }
         }
-        stack.providers = ranges.isEmpty()
-                ? null
-                : ranges.entrySet().stream()
-                        .map(one -> provider(one.getKey(), one.getValue()))
-                        .toList();
+        UTILITIES.forEach(source -> ranges.putIfAbsent(source, Optional.empty()));
+        stack.providers = ranges.entrySet().stream()
+                .map(one -> provider(one.getKey(), one.getValue()))
+                .toList();
         stack.providerDownloads = downloads(stack, ranges.keySet());
     }
 
-    /** Allows the major version in use, so that ordinary changes can upgrade within it. */
+    /** Allows the major version in use and all later ones. The lock file and the configuration choose among them. */
     private static Optional<String> major(String constraint) {
         Matcher bounded = BOUNDED.matcher(constraint.strip());
-        return bounded.matches() ? Optional.of("~> " + bounded.group(1) + ".0") : Optional.empty();
+        return bounded.matches() ? Optional.of(">= " + bounded.group(1) + ".0") : Optional.empty();
     }
 
     private static String source(String address) {
@@ -61,9 +63,7 @@ final class ProviderChoice {
     }
 
     private static ProviderDownloads downloads(StackSpec stack, Set<String> sources) {
-        if (sources.isEmpty() && stack.engine.version == null && stack.terragrunt == null) {
-            return null;
-        }
+
         Set<String> hosts = new LinkedHashSet<>(List.of(registry(stack)));
         if (stack.engine.name == EngineName.Terraform) {
             hosts.add("releases.hashicorp.com");

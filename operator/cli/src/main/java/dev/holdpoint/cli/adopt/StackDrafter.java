@@ -4,11 +4,13 @@ import dev.holdpoint.api.AccountsSpec;
 import dev.holdpoint.api.CapabilitiesSpec;
 import dev.holdpoint.api.EngineName;
 import dev.holdpoint.api.ForgeReviews;
+import dev.holdpoint.api.LocalModules;
 import dev.holdpoint.api.Permission;
 import dev.holdpoint.api.PermitsSpec;
 import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.api.StackTrigger;
 import dev.holdpoint.cli.adopt.AdoptReport.NeedKind;
+import dev.holdpoint.core.approval.Parsed;
 import dev.holdpoint.core.change.EditFinding;
 import dev.holdpoint.core.change.RepoPath;
 import dev.holdpoint.core.change.Tree;
@@ -23,6 +25,7 @@ import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.ports.Unavailable;
 import dev.holdpoint.review.scan.ConfigurationParser;
 import dev.holdpoint.review.scan.StaticScan;
+import dev.holdpoint.review.scan.ToolVersions;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -50,7 +53,7 @@ final class StackDrafter {
         this.index = index;
         this.found = found;
         this.options = options;
-        this.pins = new ToolVersions(index);
+        this.pins = new ToolVersions(file -> index.text(file).flatMap(Parsed::ok));
         this.engines = new EngineChoice(pins, options.engine().map(EngineChoice::parse));
     }
 
@@ -95,6 +98,8 @@ final class StackDrafter {
         spec.accounts.plan = draft.name;
         spec.accounts.apply = draft.name;
         spec.capabilities = new CapabilitiesSpec();
+        spec.capabilities.newProviders = Permission.Ask;
+        spec.capabilities.localModules = LocalModules.Called;
         spec.capabilities.baseline = options.baseline().orElse(null);
         List<String> files = new ArrayList<>();
         for (String file : deployment.varFiles) {

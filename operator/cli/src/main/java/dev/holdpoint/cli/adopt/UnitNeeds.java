@@ -4,6 +4,7 @@ import dev.holdpoint.api.TerragruntSpec;
 import dev.holdpoint.cli.adopt.AdoptReport.NeedKind;
 import dev.holdpoint.core.scan.VersionRange;
 import dev.holdpoint.core.scan.terragrunt.TerragruntUnit;
+import dev.holdpoint.review.scan.ToolVersions;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;

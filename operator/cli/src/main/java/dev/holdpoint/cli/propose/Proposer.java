@@ -110,7 +110,7 @@ public final class Proposer {
         InfrastructureStack stack =
                 stackName == null ? StackChoice.of(stacks, tree.root(), edited) : StackChoice.named(stacks, stackName);
         String name = stack.getMetadata().getName();
-        List<String> paths = StackChoice.editable(stack, stacks, edited);
+        List<String> paths = StackChoice.editable(stack, stacks, tree.root(), edited);
         if (paths.isEmpty() && replace.isEmpty()) {
             throw new UserError(
                     Exit.BAD_INPUT,
@@ -122,7 +122,7 @@ public final class Proposer {
         List<String> leftOut = new ArrayList<>(
                 edited.stream().filter(path -> !paths.contains(path)).toList());
         leftOut.forEach(path -> progress.accept("Left out, because it is outside the stack: " + path));
-        for (String path : StackChoice.editable(stack, stacks, edits.untracked())) {
+        for (String path : StackChoice.editable(stack, stacks, tree.root(), edits.untracked())) {
             leftOut.add(path);
             progress.accept("Left out until you `git add` it: " + path);
         }

@@ -2,12 +2,12 @@ package dev.holdpoint.cli.propose;
 
 import dev.holdpoint.api.ChangeRepository;
 import dev.holdpoint.api.InfrastructureStack;
-import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.StackCheckout;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.core.change.EditScope;
 import dev.holdpoint.core.change.RepoPath;
+import dev.holdpoint.review.scan.StackScope;
 import dev.holdpoint.review.text.Sentences;
 import java.nio.file.Path;
 import java.util.Collection;
@@ -16,7 +16,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -55,14 +54,13 @@ final class StackChoice {
     }
 
     static EditScope scope(InfrastructureStack stack) {
-        StackSpec spec = stack.getSpec();
-        return new EditScope(
-                Objects.requireNonNullElse(spec.path, ""), Objects.requireNonNullElse(spec.sharedPaths, List.of()));
+        return StackScope.signed(stack.getSpec());
     }
 
     /** The edited files that a change to this stack can contain. */
-    static List<String> editable(InfrastructureStack stack, List<InfrastructureStack> all, Collection<String> edited) {
-        EditScope scope = scope(stack);
+    static List<String> editable(
+            InfrastructureStack stack, List<InfrastructureStack> all, Path root, Collection<String> edited) {
+        EditScope scope = new StackCheckout(root, stack.getSpec()).scope(edited);
         return edited.stream()
                 .filter(path -> RepoPath.problem(path).isEmpty() && scope.contains(new RepoPath(path)))
                 .filter(path -> all.stream()
@@ -83,7 +81,7 @@ final class StackChoice {
     static InfrastructureStack of(List<InfrastructureStack> stacks, Path root, Set<String> edited) {
         Map<InfrastructureStack, List<String>> affected = new LinkedHashMap<>();
         for (InfrastructureStack stack : stacks) {
-            List<String> own = editable(stack, stacks, edited);
+            List<String> own = editable(stack, stacks, root, edited);
             if (!own.isEmpty() && new StackCheckout(root, stack.getSpec()).usesAny(own)) {
                 affected.put(stack, own);
             }

@@ -8,6 +8,7 @@ import dev.holdpoint.ports.SettingsSource;
 import dev.holdpoint.reconcile.BoundedCache;
 import dev.holdpoint.reconcile.context.ChangeContext;
 import dev.holdpoint.reconcile.context.PullRequestAuthors;
+import dev.holdpoint.review.scan.StackScope;
 import dev.holdpoint.review.scan.StaticScan;
 import dev.holdpoint.settings.RecordedStack;
 import dev.holdpoint.settings.StagingSettings;
@@ -89,17 +90,21 @@ final class AffectedStacks {
         Set<String> inputs = edited.stream()
                 .filter(path -> used.stream().anyMatch(it -> it.contains(path)))
                 .collect(Collectors.toSet());
+        EditScope scope = StackScope.of(
+                stack.spec(),
+                edited,
+                path -> context.repository().tree(commits.getFirst(), path),
+                path -> context.repository().tree(commits.getLast(), path));
         return new Affected(
                 stack,
                 edited.stream()
-                        .filter(path -> inputs.contains(path) || isEditable(stack, all, path))
+                        .filter(path -> inputs.contains(path) || isEditable(scope, all, path))
                         .toList(),
                 inputs,
-                inputs.stream().allMatch(path -> isEditable(stack, all, path)));
+                inputs.stream().allMatch(path -> isEditable(scope, all, path)));
     }
 
-    private static boolean isEditable(RecordedStack stack, List<RecordedStack> all, String path) {
-        EditScope scope = new EditScope(folder(stack), Objects.requireNonNullElse(stack.spec().sharedPaths, List.of()));
+    private static boolean isEditable(EditScope scope, List<RecordedStack> all, String path) {
         return EditRules.judge(Map.of(path, TreeEntry.REGULAR), scope).isEmpty()
                 && all.stream().noneMatch(other -> scope.belongsTo(folder(other), path));
     }

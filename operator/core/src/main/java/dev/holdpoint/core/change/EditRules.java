@@ -93,10 +93,7 @@ public final class EditRules {
         if (first.equals(".holdpoint")) {
             findings.add(new EditFinding(
                     "edit-reserved", shown, "the folder .holdpoint belongs to the operator.", "Leave it alone."));
-        } else if (path.segments().stream()
-                        .anyMatch(s -> s.toLowerCase(Locale.ROOT).startsWith(".git"))
-                && !CI_FOLDERS.contains(first)
-                && !isCiFile(last)) {
+        } else if (isGitFile(path) && !CI_FOLDERS.contains(first) && !isCiFile(last)) {
             findings.add(new EditFinding(
                     "edit-git-files",
                     shown,
@@ -128,6 +125,14 @@ public final class EditRules {
                     "it would be a symbolic link or a submodule (mode " + Integer.toOctalString(mode) + ").",
                     "Commit regular files only."));
         }
+    }
+
+    /** Ignore rules and placeholders for empty folders do not change what a commit contains. */
+    private static boolean isGitFile(RepoPath path) {
+        List<String> names = path.segments();
+        int harmless = List.of(".gitignore", ".gitkeep").contains(names.getLast()) ? 1 : 0;
+        return names.subList(0, names.size() - harmless).stream()
+                .anyMatch(name -> name.toLowerCase(Locale.ROOT).startsWith(".git"));
     }
 
     private static boolean isCiFile(String name) {

@@ -22,6 +22,7 @@ import java.util.TreeMap;
  * @param review the text that they saw
  * @param recovery the recovery points of the resources that the plan destroys, if the stack has Holdpoint check them
  * @param staging present if the stack names a staging stack, or is one
+ * @param providers present if a person allowed providers that the stack does not list
  */
 public record PlanApproved(
         ApprovalStatement template,
@@ -30,7 +31,8 @@ public record PlanApproved(
         Tally ballot,
         Enclosed review,
         List<RecoveryEvidence> recovery,
-        Optional<StagingRecord> staging)
+        Optional<StagingRecord> staging,
+        Optional<ProviderPermission> providers)
         implements Fact {
     /** The template, not filled in. */
     public static final String TEMPLATE = "template.txt";
@@ -99,15 +101,21 @@ public record PlanApproved(
 
     /** Without evidence of any hold. */
     public PlanApproved(ApprovalStatement template, String previewCommit, Place place, Tally ballot, Enclosed review) {
-        this(template, previewCommit, place, ballot, review, List.of(), Optional.empty());
+        this(template, previewCommit, place, ballot, review, List.of(), Optional.empty(), Optional.empty());
     }
 
     public PlanApproved withRecovery(List<RecoveryEvidence> evidence) {
-        return new PlanApproved(template, previewCommit, place, ballot, review, evidence, staging);
+        return new PlanApproved(template, previewCommit, place, ballot, review, evidence, staging, providers);
     }
 
     public PlanApproved with(StagingRecord evidence) {
-        return new PlanApproved(template, previewCommit, place, ballot, review, recovery, Optional.of(evidence));
+        return new PlanApproved(
+                template, previewCommit, place, ballot, review, recovery, Optional.of(evidence), providers);
+    }
+
+    public PlanApproved with(ProviderPermission permission) {
+        return new PlanApproved(
+                template, previewCommit, place, ballot, review, recovery, staging, Optional.of(permission));
     }
 
     /** The digest of the bytes that may be applied. */
@@ -126,7 +134,8 @@ public record PlanApproved(
                 new Tally(quorum, names.equals(NOBODY) ? List.of() : List.of(names.split(COMMA, -1)), cover(in)),
                 Enclosed.of(in.attachment(REVIEW)),
                 RecoveryEvidence.read(in),
-                StagingRecord.read(in));
+                StagingRecord.read(in),
+                ProviderPermission.read(in));
     }
 
     private static Optional<AutoApproval> cover(FactReader in) {
@@ -162,6 +171,7 @@ public record PlanApproved(
             fields.put(STANDING_UNTIL, cover.until().toString());
         });
         staging.ifPresent(it -> it.addFields(fields));
+        providers.ifPresent(it -> it.addFields(fields));
         return fields;
     }
 
@@ -174,11 +184,12 @@ public record PlanApproved(
         }
         review.text().ifPresent(text -> files.put(REVIEW, text));
         staging.ifPresent(it -> it.addAttachments(this, files));
+        providers.ifPresent(it -> it.addAttachments(this, files));
         return files;
     }
 
     @Override
     public Fact remembered() {
-        return new PlanApproved(template, previewCommit, place, ballot, review.named(), recovery, staging);
+        return new PlanApproved(template, previewCommit, place, ballot, review.named(), recovery, staging, providers);
     }
 }

@@ -88,7 +88,7 @@ public record ScanPolicy(
      * One spelling for one provider: lower case, {@code hashicorp/} where no namespace is written, and without the
      * engines' own registries, which serve the same namespaces under two hosts.
      */
-    static String source(String written) {
+    public static String source(String written) {
         String lower = written.toLowerCase(Locale.ROOT);
         int slash = lower.indexOf('/');
         if (slash < 0) {

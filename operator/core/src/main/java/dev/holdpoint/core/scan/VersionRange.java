@@ -6,6 +6,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Constraints on versions, as {@code ~> 5.1, != 5.1.3}: the language of the engines, for versions of numbers alone. */
 public final class VersionRange {
@@ -139,5 +140,22 @@ public final class VersionRange {
             }
         }
         return 0;
+    }
+
+    /** Whether an engine release fits {@code required_version}, where {@code ~> 1} allows every release. */
+    public static boolean allowsEngine(List<String> constraints, String version) {
+        return constraints.stream()
+                .allMatch(one -> allowsProvider(one.replaceAll("~> *v?([0-9]+) *(,|$)", ">= $1$2"), version));
+    }
+
+    /** The versions that constraints name, each followed by its next patch. If any version fits them all, one of these or 0.0.0 does. */
+    public static Stream<String> bounds(List<String> constraints) {
+        return OF_PROVIDER.matcher(String.join(",", constraints)).results().flatMap(bound -> {
+            List<Integer> parts = numbers(bound.group(2) + ".0.0");
+            String series = parts.get(0) + "." + parts.get(1) + ".";
+            return Stream.of(
+                    series + parts.get(2) + (bound.group(3) == null ? "" : "-" + bound.group(3)),
+                    series + (parts.get(2) + 1));
+        });
     }
 }

@@ -6,7 +6,9 @@ import dev.holdpoint.ports.RunLabels;
 import dev.holdpoint.ports.RunPaths;
 import dev.holdpoint.ports.RunRequest;
 import dev.holdpoint.review.derive.CloudEnvironment;
+import dev.holdpoint.review.derive.EngineUpgrade;
 import dev.holdpoint.review.derive.StackPrograms;
+import dev.holdpoint.review.scan.NewProviders;
 import io.fabric8.kubernetes.api.model.EmptyDirVolumeSource;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.Volume;
@@ -143,6 +145,8 @@ final class RunVolumes {
 
     boolean hasDownloads() {
         return !StackPrograms.versions(order.spec()).isEmpty()
+                || EngineUpgrade.isAllowed(order.spec())
+                || NewProviders.areAsked(order.spec())
                 || providers().size() > providerImages().size();
     }
 

@@ -2,8 +2,10 @@ package dev.holdpoint.reconcile.commits;
 
 import dev.holdpoint.api.ChangeSource;
 import dev.holdpoint.api.ChangeSpec;
+import dev.holdpoint.api.EditOperation;
 import dev.holdpoint.api.FileEditSpec;
 import dev.holdpoint.api.InfrastructureChange;
+import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.core.change.AskedEdit;
 import dev.holdpoint.core.change.EditFinding;
 import dev.holdpoint.core.change.EditRules;
@@ -17,6 +19,7 @@ import dev.holdpoint.ports.CommitDraft;
 import dev.holdpoint.ports.CommitDraft.FileWrite;
 import dev.holdpoint.ports.Refs;
 import dev.holdpoint.ports.Repository;
+import dev.holdpoint.review.scan.StackScope;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -36,16 +39,16 @@ import java.util.stream.Collectors;
 public final class ChangeBuilder {
     private final Repository repository;
     private final CommitDraft.Ident committer;
-    private final boolean submodules;
+    private final StackSpec stack;
 
     /** @param committer the operator; the draft is unsigned, so that whoever has no key of it can build it and compare */
     public ChangeBuilder(Repository repository, CommitDraft.Ident committer) {
-        this(repository, committer, false);
+        this(repository, committer, new StackSpec());
     }
 
-    /** @param submodules whether a pushed edit may move an existing Git submodule to another commit */
-    public ChangeBuilder(Repository repository, CommitDraft.Ident committer, boolean submodules) {
-        this.submodules = submodules;
+    /** @param stack decides whether an edit may move a Git submodule, or be in a local module outside the signed folders */
+    public ChangeBuilder(Repository repository, CommitDraft.Ident committer, StackSpec stack) {
+        this.stack = stack;
         this.repository = repository;
         this.committer = committer;
     }
@@ -102,7 +105,7 @@ public final class ChangeBuilder {
             return new Edits(new TreeMap<>(), Optional.empty(), Set.of(), List.of());
         }
         return source.git == null
-                ? inline(source.files, target)
+                ? inline(source.files, withModules(target, intended(source.files)))
                 : pushed(new PushedEdits(repository, refs, target).read(source.git), target);
     }
 
@@ -115,6 +118,34 @@ public final class ChangeBuilder {
                         && (spec.replace != null || spec.source.pullRequest.stacks != null)
                 ? new Edits(new TreeMap<>(), reading.source(), reading.emails(), reading.findings())
                 : pushed(reading, target);
+    }
+
+    /** The target with the local modules that these edits may touch. */
+    private BaseBranch withModules(BaseBranch target, Map<String, FileWrite> writes) {
+        return StackScope.followsCalls(stack)
+                ? new BaseBranch(
+                        target.branch(),
+                        target.base(),
+                        StackScope.of(
+                                stack,
+                                writes.keySet(),
+                                path -> repository.tree(target.base(), path),
+                                new EditedTree(repository, target.base(), writes)::list))
+                : target;
+    }
+
+    /** The inline edits, assuming that each replaced or deleted file exists. Only files in the scope may be looked up. */
+    private static Map<String, FileWrite> intended(List<FileEditSpec> files) {
+        Set<String> present = files.stream()
+                .filter(file -> file.operation != EditOperation.Create)
+                .map(file -> file.path)
+                .collect(Collectors.toSet());
+        Map<String, FileWrite> writes = new TreeMap<>();
+        if (InlineEdits.read(files.stream().map(ChangeBuilder::asked).toList(), present)
+                instanceof InlineEdits.Sound(var edits)) {
+            edits.forEach((path, edit) -> writes.put(path, write(edit, TreeEntry.REGULAR)));
+        }
+        return writes;
     }
 
     private Edits inline(List<FileEditSpec> files, BaseBranch target) {
@@ -150,11 +181,13 @@ public final class ChangeBuilder {
         }
         String source = reading.source().get();
         List<EditFinding> findings = new ArrayList<>(reading.findings());
-        findings.addAll(
-                rules(reading.touched(), before(target, reading.touched().keySet()), target));
         SortedMap<String, FileWrite> writes = new TreeMap<>();
+        reading.touched()
+                .forEach((path, mode) ->
+                        writes.put(path, mode == 0 ? new FileWrite.Remove() : new FileWrite.CopyFrom(source)));
+        BaseBranch scoped = withModules(target, writes);
+        findings.addAll(rules(reading.touched(), before(scoped, writes.keySet()), scoped));
         reading.touched().forEach((path, mode) -> {
-            writes.put(path, mode == 0 ? new FileWrite.Remove() : new FileWrite.CopyFrom(source));
             if (mode == TreeEntry.REGULAR || mode == TreeEntry.EXECUTABLE) {
                 findings.addAll(repository
                         .file(source, path)
@@ -176,9 +209,10 @@ public final class ChangeBuilder {
 
     private List<EditFinding> rules(Map<String, Integer> touched, Map<String, Integer> before, BaseBranch target) {
         Map<String, Integer> judged = new TreeMap<>(touched);
-        judged.replaceAll((path, mode) -> submodules && mode == TreeEntry.SUBMODULE && mode.equals(before.get(path))
-                ? Integer.valueOf(TreeEntry.REGULAR)
-                : mode);
+        judged.replaceAll((path, mode) ->
+                stack.moduleDownloads != null && mode == TreeEntry.SUBMODULE && mode.equals(before.get(path))
+                        ? Integer.valueOf(TreeEntry.REGULAR)
+                        : mode);
         List<EditFinding> findings = new ArrayList<>(EditRules.judge(judged, target.scope()));
         Map<String, Integer> after = new HashMap<>(before);
         touched.forEach((path, mode) -> {

@@ -3,18 +3,20 @@ package dev.holdpoint.reconcile.context;
 import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.core.change.Tree;
 import dev.holdpoint.core.ledger.Proven;
+import dev.holdpoint.core.ledger.ProviderPermission;
 import dev.holdpoint.core.scan.ModulePackage;
 import dev.holdpoint.core.scan.ModulePin;
 import dev.holdpoint.core.scan.ScanFinding;
 import dev.holdpoint.core.scan.StackInputs;
 import dev.holdpoint.ports.Repository;
 import dev.holdpoint.reconcile.BoundedCache;
-import dev.holdpoint.review.scan.StaticScan;
+import dev.holdpoint.review.scan.PermissionRequest;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -24,46 +26,49 @@ import java.util.stream.Stream;
 public final class CapabilityBaselines {
 
     private final BaseTrees trees = new BaseTrees();
-    private final BoundedCache<List<ScanFinding>> found = new BoundedCache<>();
+    private final BoundedCache<PermissionRequest> found = new BoundedCache<>();
 
     /**
      * The capabilities that are new or altered; none on a stack that has not opted in.
      *
      * @param ledger the entries that count, oldest first
      */
-    List<ScanFinding> altered(ChangeContext context, ChangeBranch.Standing change, List<Proven> ledger) {
+    PermissionRequest altered(ChangeContext context, ChangeBranch.Standing change, List<Proven> ledger) {
         StackSpec stack = context.settings().stack().getSpec();
         if (stack.capabilities == null) {
-            return List.of();
+            return PermissionRequest.NONE;
         }
         List<String> baselines = baselines(context, change.base(), ledger);
+        List<String> recorded =
+                ProviderPermission.recorded(ledger, context.stack()).toList();
         String key = context.settings().digest().hex()
                 + baselines
+                + recorded
                 + (stack.moduleDownloads == null ? "" : change.changeCommit())
                 + change.tree().digest().hex();
-        List<ScanFinding> findings = found.get(key)
-                .orElseGet(() -> compare(context.pinnedBy(change.changeCommit()), baselines, change.tree()));
-        found.put(key, findings);
-        return findings;
+        Function<Optional<Tree>, PermissionRequest> since =
+                before -> PermissionRequest.between(before, change.tree(), stack, recorded::contains, false);
+        PermissionRequest request =
+                found.get(key).orElseGet(() -> compare(context.pinnedBy(change.changeCommit()), baselines, since));
+        found.put(key, request);
+        return request;
     }
 
-    private List<ScanFinding> compare(ChangeContext context, List<String> baselines, Tree after) {
+    private PermissionRequest compare(
+            ChangeContext context, List<String> baselines, Function<Optional<Tree>, PermissionRequest> since) {
         StackSpec stack = context.settings().stack().getSpec();
         return baselines.stream()
                 .map(commit -> stack.moduleDownloads == null
-                        ? StaticScan.capabilities(
-                                ChangeDiff.files(
-                                        trees.of(context, commit, () -> ChangeDiff.inputs(context, stack, commit))),
-                                after,
-                                stack,
-                                false)
-                        : withDownloads(context, commit, after))
-                .min(Comparator.comparingInt(List::size))
-                .orElseGet(() -> StaticScan.capabilities(Optional.empty(), after, stack, false));
+                        ? since.apply(ChangeDiff.files(
+                                trees.of(context, commit, () -> ChangeDiff.inputs(context, stack, commit))))
+                        : withDownloads(context, commit, since))
+                .min(Comparator.comparingInt(request -> request.findings().size()))
+                .orElseGet(() -> since.apply(Optional.empty()));
     }
 
     /** A baseline module whose reviewed content is unknown would make any copy of today's content look reviewed. */
-    private static List<ScanFinding> withDownloads(ChangeContext context, String baseline, Tree after) {
+    private static PermissionRequest withDownloads(
+            ChangeContext context, String baseline, Function<Optional<Tree>, PermissionRequest> since) {
         StackSpec stack = context.settings().stack().getSpec();
         ModulePackage.Supply pinned = PinnedModules.at(context, context.stack(), baseline);
         Set<ScanFinding> findings = new LinkedHashSet<>();
@@ -74,8 +79,7 @@ public final class CapabilityBaselines {
                     .ifPresent(pin -> findings.add(pin.unreviewedFinding()));
             return module;
         });
-        findings.addAll(StaticScan.capabilities(ChangeDiff.files(before), after, stack, false));
-        return List.copyOf(findings);
+        return since.apply(ChangeDiff.files(before)).and(findings);
     }
 
     /** A signed baseline stops counting once it is applied, so it cannot bring back a capability that was removed since. */

@@ -1,6 +1,8 @@
 package dev.holdpoint.reconcile.context;
 
 import dev.holdpoint.api.InfrastructurePlan;
+import dev.holdpoint.core.approval.Origin;
+import dev.holdpoint.core.approval.PlanAllowance;
 import dev.holdpoint.core.approval.SignedAutoApprovalRule;
 import dev.holdpoint.core.change.Tree;
 import dev.holdpoint.core.digest.Sha256;
@@ -9,6 +11,7 @@ import dev.holdpoint.core.flow.SourceStatus;
 import dev.holdpoint.core.scan.ModulePin;
 import dev.holdpoint.core.scan.ModuleUpdates;
 import dev.holdpoint.core.scan.ScanFinding;
+import dev.holdpoint.core.verdict.Tier;
 import dev.holdpoint.reconcile.CommitSignatures;
 import dev.holdpoint.reconcile.Ports;
 import dev.holdpoint.reconcile.commits.CommitText;
@@ -125,14 +128,38 @@ public final class ChangeBranch {
 
         /** The capabilities that a person must allow before a plan is made now. */
         public List<ScanFinding> altered(ChangeContext context) {
-            return capabilities.altered(context, this, context.history().proven());
+            return capabilities
+                    .altered(context, this, context.history().proven())
+                    .findings();
         }
 
         /** The same as of the plan, so that a later apply does not change a published review. */
         private List<ScanFinding> altered(ChangeContext context, InfrastructurePlan plan) {
             Optional<Sha256> head = Optional.ofNullable(plan.getSpec().ledger).flatMap(Sha256::tryParse);
-            return capabilities.altered(
-                    context, this, AutoApprovalHistory.upTo(context.history().proven(), head));
+            return capabilities
+                    .altered(
+                            context,
+                            this,
+                            AutoApprovalHistory.upTo(context.history().proven(), head))
+                    .findings();
+        }
+
+        /** The sources of the providers that need a person's permission. */
+        public List<String> newProviders(ChangeContext context) {
+            return capabilities
+                    .altered(context, this, context.history().proven())
+                    .providers();
+        }
+
+        /** Decides who may allow this commit. */
+        public PlanAllowance allowance(ChangeContext context) {
+            return new PlanAllowance(
+                    context.settings().roster(),
+                    context.stack(),
+                    new Origin(context.change().getSpec().requester, emails),
+                    changeCommit,
+                    context.tagPrefix(),
+                    context.settings().toApply(Tier.HIGH));
         }
     }
 

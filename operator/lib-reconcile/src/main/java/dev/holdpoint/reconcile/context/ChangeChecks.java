@@ -12,6 +12,7 @@ import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.reconcile.Ports;
 import dev.holdpoint.reconcile.context.ChangeBranch.Found;
 import dev.holdpoint.reconcile.context.ChangeBranch.Standing;
+import dev.holdpoint.review.derive.EngineUpgrade;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -109,6 +110,9 @@ final class ChangeChecks {
     private List<Objection> scan(ChangeContext context, ChangeDiff diff, Tree tree, UnappliedCommits unapplied) {
         StackSpec stack = context.settings().stack().getSpec();
         List<ScanFinding> refused = ports.rounds().scan(tree, stack);
+        if (refused.isEmpty() && EngineUpgrade.isAllowed(stack)) {
+            refused = EngineUpgrade.refusal(stack, tree).stream().toList();
+        }
         return (refused.isEmpty() ? baselines.secretChanges(context, diff, unapplied) : refused)
                 .stream()
                         .map(it -> new Objection(it.rule(), it.place(), it.saw(), it.remedy()))

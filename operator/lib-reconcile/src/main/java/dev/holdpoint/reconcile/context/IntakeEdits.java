@@ -4,9 +4,8 @@ import dev.holdpoint.core.change.EditScope;
 import dev.holdpoint.reconcile.commits.BaseBranch;
 import dev.holdpoint.reconcile.commits.BuildResult;
 import dev.holdpoint.reconcile.commits.ChangeBuilder;
+import dev.holdpoint.review.scan.StackScope;
 import java.util.HashSet;
-import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 
 /** Builds the change commit without a signature, so that every role can rebuild it and compare. */
@@ -17,7 +16,10 @@ public final class IntakeEdits implements EditsOfChange {
     public Building build(ChangeContext context, String base) {
         BaseBranch target = new BaseBranch(context.settings().repository().getSpec().baseBranch, base, scope(context));
         boolean downloads = context.settings().stack().getSpec().moduleDownloads != null;
-        BuildResult built = new ChangeBuilder(context.repository(), PreviewCommit.OPERATOR, downloads)
+        BuildResult built = new ChangeBuilder(
+                        context.repository(),
+                        PreviewCommit.OPERATOR,
+                        context.settings().stack().getSpec())
                 .build(context.change(), target, context.refs());
         return switch (built) {
             case BuildResult.Refused refused -> new Building.Refused(refused.findings());
@@ -39,10 +41,8 @@ public final class IntakeEdits implements EditsOfChange {
         return authors;
     }
 
-    /** The folders that the scene's change may edit. */
+    /** The folders that the change's stack names. */
     static EditScope scope(ChangeContext context) {
-        return new EditScope(
-                context.stackPath(),
-                Objects.requireNonNullElse(context.settings().stack().getSpec().sharedPaths, List.of()));
+        return StackScope.signed(context.settings().stack().getSpec());
     }
 }

@@ -7,7 +7,6 @@ import dev.holdpoint.api.ParentChange;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.PullRequestSource;
 import dev.holdpoint.api.StackSpec;
-import dev.holdpoint.core.change.EditScope;
 import dev.holdpoint.ports.Repository;
 import dev.holdpoint.reconcile.Changes;
 import dev.holdpoint.reconcile.Withdrawals;
@@ -16,6 +15,7 @@ import dev.holdpoint.reconcile.commits.BuildResult;
 import dev.holdpoint.reconcile.commits.ChangeBuilder;
 import dev.holdpoint.reconcile.commits.CommitText;
 import dev.holdpoint.review.derive.RoundDerivation;
+import dev.holdpoint.review.scan.StackScope;
 import dev.holdpoint.settings.RecordedStack;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.util.HashSet;
@@ -55,12 +55,8 @@ public final class ParentChanges {
         }
         StackSpec spec = stack.get().spec();
         BaseBranch target = new BaseBranch(
-                context.settings().repository().getSpec().baseBranch,
-                bases.getFirst(),
-                new EditScope(
-                        Objects.requireNonNullElse(spec.path, ""),
-                        Objects.requireNonNullElse(spec.sharedPaths, List.of())));
-        BuildResult built = new ChangeBuilder(repository, PreviewCommit.OPERATOR, spec.moduleDownloads != null)
+                context.settings().repository().getSpec().baseBranch, bases.getFirst(), StackScope.signed(spec));
+        BuildResult built = new ChangeBuilder(repository, PreviewCommit.OPERATOR, spec)
                 .build(pinned(parent), target, context.refs());
         if (!(built instanceof BuildResult.Ready ready)
                 || !repository.touched(repository.write(ready.draft()), commit).isEmpty()

@@ -21,8 +21,8 @@ import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.reconcile.CommitSignatures;
 import dev.holdpoint.reconcile.commits.CommitText;
 import dev.holdpoint.review.derive.Preview;
+import dev.holdpoint.review.derive.RoundLock;
 import dev.holdpoint.review.derive.RoundSources;
-import dev.holdpoint.review.derive.StackLock;
 import dev.holdpoint.review.derive.VoteCount;
 import java.time.Instant;
 import java.util.Arrays;
@@ -44,6 +44,17 @@ public final class RoundJudge {
         this.signatures = signatures;
     }
 
+    /** Why the round may not use the engine or a provider in its plan's lock; empty if it may. */
+    public static Optional<String> lockProblem(
+            ChangeContext context, ChangeBranch.Standing standing, InfrastructurePlan plan) {
+        return RoundLock.problem(
+                context.stack(),
+                context.settings().stack().getSpec(),
+                standing.tree(),
+                context.history().proven(),
+                Objects.requireNonNullElse(plan.getSpec().lockFile, ""));
+    }
+
     /** Whether the branch shows the reviewers exactly what follows from the sources. */
     public PreviewCheck compare(
             ChangeContext context, ChangeBranch.Standing standing, InfrastructurePlan plan, Preview preview) {
@@ -51,10 +62,7 @@ public final class RoundJudge {
             return new PreviewCheck.Differs("the verdict refuses this plan ("
                     + refused.findings().getFirst().rule() + "), and it was put before the reviewers all the same");
         }
-        Optional<String> lock = StackLock.problem(
-                context.stack(),
-                context.settings().stack().getSpec(),
-                Objects.requireNonNullElse(plan.getSpec().lockFile, ""));
+        Optional<String> lock = lockProblem(context, standing, plan);
         if (lock.isPresent()) {
             return new PreviewCheck.Differs(lock.get());
         }

@@ -10,6 +10,7 @@ import dev.holdpoint.ports.SecretValues;
 import dev.holdpoint.reconcile.context.ChangeBranch;
 import dev.holdpoint.reconcile.context.ChangeContext;
 import dev.holdpoint.review.derive.CloudEnvironment;
+import dev.holdpoint.review.derive.EngineUpgrade;
 import dev.holdpoint.review.derive.StackEngine;
 import dev.holdpoint.review.derive.StackLock;
 import dev.holdpoint.review.derive.StackVariables;
@@ -33,7 +34,12 @@ public final class Assignments {
     /** A render run sees the plan file alone, without the files and secrets that are stored with it. */
     public static Assignment render(ChangeContext context, byte[] plan, String lock) {
         byte[] planFile = PlanBundle.read(plan).map(PlanBundle::planFile).orElse(plan);
-        return of(context, Map.of(), "", new Product(lock, Optional.empty(), Optional.of(planFile)));
+        return of(
+                context,
+                EngineUpgrade.forLock(context.settings().stack().getSpec(), lock),
+                Map.of(),
+                "",
+                new Product(lock, Optional.empty(), Optional.of(planFile)));
     }
 
     /** An apply run sees the same tree in the same place, since the plan may read files of it. */
@@ -46,7 +52,12 @@ public final class Assignments {
             ChangeContext context, ChangeBranch.Standing standing, RunKind kind, Product product) {
         StackSpec stack = context.settings().stack().getSpec();
         Tree tree = StackVariables.tree(standing.tree(), stack);
-        return of(context, files(tree), tree.digest().hex(), product)
+        return of(
+                        context,
+                        EngineUpgrade.forTree(stack, standing.tree()),
+                        files(tree),
+                        tree.digest().hex(),
+                        product)
                 .in(CloudEnvironment.of(context.stack(), kind, stack))
                 .with(StackVariables.inputs(stack, SecretValues.NONE));
     }
@@ -59,8 +70,8 @@ public final class Assignments {
         return files;
     }
 
-    private static Assignment of(ChangeContext context, Map<String, byte[]> files, String manifest, Product product) {
-        StackSpec stack = context.settings().stack().getSpec();
+    private static Assignment of(
+            ChangeContext context, StackSpec stack, Map<String, byte[]> files, String manifest, Product product) {
         StackEngine engine = StackEngine.of(stack);
         StackTimes times = StackTimes.of(stack);
         boolean apply = product.plan().isPresent() && !files.isEmpty();

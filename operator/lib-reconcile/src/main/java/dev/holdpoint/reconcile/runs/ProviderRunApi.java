@@ -17,8 +17,10 @@ import dev.holdpoint.reconcile.BoundedCache;
 import dev.holdpoint.reconcile.Changes;
 import dev.holdpoint.reconcile.Ports;
 import dev.holdpoint.reconcile.context.ChangeContextLoader;
+import dev.holdpoint.review.derive.EngineUpgrade;
 import dev.holdpoint.review.derive.ProviderResolver;
 import dev.holdpoint.review.derive.StackPrograms;
+import dev.holdpoint.review.scan.NewProviders;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -42,7 +44,7 @@ public final class ProviderRunApi implements RunApi {
     private final Sleeper sleeper;
     private final BoundedCache<Long> failingSince = new BoundedCache<>();
 
-    /** A stack's name and its settings in force. */
+    /** A stack's name and its settings in force, with the providers that the ledger records permissions for. */
     public record Stack(String name, StackSpec spec) {}
 
     /** @param downloading the stack that a pod works on; empty if it downloads no providers */
@@ -71,7 +73,11 @@ public final class ProviderRunApi implements RunApi {
         return switch (new ChangeContextLoader(ports).of(change)) {
             case ChangeContextLoader.Found.Set(var context) ->
                 Optional.of(new Stack(
-                                context.stack(), context.settings().stack().getSpec()))
+                                context.stack(),
+                                NewProviders.forLedger(
+                                        context.settings().stack().getSpec(),
+                                        context.stack(),
+                                        context.history().proven())))
                         .filter(stack -> stack.spec().providerDownloads != null);
             case ChangeContextLoader.Found.Missing missing -> throw new NotYet(missing.why());
         };
@@ -89,15 +95,19 @@ public final class ProviderRunApi implements RunApi {
     private Optional<Assignment> supplied(RunPod pod, Stack stack, Assignment given) {
         Delivery failure;
         try {
-            ProviderResolver resolver = new ProviderResolver(stack.name(), stack.spec(), cache);
             boolean plans = pod.kind() == RunKind.PLAN;
+            // A role starts a run only after it has verified the permission for new providers.
+            StackSpec spec = plans
+                    ? EngineUpgrade.forTree(NewProviders.forTree(stack.spec(), tree(given)), tree(given))
+                    : EngineUpgrade.forLock(NewProviders.forLock(stack.spec(), lock(given)), given.lockFile());
+            ProviderResolver resolver = new ProviderResolver(stack.name(), spec, cache);
             ProviderLock lock = plans ? resolver.resolve(tree(given), given.state()) : lock(given);
             if (!plans) {
                 resolver.verify(lock);
             }
             ProgramLock programs = plans
-                    ? StackPrograms.resolve(stack.spec(), cache)
-                    : StackPrograms.verify(stack.spec(), cache, given.lockFile());
+                    ? StackPrograms.resolve(stack.spec(), spec, cache)
+                    : StackPrograms.verify(spec, cache, given.lockFile());
             cache.used(
                     stack.name(),
                     Stream.concat(

@@ -6,6 +6,7 @@ import dev.holdpoint.core.plan.CommittedLock;
 import dev.holdpoint.core.plan.ProviderLock;
 import dev.holdpoint.core.scan.ScanFinding;
 import dev.holdpoint.core.scan.VersionRange;
+import dev.holdpoint.review.scan.NewProviders;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -14,7 +15,7 @@ import java.util.Optional;
 
 /** Tells reviewers about downloaded providers whose version is new or is not locked. A plan shows neither. */
 public final class ProviderNotes {
-    private static final String CHANGED = "scan-provider-version";
+    static final String CHANGED = "scan-provider-version";
     private static final String UNLOCKED = "scan-provider-unlocked";
 
     private ProviderNotes() {}
@@ -28,9 +29,10 @@ public final class ProviderNotes {
             return List.of();
         }
         String root = Objects.requireNonNullElse(stack.path, "");
+        StackSpec allowed = NewProviders.forLock(stack, lock);
         List<ScanFinding> notes = new ArrayList<>();
         for (ProviderLock.Entry used : lock.entries()) {
-            boolean ranged = StackLock.downloaded(stack, used.address())
+            boolean ranged = StackLock.downloaded(allowed, used.address())
                     .filter(listed -> listed.h1 == null)
                     .isPresent();
             if (ranged) {

@@ -1,28 +1,21 @@
 package dev.holdpoint.review.derive;
 
-import dev.holdpoint.api.ProviderSpec;
 import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.core.change.Tree;
 import dev.holdpoint.core.plan.CommittedLock;
 import dev.holdpoint.core.plan.ProviderLock;
-import dev.holdpoint.core.scan.ProviderRequirement;
 import dev.holdpoint.core.scan.VersionRange;
 import dev.holdpoint.ports.ProviderCache;
 import dev.holdpoint.ports.RunApi.Diagnostic;
 import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.ports.Unavailable;
-import dev.holdpoint.review.scan.StaticScan;
+import dev.holdpoint.review.derive.ProviderConstraints.Constraint;
 import java.io.Serial;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 
 /** Chooses the version of each downloaded provider and pins it to the hash of the package that this role verified. */
 public final class ProviderResolver {
@@ -31,6 +24,7 @@ public final class ProviderResolver {
     private final String name;
     private final StackSpec stack;
     private final ProviderCache cache;
+    private final ProviderConstraints wanted;
     private final String lockPath;
 
     /** @param stack signed settings that have {@code providerDownloads} */
@@ -38,7 +32,8 @@ public final class ProviderResolver {
         this.name = name;
         this.stack = stack;
         this.cache = cache;
-        this.lockPath = CommittedLock.path(root());
+        this.wanted = new ProviderConstraints(name, stack);
+        this.lockPath = wanted.lockPath();
     }
 
     /** The configuration asks for a provider that it cannot have. The requester must act. */
@@ -61,14 +56,6 @@ public final class ProviderResolver {
         }
     }
 
-    /** A version constraint, and who sets it. */
-    private record Constraint(String text, String origin) {
-        @Override
-        public String toString() {
-            return "`" + text + "` (" + origin + ")";
-        }
-    }
-
     /**
      * The lock that a plan run starts from.
      *
@@ -78,15 +65,12 @@ public final class ProviderResolver {
     public ProviderLock resolve(Tree tree, Optional<byte[]> state) {
         List<ProviderLock.Entry> entries =
                 new ArrayList<>(StackLock.of(name, stack).entries());
-        List<CommittedLock.Entry> committed = switch (CommittedLock.of(tree, root())) {
-            case CommittedLock.Read(var all) -> all;
-            case CommittedLock.Invalid(var line, var why) ->
-                throw new Unresolvable("The lock file is invalid: " + why, lockPath, line);
-        };
-        for (Map.Entry<String, List<Constraint>> needed : needed(tree, state).entrySet()) {
+        List<CommittedLock.Entry> committed = wanted.committed(tree);
+        for (Map.Entry<String, List<Constraint>> needed :
+                wanted.needed(tree, state).entrySet()) {
             String address = needed.getKey();
             Optional<CommittedLock.Entry> locked = StackLock.committed(committed, address);
-            String version = locked.map(it -> checked(it, needed.getValue()))
+            String version = locked.map(it -> wanted.checked(it, needed.getValue()))
                     .orElseGet(() -> newest(address, needed.getValue()));
             entries.add(pinned(address, version, locked));
         }
@@ -115,69 +99,6 @@ public final class ProviderResolver {
         }
     }
 
-    private String root() {
-        return Objects.requireNonNullElse(stack.path, "");
-    }
-
-    /** Providers that the stack does not list are left out: the scan has refused those already. */
-    private SortedMap<String, List<Constraint>> needed(Tree tree, Optional<byte[]> state) {
-        SortedMap<String, List<Constraint>> needed = new TreeMap<>();
-        for (ProviderRequirement required : StaticScan.providers(tree, stack)) {
-            boolean hasHost = required.source().split("/", -1).length > 2;
-            String address = hasHost ? required.source() : StackLock.address(stack.engine.name, required.source());
-            if (StackLock.downloaded(stack, address).isPresent()) {
-                List<Constraint> constraints = needed.computeIfAbsent(address, this::ofStack);
-                if (!required.constraint().isEmpty()) {
-                    constraints.add(constraint(required));
-                }
-            }
-        }
-        String stored = new String(state.orElse(new byte[0]), StandardCharsets.ISO_8859_1);
-        for (ProviderSpec listed : Objects.requireNonNullElse(stack.providers, List.<ProviderSpec>of())) {
-            String source = StackLock.source(listed.source);
-            // A state names the provider of each resource as provider[\"HOST/NAMESPACE/TYPE\"].
-            if (StackLock.downloaded(stack, source).isPresent()
-                    && needed.keySet().stream().map(StackLock::source).noneMatch(source::equals)
-                    && stored.contains(source + "\\\"]")) {
-                needed.computeIfAbsent(StackLock.address(stack.engine.name, source), this::ofStack);
-            }
-        }
-        return needed;
-    }
-
-    private List<Constraint> ofStack(String address) {
-        List<Constraint> constraints = new ArrayList<>();
-        StackLock.downloaded(stack, address)
-                .map(listed -> listed.version)
-                .ifPresent(range -> constraints.add(new Constraint(range, "stack " + name)));
-        return constraints;
-    }
-
-    private static Constraint constraint(ProviderRequirement required) {
-        String module = required.folder().isEmpty() ? "root module" : "module " + required.folder();
-        if (!VersionRange.isValid(required.constraint())) {
-            throw new Unresolvable(
-                    "The version constraint of " + required.source() + " (" + module
-                            + ") is invalid; write one such as `~> 6.0` or `>= 1.2, < 2.0`",
-                    "",
-                    0);
-        }
-        return new Constraint(required.constraint(), module);
-    }
-
-    private String checked(CommittedLock.Entry locked, List<Constraint> constraints) {
-        for (Constraint constraint : constraints) {
-            if (!VersionRange.allowsProvider(constraint.text(), locked.version())) {
-                throw new Unresolvable(
-                        "The lock file selects " + StackLock.source(locked.address()) + " " + locked.version()
-                                + ", which is outside " + constraint + "; lock a version that fits",
-                        lockPath,
-                        locked.line());
-            }
-        }
-        return locked.version();
-    }
-
     private String newest(String address, List<Constraint> constraints) {
         List<String> published = about(address, () -> cache.versions(stack.providerDownloads, address));
         List<String> texts = constraints.stream().map(Constraint::text).toList();
@@ -188,10 +109,7 @@ public final class ProviderResolver {
                 .orElseThrow(() -> new Unresolvable(
                         published.isEmpty() || constraints.isEmpty()
                                 ? "No release of " + address + " is published for " + ProviderCache.PLATFORM
-                                : "No version of " + StackLock.source(address) + " fits "
-                                        + constraints.stream()
-                                                .map(Constraint::toString)
-                                                .collect(Collectors.joining(" and ")),
+                                : ProviderConstraints.noneFits(address, constraints),
                         "",
                         0));
     }

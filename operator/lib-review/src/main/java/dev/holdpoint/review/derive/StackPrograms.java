@@ -12,6 +12,7 @@ import dev.holdpoint.ports.Unavailable;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 
 /** The programs that a stack downloads, pinned to the hashes of the releases that this role verified. */
@@ -26,8 +27,7 @@ public final class StackPrograms {
     public static Map<Program, String> versions(StackSpec stack) {
         Map<Program, String> versions = new EnumMap<>(Program.class);
         if (StackEngine.isDownloaded(stack)) {
-            versions.put(
-                    stack.engine.name == EngineName.OpenTofu ? Program.TOFU : Program.TERRAFORM, stack.engine.version);
+            versions.put(engine(stack), stack.engine.version);
         }
         if (stack.terragrunt != null) {
             if (stack.providerDownloads == null) {
@@ -37,6 +37,27 @@ public final class StackPrograms {
             versions.put(Program.TERRAGRUNT, stack.terragrunt.version);
         }
         return versions;
+    }
+
+    /**
+     * Downloads the programs of a plan run.
+     *
+     * @param selected the signed stack with the engine release that the configuration selects
+     * @throws ProviderResolver.Unresolvable if that release does not exist, which the requester must correct
+     */
+    public static ProgramLock resolve(StackSpec signed, StackSpec selected, ProviderCache cache) {
+        String version = selected.engine.version;
+        if (!Objects.equals(signed.engine.version, version)
+                && StackEngine.isDownloaded(selected)
+                && fetch(selected, cache, engine(selected), version).isEmpty()) {
+            throw new ProviderResolver.Unresolvable(
+                    "The configuration selects " + selected.engine.name + " " + version
+                            + ", which is not published for " + ProviderCache.PLATFORM
+                            + "; name a published release in required_version or the version file",
+                    "",
+                    0);
+        }
+        return resolve(selected, cache);
     }
 
     /** Downloads the stack's programs unless they are cached. */
@@ -91,5 +112,9 @@ public final class StackPrograms {
         } catch (Unavailable e) {
             throw new Unavailable(about + e.getMessage(), e);
         }
+    }
+
+    private static Program engine(StackSpec stack) {
+        return stack.engine.name == EngineName.OpenTofu ? Program.TOFU : Program.TERRAFORM;
     }
 }

@@ -52,15 +52,24 @@ public final class StaticScan {
      * @param stack whose {@code path} is the root module's folder
      */
     public static ScanReport of(Tree tree, StackSpec stack) {
-        return scan(tree, stack, policy(stack));
+        return scan(tree, stack, false);
     }
 
     /** The same for a tree that may lack its modules from outside the repository. No run may rely on this report. */
     public static ScanReport offline(Tree tree, StackSpec stack) {
-        return scan(tree, stack, policy(stack, true));
+        return scan(tree, stack, true);
     }
 
-    private static ScanReport scan(Tree tree, StackSpec stack, ScanPolicy policy) {
+    private static ScanReport scan(Tree tree, StackSpec stack, boolean offline) {
+        ScanReport report = withListedProviders(tree, stack, offline);
+        return report.isClean() || !NewProviders.areAsked(stack)
+                ? report
+                : withListedProviders(tree, NewProviders.forTree(stack, tree), offline);
+    }
+
+    /** Refuses every provider that the stack does not list, even if a person could allow it. */
+    static ScanReport withListedProviders(Tree tree, StackSpec stack, boolean offline) {
+        ScanPolicy policy = policy(stack, offline);
         return TerragruntScan.with(
                 ConfigurationScan.of(tree, policy, JsonConfiguration.AS_LOADED),
                 tree,

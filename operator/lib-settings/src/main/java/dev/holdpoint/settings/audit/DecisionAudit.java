@@ -164,7 +164,8 @@ public final class DecisionAudit {
             case Parsed.Bad<Quorum>(var reason) -> Optional.of(reason);
             case Parsed.Ok<Quorum>(var quorum) ->
                 ballot(approved, quorum, roster, time)
-                        .or(() -> new StagingAudit(before, roster, time).problem(approved));
+                        .or(() -> new StagingAudit(before, roster, time).problem(approved))
+                        .or(() -> new ProviderAudit(roster, time).problem(approved));
         };
     }
 

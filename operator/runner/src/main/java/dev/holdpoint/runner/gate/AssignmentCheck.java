@@ -8,11 +8,14 @@ import dev.holdpoint.ports.SecretValues;
 import dev.holdpoint.reconcile.context.ChangeBranch;
 import dev.holdpoint.reconcile.context.ChangeContext;
 import dev.holdpoint.review.derive.CloudEnvironment;
+import dev.holdpoint.review.derive.EngineUpgrade;
 import dev.holdpoint.review.derive.StackEngine;
 import dev.holdpoint.review.derive.StackSecretValues;
 import dev.holdpoint.review.derive.StackVariables;
+import dev.holdpoint.review.scan.NewProviders;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Compares the assignment that the controller sent with what the apply pod reads itself: the tree that the plan may
@@ -40,7 +43,16 @@ final class AssignmentCheck {
                 || !StackSecretValues.areNamedBy(stack, RunKind.APPLY, secrets)) {
             return Optional.of("the variables or secrets that came to this pod are not those that the stack names");
         }
-        StackEngine named = StackEngine.of(stack);
+        if (NewProviders.areAsked(stack)) {
+            Set<String> unrecorded = NewProviders.usedBy(
+                    NewProviders.forLedger(
+                            stack, context.stack(), context.history().proven()),
+                    standing.tree());
+            if (!unrecorded.isEmpty()) {
+                return Optional.of("the ledger has no permission for the provider " + String.join(", ", unrecorded));
+            }
+        }
+        StackEngine named = StackEngine.of(EngineUpgrade.forTree(stack, standing.tree()));
         boolean engine = given.engine().equals(named.name().name())
                 && given.engineVersion().equals(named.version())
                 && given.engineSha256().equals(named.sha256())

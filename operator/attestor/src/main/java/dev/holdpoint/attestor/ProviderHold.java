@@ -1,0 +1,114 @@
+package dev.holdpoint.attestor;
+
+import dev.holdpoint.api.InfrastructureChange;
+import dev.holdpoint.core.approval.ForgeAccount;
+import dev.holdpoint.core.approval.Person;
+import dev.holdpoint.core.approval.PlanAllowance;
+import dev.holdpoint.core.approval.SignedTag;
+import dev.holdpoint.core.flow.Actor;
+import dev.holdpoint.core.ledger.PlanApproved;
+import dev.holdpoint.core.ledger.ProviderPermission;
+import dev.holdpoint.ports.Forge;
+import dev.holdpoint.ports.Forges;
+import dev.holdpoint.ports.Unavailable;
+import dev.holdpoint.reconcile.Outcome;
+import dev.holdpoint.reconcile.context.ChangeContext;
+import dev.holdpoint.reconcile.context.RoundJudge;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Verifies the permission for a change's new providers in Git or on the forge, and records it in the ledger. */
+record ProviderHold(Forges forges, Clock clock) implements ApplyHold {
+    private static final Duration RECHECK = Duration.ofSeconds(30);
+
+    @Override
+    public Optional<Outcome> beforeRender(AttestorObservation seen) {
+        return RoundJudge.lockProblem(
+                        seen.context().orElseThrow(),
+                        seen.standing().orElseThrow(),
+                        seen.plan().orElseThrow())
+                .map(problem -> Outcome.alarm(problem + "; do not approve it, and withdraw the change"))
+                .or(() -> check(seen));
+    }
+
+    @Override
+    public Optional<Outcome> check(AttestorObservation seen) {
+        List<String> sources = sources(seen);
+        if (sources.isEmpty() || permission(seen).isPresent()) {
+            return Optional.empty();
+        }
+        return Optional.of(Outcome.awaits(
+                Actor.APPROVERS,
+                "the attestor finds no valid permission for the provider " + String.join(", ", sources)
+                        + ". If its tag or comment was deleted or edited, push or post it again; otherwise withdraw the change",
+                clock.instant().plus(RECHECK)));
+    }
+
+    @Override
+    public PlanApproved withEvidence(AttestorObservation seen, PlanApproved approved) {
+        return sources(seen).isEmpty()
+                ? approved
+                : approved.with(permission(seen)
+                        .orElseThrow(() ->
+                                new Unavailable("the permission was removed while the order was being numbered")));
+    }
+
+    private static List<String> sources(AttestorObservation seen) {
+        return seen.standing().orElseThrow().newProviders(seen.context().orElseThrow());
+    }
+
+    private Optional<ProviderPermission> permission(AttestorObservation seen) {
+        ChangeContext context = seen.context().orElseThrow();
+        PlanAllowance allowance = seen.standing().orElseThrow().allowance(context);
+        // Anyone can push a copy of a signed tag, so the ledger does not take the name of the ref.
+        return context.repository().tags(context.refs(), allowance.ref()).stream()
+                .flatMap(tag -> allowance
+                        .verify(tag, clock.instant())
+                        .ok()
+                        .map(person -> new ProviderPermission(
+                                sources(seen),
+                                person,
+                                allowance.origin(),
+                                new ProviderPermission.ByTag(new SignedTag(allowance.ref() + person, tag.raw()))))
+                        .stream())
+                .findFirst()
+                .or(() -> byComment(context, allowance, sources(seen)));
+    }
+
+    /** The comment names the commit in full, so the controller gains nothing by naming another pull request. */
+    private Optional<ProviderPermission> byComment(
+            ChangeContext context, PlanAllowance allowance, List<String> sources) {
+        if (!context.settings().countsReviews() || !allowance.admitsForge()) {
+            return Optional.empty();
+        }
+        Forge forge = forges.of(context.settings().repository());
+        Pattern command =
+                Pattern.compile("(?i:/" + Forge.STATUS_NAME + "\\h+allow)\\h+" + allowance.commit() + "(?![^\\s\\h])");
+        return pullRequests(context.change())
+                .flatMap(number -> forge.comments(number).stream())
+                .filter(comment -> !comment.edited()
+                        && command.matcher(comment.text().replace("\uFEFF", "").strip())
+                                .lookingAt())
+                .map(comment -> new ProviderPermission.ByComment(
+                        new ForgeAccount(forge.address(), comment.author()), comment.id()))
+                .flatMap(proof -> allowance
+                        .roster()
+                        .holderOf(proof.account())
+                        .map(Person::name)
+                        .filter(allowance.eligible()::contains)
+                        .map(person -> new ProviderPermission(sources, person, allowance.origin(), proof))
+                        .stream())
+                .findFirst();
+    }
+
+    private static Stream<Long> pullRequests(InfrastructureChange change) {
+        return Stream.concat(
+                        Optional.ofNullable(change.getSpec().source.pullRequest).map(it -> it.number).stream(),
+                        Optional.ofNullable(change.getStatus().pullRequest).map(it -> it.number).stream())
+                .distinct();
+    }
+}

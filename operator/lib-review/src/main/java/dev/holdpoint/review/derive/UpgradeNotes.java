@@ -1,0 +1,112 @@
+package dev.holdpoint.review.derive;
+
+import dev.holdpoint.api.StackSpec;
+import dev.holdpoint.core.change.EditRules;
+import dev.holdpoint.core.change.Tree;
+import dev.holdpoint.core.scan.ProviderRequirement;
+import dev.holdpoint.core.scan.ScanFinding;
+import dev.holdpoint.core.scan.VersionRange;
+import dev.holdpoint.review.scan.StackScope;
+import dev.holdpoint.review.scan.StaticScan;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Tells reviewers about another engine release, other provider versions and new local modules. A plan shows none of them. */
+public final class UpgradeNotes {
+    private static final int MAX_MODULES = 20;
+
+    private UpgradeNotes() {}
+
+    /**
+     * The notes of a round.
+     *
+     * @param lockFile the round's dependency lock; null when it has none
+     * @param base the tree before the change; empty if it cannot be read
+     */
+    public static List<ScanFinding> of(StackSpec stack, String lockFile, Optional<Tree> base, Tree tree) {
+        return Stream.concat(
+                        base.stream().flatMap(before -> between(stack, before, tree).stream()),
+                        ProviderNotes.of(stack, lockFile, base, tree).stream())
+                .toList();
+    }
+
+    /** The notes that follow from the files alone. */
+    public static List<ScanFinding> between(StackSpec stack, Tree before, Tree after) {
+        List<ScanFinding> notes = new ArrayList<>();
+        if (EngineUpgrade.isAllowed(stack)) {
+            engine(stack, before, after).ifPresent(notes::add);
+        }
+        if (stack.providerDownloads != null) {
+            notes.addAll(providers(constraints(stack, before), constraints(stack, after)));
+        }
+        if (StackScope.followsCalls(stack)) {
+            Set<String> old = StackScope.localModules(stack, before);
+            StackScope.localModules(stack, after).stream()
+                    .filter(folder -> !old.contains(folder))
+                    .limit(MAX_MODULES)
+                    .map(EditRules::printable)
+                    .forEach(folder -> notes.add(note(
+                            "scan-local-module",
+                            folder,
+                            "The stack now calls the local module " + folder + ".",
+                            "Read its files: this and later changes may edit them.")));
+        }
+        return notes;
+    }
+
+    private static Optional<ScanFinding> engine(StackSpec stack, Tree before, Tree after) {
+        String from = EngineUpgrade.version(EngineUpgrade.forTree(stack, before));
+        String to = EngineUpgrade.version(EngineUpgrade.forTree(stack, after));
+        return from.equals(to)
+                ? Optional.empty()
+                : Optional.of(note(
+                        EngineUpgrade.RULE,
+                        "(all)",
+                        stack.engine.name + " is " + (VersionRange.compare(from, to) > 0 ? "downgraded" : "upgraded")
+                                + " from " + from + " to " + to + ".",
+                        "Read the engine's upgrade notes."));
+    }
+
+    private static List<ScanFinding> providers(Map<String, String> before, Map<String, String> after) {
+        return after.keySet().stream()
+                .filter(source -> !after.get(source).equals(before.get(source)))
+                .map(source -> note(
+                        ProviderNotes.CHANGED,
+                        "(all)",
+                        before.containsKey(source)
+                                ? "The version constraint of provider " + source + " changes from " + before.get(source)
+                                        + " to " + after.get(source) + "."
+                                : "The stack now uses provider " + source + ".",
+                        "Read the provider's release notes."))
+                .toList();
+    }
+
+    /** By source, the constraints of all modules as one text. */
+    private static Map<String, String> constraints(StackSpec stack, Tree tree) {
+        return StaticScan.providers(tree, stack).stream()
+                .collect(Collectors.groupingBy(
+                        it -> EditRules.printable(StackLock.source(it.source())),
+                        TreeMap::new,
+                        Collectors.collectingAndThen(Collectors.toList(), UpgradeNotes::text)));
+    }
+
+    private static String text(List<ProviderRequirement> requirements) {
+        String all = requirements.stream()
+                .map(ProviderRequirement::constraint)
+                .filter(VersionRange::isValid)
+                .distinct()
+                .sorted()
+                .collect(Collectors.joining(", "));
+        return all.isEmpty() ? "none" : "`" + EditRules.printable(all) + "`";
+    }
+
+    private static ScanFinding note(String rule, String place, String saw, String remedy) {
+        return new ScanFinding(rule, place, 0, 0, saw, remedy, ScanFinding.Weight.NOTE);
+    }
+}
