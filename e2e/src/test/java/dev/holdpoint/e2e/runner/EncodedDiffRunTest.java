@@ -1,16 +1,24 @@
 package dev.holdpoint.e2e.runner;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.holdpoint.api.CapabilitiesSpec;
 import dev.holdpoint.api.EncodedValues;
+import dev.holdpoint.api.ProviderSpec;
 import dev.holdpoint.api.StackSecrets;
 import dev.holdpoint.core.apply.ApplyOutcome;
+import dev.holdpoint.e2e.aws.AwsPackage;
+import dev.holdpoint.e2e.aws.MotoAccount;
+import dev.holdpoint.e2e.aws.ProviderHash;
+import dev.holdpoint.e2e.aws.ProviderPackage;
 import dev.holdpoint.review.derive.Derived;
 import dev.holdpoint.testing.Shop;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -124,6 +132,72 @@ class EncodedDiffRunTest {
                 .doesNotContain("plum");
     }
 
+    @Test
+    void a_task_definition_from_an_unmarked_state_shows_its_new_image() throws Exception {
+        Optional<ProviderPackage> aws = AwsPackage.find();
+        assumeTrue(aws.isPresent(), AwsPackage.missing());
+        ProviderSpec provider = new ProviderSpec();
+        provider.source = aws.get().source();
+        provider.version = aws.get().version();
+        provider.h1 = ProviderHash.of(aws.get(), PlayedPod.engine());
+        stack.spec.providers = List.of(provider);
+        stack.spec.capabilities = new CapabilitiesSpec();
+        stack.mirror = Optional.of(aws.get().mirror());
+        try (MotoAccount moto = new MotoAccount()) {
+            stack.file("stacks/shop/main.tf", """
+        provider "aws" {
+          region                      = "eu-central-1"
+          access_key                  = "none"
+          secret_key                  = "none"
+          skip_credentials_validation = true
+          skip_requesting_account_id  = true
+          skip_metadata_api_check     = true
+          endpoints {
+            ecr = "%1$s"
+            ecs = "%1$s"
+            ssm = "%1$s"
+          }
+        }
+        variable "phrase" {}
+        variable "tag" {}
+        resource "aws_ecr_repository" "app" { name = "webapp" }
+        resource "aws_ssm_parameter" "settings" {
+          name  = "settings"
+          type  = "SecureString"
+          value = jsonencode({ login = var.phrase, note = "hide-${var.tag}" })
+        }
+        resource "aws_ecs_task_definition" "app" {
+          family       = "webapp"
+          network_mode = "awsvpc"
+          container_definitions = jsonencode([{
+            name         = "webapp"
+            image        = "${aws_ecr_repository.app.repository_url}:${var.tag}"
+            memory       = 128
+            command      = []
+            portMappings = [{ containerPort = 8000 }]
+            environment = [
+              { name = "VERSION", value = var.tag },
+              { name = "EMPTY", value = "" },
+              { name = "LOGIN", value = var.phrase },
+            ]
+          }, { name = "proxy", image = "nginx", memory = 64 }])
+        }
+        """.formatted(moto.endpoint))
+                    .file("stacks/shop/terraform.tfvars", "tag = \"1.4.2\"\nphrase = \"" + SECRET + "\"");
+            StackSecrets secrets = stack.spec.secrets;
+            stack.spec.secrets = null;
+            apply();
+            stack.spec.secrets = secrets;
+            assertThat(review()).contains("No changes").doesNotContain("Refused");
+
+            stack.file("stacks/shop/terraform.tfvars", "tag = \"1.4.3\"");
+
+            assertThat(review())
+                    .contains("amazonaws.com/webapp:1.4.2\"", "amazonaws.com/webapp:1.4.3\"", "\"1.4.2\" -> \"1.4.3\"")
+                    .doesNotContain("horse", "hide-", "(other keys)", "LOGIN", "nginx");
+        }
+    }
+
     /** {@code triggers_replace} stands for an attribute that a provider may have marked. */
     private void document(String expression) {
         stack.file("stacks/shop/main.tf", """
@@ -145,7 +219,8 @@ class EncodedDiffRunTest {
 
     private String review() throws Exception {
         Derived derived = stack.preview(stack.plan()).derived();
-        return new String(derived.review(), StandardCharsets.UTF_8)
+        // Each plan has its own digest.
+        return new String(derived.review(), StandardCharsets.UTF_8).replaceAll("holdpoint (approve|reject) .*", "")
                 + new String(derived.planJson(), StandardCharsets.UTF_8);
     }
 }

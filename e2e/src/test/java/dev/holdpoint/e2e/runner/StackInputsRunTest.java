@@ -166,7 +166,8 @@ class StackInputsRunTest {
 
     @Test
     void an_ephemeral_secret_is_given_to_the_apply_again() throws Exception {
-        assumeTrue(engine.version().matches("1\\.1[1-9]\\..*"), "this engine has no ephemeral variables");
+        assumeTrue(
+                engine.version().matches("1\\.1[1-9]\\..*"), "not applicable: this engine has no ephemeral variables");
         stack.file(MAIN, """
                 variable "token" {
                   type      = string

@@ -203,13 +203,14 @@ public final class PlanDerivation implements Derivation {
         Quorum quorum = evidence.settings().toApply(verdict.tier());
         ChangeFacts change = evidence.change();
         Subject subject = new Subject(
-                change.namespace(),
-                change.name(),
-                change.round(),
-                change.title(),
-                change.reasoning(),
-                change.requester(),
-                change.branch());
+                        change.namespace(),
+                        change.name(),
+                        change.round(),
+                        change.title(),
+                        change.reasoning(),
+                        change.requester(),
+                        change.branch())
+                .planned(evidence.planFile());
         AutoApprovalRules.Answer standing = evidence.standing().judge(seen, verdict, evidence.settings());
         List<String> remarks = new ArrayList<>(evidence.remarks());
         remarks.addAll(standing.remarks());

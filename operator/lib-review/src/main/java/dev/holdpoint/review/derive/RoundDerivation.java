@@ -176,7 +176,7 @@ public final class RoundDerivation {
                 .filter(note -> note.rule().equals(ShortLivedTokens.RULE))
                 .forEach(findings::add);
         findings.addAll(sources.findings());
-        findings.addAll(ProviderNotes.of(stack, sources.plan().getSpec().lockFile, sources.baseTree(), sources.tree()));
+        findings.addAll(UpgradeNotes.of(stack, sources.plan().getSpec().lockFile, sources.baseTree(), sources.tree()));
         PlanBundle.read(sources.planFile()).ifPresent(bundle -> {
             findings.addAll(BundleEvidence.files(bundle, sources.tree()));
             findings.addAll(BundleEvidence.upstreams(bundle));

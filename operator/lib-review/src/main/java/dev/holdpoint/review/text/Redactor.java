@@ -46,6 +46,8 @@ public final class Redactor {
             .filter(rule -> !rule.equals("own-rule"))
             .collect(Collectors.toSet());
 
+    private static final Pattern COMMAND = Pattern.compile("(holdpoint|terraform|tofu) ");
+
     /** The scan quotes in this way. */
     private static final Pattern QUOTED = Pattern.compile("\"[^\"]*+\"");
 
@@ -202,12 +204,20 @@ public final class Redactor {
      * happens to equal it would mangle the sentence and give the secret away.
      */
     public String ownSentence(String text) {
+        return ownSentence(text, false);
+    }
+
+    /** @param remedy whether a quote may be a command, whose words are ours too */
+    private String ownSentence(String text, boolean remedy) {
         boolean[] quoted = {false};
         return aroundAddresses(text, between -> {
             String[] parts = taint.scrub(Patterns.scrub(taint.scrub(between, true)), true)
                     .split("`", -1);
             for (int i = 0; i < parts.length; i++) {
                 quoted[0] ^= i > 0;
+                if (remedy && i > 0 && COMMAND.matcher(parts[i]).lookingAt()) {
+                    continue;
+                }
                 parts[i] = quoted[0]
                         ? schema.redact(parts[i], taint::scrub)
                         : QUOTED.matcher(parts[i])
@@ -278,7 +288,7 @@ public final class Redactor {
                 sentence.apply(withoutShort(raw.saw(), shortOnes.getOrDefault(raw.address(), Set.of()))),
                 raw.why(),
                 raw.remedy().stream()
-                        .map(sentence)
+                        .map(step -> OWN_WORDS.contains(raw.rule()) ? ownSentence(step, true) : sentence(step))
                         .map(step -> HIDDEN_KEY.matcher(step).replaceAll(KEY_TO_WRITE))
                         .toList(),
                 raw.nextActor());

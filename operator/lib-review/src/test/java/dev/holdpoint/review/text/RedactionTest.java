@@ -95,7 +95,7 @@ class RedactionTest {
         Finding note = new Rule("scan-provider-unlocked", "when", "note", "Why.")
                 .note(Tier.NONE)
                 .saw(saw)
-                .requester("Pin it.");
+                .requester("Run `terraform version`.");
 
         assertThat(everythingThatLeaves(plan))
                 .contains(
@@ -104,8 +104,8 @@ class RedactionTest {
                         "s3_import.0.source_version",
                         "\"type\" : \"aws_db_instance\"",
                         "my_(sensitive) = \"a (sensitive)\"");
-        assertThat(Corpus.model(plan, Optional.empty()).redactor().finding(note).saw())
-                .isEqualTo(saw);
+        assertThat(Corpus.model(plan, Optional.empty()).redactor().finding(note))
+                .isEqualTo(note);
     }
 
     @Test
@@ -254,8 +254,7 @@ class RedactionTest {
                 .contains("`````text\n")
                 .contains("\\u{202e}evil\\u{7}")
                 .doesNotContain("\u202E");
-        assertThat(review).contains("git config gpg.format ssh\ngit config user.signingkey ~/.ssh/id_ed25519.pub\n");
-        assertThat(review).contains("git tag -s --cleanup=verbatim -F vote.txt 'holdpoint/agents/x/r1/<you>/1'");
+        assertThat(review).contains("```sh\nholdpoint approve agents/x\n```");
     }
 
     @Test
