@@ -5,8 +5,6 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.holdpoint.api.ChangePolicy;
 import dev.holdpoint.api.ChangeSource;
-import dev.holdpoint.api.CloudSpec;
-import dev.holdpoint.api.CloudVariable;
 import dev.holdpoint.api.DeclaredEffect;
 import dev.holdpoint.api.DeclaredIntent;
 import dev.holdpoint.api.DeletionGuard;
@@ -15,8 +13,6 @@ import dev.holdpoint.api.EffectName;
 import dev.holdpoint.api.FileEditSpec;
 import dev.holdpoint.api.GuardLift;
 import dev.holdpoint.api.Phase;
-import dev.holdpoint.api.ProviderSpec;
-import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.api.TierName;
 import dev.holdpoint.api.TierRule;
 import dev.holdpoint.api.TouchNeed;
@@ -35,7 +31,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
@@ -79,8 +74,10 @@ class DatabaseDestroyTest {
         String h1 = PackageHash.of(provider.get().folder());
         Path token = Files.writeString(folder.resolve("token"), "a-token");
         try (MotoAccount aws = new MotoAccount();
-                RealEngineShop shop =
-                        new RealEngineShop(folder, stack -> configure(stack, provider.get(), h1, aws, token))) {
+                RealEngineShop shop = new RealEngineShop(folder, stack -> {
+                    MotoStack.configure(stack, provider.get(), h1, aws, token);
+                    stack.recoveryPoints = ShopRecoveryPoints.spec(true);
+                })) {
             aws.database("orders");
             shop.mirror = Optional.of(provider.get().mirror());
             BaseBranchShop people = new BaseBranchShop(shop.world, new ShopAtWork(shop.world));
@@ -124,33 +121,6 @@ class DatabaseDestroyTest {
                     .extracting(it -> it.dbSnapshotArn())
                     .containsExactly(shop.status().recoveryPoints.getFirst().arn);
         }
-    }
-
-    private static void configure(StackSpec stack, ProviderPackage aws, String h1, MotoAccount account, Path token) {
-        ProviderSpec provider = new ProviderSpec();
-        provider.source = aws.source();
-        provider.version = aws.version();
-        provider.h1 = h1;
-        stack.providers = List.of(provider);
-        stack.cloud = new CloudSpec();
-        stack.cloud.plan = Map.of(
-                        "AWS_EC2_METADATA_DISABLED", "true",
-                        "AWS_ROLE_ARN", "arn:aws:iam::123456789012:role/shop",
-                        "AWS_WEB_IDENTITY_TOKEN_FILE", token.toString(),
-                        "AWS_ENDPOINT_URL", account.endpoint.toString(),
-                        "AWS_ENDPOINT_URL_STS", account.endpoint.toString())
-                .entrySet()
-                .stream()
-                .sorted(Map.Entry.comparingByKey())
-                .map(entry -> {
-                    CloudVariable variable = new CloudVariable();
-                    variable.name = entry.getKey();
-                    variable.value = entry.getValue();
-                    return variable;
-                })
-                .toList();
-        stack.cloud.apply = stack.cloud.plan;
-        stack.recoveryPoints = ShopRecoveryPoints.spec(true);
     }
 
     /** An import gives the provider's own state without its minutes of waiting for a new database. */

@@ -60,7 +60,9 @@ class ConsolePagesTest {
     @Test
     void a_change_is_followed_from_its_review_to_the_ledger() throws IOException {
         assertThat(get("/")).contains("200 OK", "Waiting (1)", "href=\"" + change + "\"");
-        assertThat(get(change)).contains("Awaiting approval", "<strong>Plan: ", "holdpoint approve ");
+        assertThat(get(change))
+                .contains("Awaiting approval", "<strong>Plan: ")
+                .containsPattern("<pre><code>holdpoint approve \\S+ --plan [0-9a-f]{32}</code>");
 
         InfrastructureChange other = shop.work.change();
         other.getStatus().plan.review = "0".repeat(64);

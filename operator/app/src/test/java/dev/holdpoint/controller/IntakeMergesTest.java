@@ -75,6 +75,6 @@ class IntakeMergesTest {
         change.getSpec().source.files.getFirst().content = "locals { more = 2 }\n";
         assertThatThrownBy(this::merged)
                 .isInstanceOf(Stalled.class)
-                .hasMessageContaining("git push REPOSITORY " + commit + ":refs/heads/holdpoint/agents/more-memory");
+                .hasMessageContaining("git push origin " + commit + ":refs/heads/holdpoint/agents/more-memory");
     }
 }

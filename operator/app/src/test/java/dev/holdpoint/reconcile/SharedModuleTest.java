@@ -136,7 +136,7 @@ class SharedModuleTest {
 
         assertThatThrownBy(this::found)
                 .isInstanceOf(Stalled.class)
-                .hasMessageContaining("git push REPOSITORY " + head() + ":refs/heads/modules/net");
+                .hasMessageContaining("git push origin " + head() + ":refs/heads/modules/net");
     }
 
     @Test

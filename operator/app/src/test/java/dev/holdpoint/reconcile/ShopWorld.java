@@ -52,6 +52,7 @@ import dev.holdpoint.settings.CanonicalSettings;
 import dev.holdpoint.settings.SettingsVerifier;
 import dev.holdpoint.testing.GitShop;
 import dev.holdpoint.testing.KubeServer;
+import dev.holdpoint.testing.MemorySecrets;
 import dev.holdpoint.testing.Processes;
 import dev.holdpoint.testing.Shop;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -91,6 +92,9 @@ public final class ShopWorld implements AutoCloseable {
 
     /** How attestors that are started from now on look up recovery points. */
     public RecoveryPointLookups recoveryPoints = RecoveryPointLookups.none(CLOCK);
+
+    /** The Secrets that stacks name. */
+    public final MemorySecrets secrets = new MemorySecrets();
 
     /** What the roles' clock shows. */
     public Instant now = Shop.NOW;
@@ -146,7 +150,8 @@ public final class ShopWorld implements AutoCloseable {
                 new RoundDerivation(derivation, StaticScan::of),
                 clock,
                 steady,
-                new KubeAdmissionHealth(kube.client(), CLOCK));
+                new KubeAdmissionHealth(kube.client(), CLOCK),
+                secrets);
         says(new CanaryMessages(List.of(), Optional.empty(), Shop.RELEASE));
     }
 

@@ -69,12 +69,7 @@ public final class AllowCommand implements Callable<Integer> {
         GitWork git = signer.remote().git();
         String commit = changeCommit(git, signer.remote().fetch(name));
         showEdits(git, commit);
-        Optional<PermissionStatus> permission = permission(name, commit);
-        if (permission.isPresent() && permission.get().allowedBy != null) {
-            say(permission.get().allowedBy + " has allowed this commit already; nothing was pushed.");
-            return Exit.DONE;
-        }
-        permission.ifPresent(it -> showCapabilities(it, signer.person()));
+        permission(name, commit).ifPresent(it -> showCapabilities(it, signer.person()));
         confirm(name, commit);
         say("Allowed as " + signer.person() + ", with the tag " + sign(signer, name, commit)
                 + ". The plan still needs approval.");

@@ -25,7 +25,8 @@ public final class PlanCheck {
             throw new UserError(
                     Exit.BAD_INPUT,
                     plan + " is not a readable plan in JSON. Write one with `terraform show -json tfplan > plan.json`"
-                            + " (or tofu); `holdpoint check FILE` says what is wrong with this one.");
+                            + " (or tofu); `holdpoint check " + ShellWord.of(plan)
+                            + "` says what is wrong with this one.");
         }
     }
 }

@@ -124,8 +124,8 @@ final class IntakeMerges implements MergeOfChange {
                 && context.repository().write(ready.draft().signedBy(operator)).equals(commit);
         if (!same) {
             throw new Stalled("applied, but no branch has the edits any more (commit " + commit
-                    + "), and they cannot be made again as they were. Push it from a clone that has it: git push REPOSITORY "
-                    + commit + ":" + context.branchRef());
+                    + "), and they cannot be made again as they were. Push it from a clone that has it: `git push origin "
+                    + commit + ":" + context.branchRef() + "`");
         }
     }
 

@@ -26,6 +26,11 @@ public final class AddressPatterns {
 
     private AddressPatterns() {}
 
+    /** Whether the text is the address of one managed resource. */
+    public static boolean isExact(String address) {
+        return ADDRESS.matcher(address).matches();
+    }
+
     /** The first such entry of a spec, with its field; empty if there is none or the kind has no addresses. */
     public static Optional<String> problem(Object spec) {
         if (spec instanceof StackSpec stack) {

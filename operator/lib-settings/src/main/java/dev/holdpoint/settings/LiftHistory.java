@@ -28,7 +28,7 @@ import java.util.Optional;
  */
 public final class LiftHistory {
     /** A lift that nobody takes back ends by itself. */
-    static final Duration LONGEST = Duration.ofDays(7);
+    public static final Duration LONGEST = Duration.ofDays(7);
 
     private LiftHistory() {}
 

@@ -21,6 +21,7 @@ import dev.holdpoint.cli.follow.CancelCommand;
 import dev.holdpoint.cli.follow.ListCommand;
 import dev.holdpoint.cli.follow.StatusCommand;
 import dev.holdpoint.cli.follow.WaitCommand;
+import dev.holdpoint.cli.guard.GuardCommand;
 import dev.holdpoint.cli.hook.HookCommand;
 import dev.holdpoint.cli.init.InitCommand;
 import dev.holdpoint.cli.install.InstallCommand;
@@ -141,6 +142,7 @@ final class Commands {
                 "settings",
                 "Signs settings, and verifies their signatures.",
                 () -> new SettingsCommand());
+        list(Group.ADMINISTER, "guard", "Lifts a deletion guard for one resource.", () -> new GuardCommand());
         list(Group.ADMINISTER, "state", "Imports and exports the state of a stack.", () -> new StateCommand());
         list(
                 Group.ADMINISTER,

@@ -29,7 +29,7 @@ class NamedCommandsTest {
     private static final Pattern CONCATENATION = Pattern.compile("\"\\s*\\+\\s*\"");
 
     /** The texts of the program: sources without their comments, and resources. */
-    private static Stream<Path> files() throws IOException {
+    static Stream<Path> files() throws IOException {
         List<Path> files = new ArrayList<>();
         for (Path main : ProjectFolders.inEachModule("src/main")) {
             try (Stream<Path> below = Files.walk(main)) {

@@ -28,7 +28,7 @@ public final class AdoptText {
               1. Give it what it needs. The comments at the top of its file say how.
               2. Have it signed with `holdpoint settings sign`, then apply it with kubectl.
               3. Stop the old CI's applies for this root module.
-              4. Import the state, as one of its requesters: terraform state pull | holdpoint state import STACK -
+              4. Import the state, as one of its requesters, with the `holdpoint state import` command in those comments.
               5. Make the old backend read-only, so that nobody applies against a stale state.
             Move a stack before the stacks that list it in upstreams.""";
 

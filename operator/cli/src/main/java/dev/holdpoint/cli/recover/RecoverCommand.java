@@ -237,7 +237,7 @@ public final class RecoverCommand implements Callable<Integer> {
         String dir = ShellWord.of(root);
         say("");
         say("Next:");
-        say("  1. Each settings signer reads the diff and runs: holdpoint settings sign -f " + dir + " --key KEY");
+        say("  1. Each settings signer reads the diff and runs: holdpoint settings sign -f " + dir);
         say("  2. On the new cluster: holdpoint install " + dir
                 + (secrets == null ? "" : " --secrets " + ShellWord.of(secrets)));
         say("  3. holdpoint recover " + dir + " --state-key " + ShellWord.of(stateKey));

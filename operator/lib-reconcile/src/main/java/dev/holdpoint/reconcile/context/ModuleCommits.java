@@ -30,8 +30,8 @@ final class ModuleCommits {
         if (!held) {
             throw new Stalled("the stack " + context.stack() + " lists the module " + module.name + " at the commit "
                     + module.commit + ", which neither the base branch nor one below modules/ holds; push it:"
-                    + " git push REPOSITORY " + module.commit + ":" + Repository.MODULES + module.name
-                    + skipped(context));
+                    + " `git push origin " + module.commit + ":" + Repository.MODULES + module.name
+                    + "`" + skipped(context));
         }
         return repository.tree(module.commit, Objects.requireNonNullElse(module.path, ""));
     }

@@ -103,4 +103,19 @@ class NotificationTextTest {
         assertThat(NotificationText.showsUnmasked("  Set it to (sensitive)\n", "Set it to swordfish"))
                 .isFalse();
     }
+
+    @Test
+    void the_approvers_command_is_sent_whole() throws IOException {
+        String command = CommandText.approve("agents/more", "3fa1c2d09b04e7aa".repeat(4));
+        Notification.Item item = new Notification.Item(
+                "id",
+                "shop",
+                Optional.of("agents/more"),
+                Optional.empty(),
+                Optional.empty(),
+                "Round 1",
+                Optional.empty(),
+                Optional.of(command));
+        assertThat(slack(List.of(item)).path("text").asText()).endsWith("\n```" + command + "```");
+    }
 }

@@ -2,6 +2,7 @@ package dev.holdpoint.core.verdict.check;
 
 import dev.holdpoint.core.plan.Effect;
 import dev.holdpoint.core.plan.PlannedAction;
+import dev.holdpoint.core.text.CommandText;
 import dev.holdpoint.core.verdict.Finding;
 import dev.holdpoint.core.verdict.Rule;
 import dev.holdpoint.core.verdict.Tier;
@@ -84,8 +85,14 @@ final class Guarded implements Check {
                 .saw(saw)
                 .requester(
                         "Leave this resource as it is: revert the edit, or create the new resource under another address.",
-                        "If the edit is intended, ask the platform team to lift the guard for " + lien.address()
-                                + " (`spec.lifts`). Then open a new change: a lift applies only to changes opened after it.");
+                        "If the edit is intended, ask the platform team to lift the guard" + howToLift(one, lien),
+                        "After a lift, open a new change: the lift applies only to changes opened after it.");
+    }
+
+    private static String howToLift(ClassifiedChange one, GuardMatches.Lien lien) {
+        return CommandText.lift(lien.guard().name(), lien.address())
+                .map(command -> ": `" + command + (one.action().effect().isLoss() ? "" : " --no-backup") + "`")
+                .orElse(" for this resource; see `holdpoint guard lift --help`.");
     }
 
     /** Another account or region looks like this, and so does a loss that happened outside: people can tell. */

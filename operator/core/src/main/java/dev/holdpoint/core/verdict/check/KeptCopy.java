@@ -7,7 +7,6 @@ import dev.holdpoint.core.verdict.input.TestedBackup;
 import java.util.Comparator;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -15,9 +14,6 @@ import java.util.stream.Stream;
  * touch it.
  */
 final class KeptCopy {
-    /** What clouds copy by themselves ends with the thing: AWS's automated snapshots, and Google's runs of backups. */
-    private static final Pattern AUTOMATIC =
-            Pattern.compile(":(cluster-)?snapshot:([^/]+/)?(rds:|automatic\\.)|/backupRuns/");
 
     private KeptCopy() {}
 
@@ -29,7 +25,7 @@ final class KeptCopy {
                 .map(guard -> guard.lifted().get(stands))
                 .filter(Objects::nonNull)
                 .flatMap(lifted -> lifted.backup().stream())
-                .filter(backup -> !AUTOMATIC.matcher(backup.copy()).find())
+                .filter(backup -> !TestedBackup.isAutomatic(backup.copy()))
                 .filter(backup -> seen.classified().stream().noneMatch(other -> touches(other, one, backup.copy())))
                 .max(Comparator.comparing(TestedBackup::taken).thenComparing(TestedBackup::copy));
     }

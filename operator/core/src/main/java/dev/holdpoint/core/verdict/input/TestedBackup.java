@@ -2,6 +2,7 @@ package dev.holdpoint.core.verdict.input;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.regex.Pattern;
 
 /**
  * A backup that people signed for, after restoring it somewhere and checking the result.
@@ -13,6 +14,14 @@ import java.time.Instant;
 public record TestedBackup(String copy, Instant taken, Instant restored) {
     /** A weekend with a day before it: time to bring a large one back, to ask people and to apply. */
     public static final Duration FRESH = Duration.ofDays(3);
+
+    private static final Pattern AUTOMATIC =
+            Pattern.compile(":(cluster-)?snapshot:([^/]+/)?(rds:|automatic\\.)|/backupRuns/");
+
+    /** AWS's automated snapshots and Google's backup runs are deleted with their resource. */
+    public static boolean isAutomatic(String copy) {
+        return AUTOMATIC.matcher(copy).find();
+    }
 
     /**
      * Whether it still says something about the thing.

@@ -1,0 +1,143 @@
+package dev.holdpoint.cli.guard;
+
+import dev.holdpoint.api.ApproverRoster;
+import dev.holdpoint.api.ChangePolicy;
+import dev.holdpoint.api.DeletionGuard;
+import dev.holdpoint.api.InfrastructureStack;
+import dev.holdpoint.api.PolicySpec;
+import dev.holdpoint.api.StackSpec;
+import dev.holdpoint.cli.Exit;
+import dev.holdpoint.cli.Pause;
+import dev.holdpoint.cli.UserError;
+import dev.holdpoint.core.plan.Address;
+import dev.holdpoint.core.verdict.catalog.TypeFacts;
+import dev.holdpoint.kubernetes.KubeFailure;
+import dev.holdpoint.review.catalog.CatalogFiles;
+import dev.holdpoint.review.cel.CelRules;
+import dev.holdpoint.review.derive.EffectivePolicies;
+import dev.holdpoint.review.derive.PlanDerivation;
+import dev.holdpoint.review.engine.EngineFormats;
+import dev.holdpoint.review.text.Sentences;
+import dev.holdpoint.settings.AddressPatterns;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import java.time.Duration;
+import java.util.List;
+
+/** A guard as the cluster has it, with the settings that decide what its lift needs. */
+record ClusterGuard(KubernetesClient client, DeletionGuard guard, StackSpec stack, ApproverRoster roster) {
+    private static final Duration POLL = Duration.ofSeconds(1);
+
+    static ClusterGuard read(KubernetesClient client, String name) {
+        DeletionGuard guard = named(client, DeletionGuard.class, name);
+        List<ApproverRoster> rosters = all(client, ApproverRoster.class);
+        if (rosters.size() != 1) {
+            throw new UserError(Exit.STALLED, "the cluster has " + rosters.size() + " rosters; run `holdpoint doctor`");
+        }
+        return new ClusterGuard(
+                client,
+                guard,
+                named(client, InfrastructureStack.class, guard.getSpec().stack).getSpec(),
+                rosters.getFirst());
+    }
+
+    private static <T extends HasMetadata> List<T> all(KubernetesClient client, Class<T> kind) {
+        return KubeFailure.of(
+                "list the " + HasMetadata.getPlural(kind),
+                () -> client.resources(kind).list().getItems());
+    }
+
+    private static <T extends HasMetadata> T named(KubernetesClient client, Class<T> kind, String name) {
+        return all(client, kind).stream()
+                .filter(it -> it.getMetadata().getName().equals(name))
+                .findFirst()
+                .orElseThrow(() -> new UserError(
+                        Exit.BAD_INPUT,
+                        "the cluster has no " + HasMetadata.getKind(kind) + " " + name + "; `kubectl get "
+                                + HasMetadata.getPlural(kind) + "` lists them"));
+    }
+
+    /** The catalog's facts about a resource; an error unless the guard covers it. */
+    TypeFacts covered(String address) {
+        if (!AddressPatterns.isExact(address)) {
+            throw new UserError(
+                    Exit.BAD_INPUT,
+                    Sentences.visible(address)
+                            + " is not the address of one resource. Write it as the refusal does, in single quotes if it has a key");
+        }
+        List<PolicySpec> policies = stack.policies.stream()
+                .map(name -> named(client, ChangePolicy.class, name).getSpec())
+                .toList();
+        TypeFacts facts = new PlanDerivation(new EngineFormats(), CatalogFiles.load(), new CelRules())
+                .catalog(policies)
+                .facts(Address.type(address), address);
+        if (!EffectivePolicies.guard(name(), guard.getSpec()).covers(address, facts)) {
+            throw new UserError(
+                    Exit.BAD_INPUT,
+                    "the guard " + name() + " does not cover " + address
+                            + ", so there is nothing to lift; check the address");
+        }
+        return facts;
+    }
+
+    /** A version that is not in force may have edits that nobody signed. */
+    void requireInForce() {
+        if (!isInForce(guard, guard.getSpec().version)) {
+            throw new UserError(
+                    Exit.STALLED,
+                    "version " + guard.getSpec().version + " of the guard " + name()
+                            + " is not in force; `holdpoint doctor` says why");
+        }
+    }
+
+    /** Replaces the spec, unless somebody else has since it was read. */
+    void apply(DeletionGuard next) {
+        DeletionGuard current = named(client, DeletionGuard.class, name());
+        if (!GuardFile.same(current, guard)) {
+            throw new UserError(
+                    Exit.UNAVAILABLE,
+                    "somebody edited the guard " + name()
+                            + " just now. Update the folder from Git, and run this command again");
+        }
+        if (!isInForce(current, next.getSpec().version)) {
+            current.setSpec(next.getSpec());
+            KubeFailure.of(
+                    "apply the guard " + name() + " (its file is signed; an installer can apply it)",
+                    () -> client.resource(current).update());
+        }
+    }
+
+    /**
+     * Waits until the ledger has the lift, because a change that is opened earlier stays refused.
+     *
+     * @return false if the state has no such resource, in which case the status never lists the lift
+     */
+    boolean await(long version, String address, Duration limit) {
+        long start = System.nanoTime();
+        do {
+            DeletionGuard seen = named(client, DeletionGuard.class, name());
+            // Also after success: the ledger counts whole seconds, and the next change must be later.
+            Pause.of(POLL);
+            if (isInForce(seen, version)
+                    && (has(seen.getStatus().lifted, address) || has(seen.getStatus().missing, address))) {
+                return has(seen.getStatus().lifted, address);
+            }
+        } while (System.nanoTime() - start < limit.toNanos());
+        throw new UserError(
+                Exit.UNAVAILABLE,
+                "the lift is applied, but not in force after " + limit.toSeconds()
+                        + " s. Check `holdpoint doctor`, then run this command again");
+    }
+
+    private String name() {
+        return guard.getMetadata().getName();
+    }
+
+    private static boolean isInForce(DeletionGuard guard, Long version) {
+        return guard.getStatus() != null && version.equals(guard.getStatus().inForce);
+    }
+
+    private static boolean has(List<String> addresses, String address) {
+        return addresses != null && addresses.contains(address);
+    }
+}

@@ -1,0 +1,150 @@
+package dev.holdpoint.cli.guard;
+
+import dev.holdpoint.api.BackupRecord;
+import dev.holdpoint.api.GuardLift;
+import dev.holdpoint.cli.Exit;
+import dev.holdpoint.cli.UserError;
+import dev.holdpoint.core.verdict.input.TestedBackup;
+import dev.holdpoint.review.text.Sentences;
+import dev.holdpoint.settings.LiftHistory;
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.OffsetDateTime;
+import java.time.temporal.ChronoUnit;
+import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
+import picocli.CommandLine.Option;
+
+/** Makes a lift from flags and answers, and refuses one that the rules would ignore. */
+final class LiftOptions {
+    private static final Pattern COPY = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._:/@+=,#?&%~-]{2,511}");
+
+    @Option(
+            names = "--backup",
+            paramLabel = "ID",
+            description = "the backup that you tested, such as a snapshot's ARN or a dump's URL")
+    private String copy;
+
+    @Option(
+            names = "--taken",
+            paramLabel = "TIME",
+            description = "when it was taken, as in 2026-12-20T02:00Z; it counts for three days")
+    private String taken;
+
+    @Option(
+            names = "--restored",
+            paramLabel = "TIME",
+            description = "when you restored it as a test; `now` is a time too")
+    private String restored;
+
+    @Option(names = "--no-backup", description = "ask for no backup, because the change does not destroy the resource")
+    private boolean noBackup;
+
+    @Option(
+            names = "--until",
+            paramLabel = "TIME",
+            description = "when the lift ends (default: in three days; at most seven)")
+    private String until;
+
+    /** Whether a lift that the file has already is the one asked for, so that its signatures can stay. */
+    boolean isMetBy(GuardLift lift, boolean needsBackup, Instant now) {
+        if (!isUnsetOr("--until", until, lift.until, now)) {
+            return false;
+        }
+        BackupRecord backup = lift.backup;
+        if (backup == null) {
+            return !wantsBackup(needsBackup);
+        }
+        return !noBackup
+                && (copy == null || copy.equals(backup.copy))
+                && isUnsetOr("--taken", taken, backup.taken, now)
+                && isUnsetOr("--restored", restored, backup.restored, now)
+                && new TestedBackup(
+                                backup.copy, time("taken", backup.taken, now), time("restored", backup.restored, now))
+                        .counts(now, now);
+    }
+
+    private static boolean isUnsetOr(String flag, String given, String written, Instant now) {
+        return given == null || time(flag, given, now).toString().equals(written);
+    }
+
+    /** @param ask prints a question and returns the answer, which is empty without a terminal */
+    GuardLift lift(String address, boolean needsBackup, UnaryOperator<String> ask, InstantSource clock) {
+        Instant now = clock.instant().truncatedTo(ChronoUnit.SECONDS);
+        Instant end = until == null ? now.plus(TestedBackup.FRESH) : time("--until", until, now);
+        if (!end.isAfter(now) || end.isAfter(now.plus(LiftHistory.LONGEST))) {
+            throw wrong("--until must be within the next seven days");
+        }
+        GuardLift lift = new GuardLift();
+        lift.address = address;
+        lift.until = end.toString();
+        lift.backup = wantsBackup(needsBackup) ? backup(address, ask, clock) : null;
+        return lift;
+    }
+
+    private boolean wantsBackup(boolean needed) {
+        boolean given = copy != null || taken != null || restored != null;
+        if (given && noBackup) {
+            throw wrong("--no-backup cannot be combined with --backup, --taken or --restored");
+        }
+        return given || (needed && !noBackup);
+    }
+
+    private BackupRecord backup(String address, UnaryOperator<String> ask, InstantSource clock) {
+        BackupRecord backup = new BackupRecord();
+        backup.copy = answer(
+                copy,
+                ask,
+                "Destroying " + address
+                        + " needs a tested backup. Stop all writes, take one, and restore it elsewhere.\nWhere is the backup (ARN or URL)? ");
+        if (!COPY.matcher(backup.copy).matches()) {
+            throw wrong("--backup must be an ARN, URL or name of 3 to 512 characters, without spaces");
+        }
+        if (TestedBackup.isAutomatic(backup.copy) || backup.copy.startsWith("rds:")) {
+            throw wrong(backup.copy + " is an automatic backup, which is deleted with its resource. Take a manual one");
+        }
+        Instant made = time(
+                "--taken",
+                answer(taken, ask, "When was it taken (as in " + clock.instant().truncatedTo(ChronoUnit.HOURS) + ")? "),
+                clock.instant());
+        Instant tested = time(
+                "--restored",
+                answer(restored, ask, "When did you restore it as a test (a time, or now)? "),
+                clock.instant());
+        Instant now = clock.instant();
+        if (!new TestedBackup(backup.copy, made, tested).counts(now, now)) {
+            throw wrong("the backup must have been taken in the last three days, and restored between then and now ("
+                    + now.truncatedTo(ChronoUnit.SECONDS) + ")");
+        }
+        backup.taken = made.toString();
+        backup.restored = tested.toString();
+        return backup;
+    }
+
+    private static String answer(String flag, UnaryOperator<String> ask, String question) {
+        String text = flag == null ? ask.apply(question) : flag.strip();
+        if (text.isEmpty()) {
+            throw wrong(
+                    "nothing was lifted. Name the backup with --backup, --taken and --restored, or pass --no-backup if the change does not destroy the resource");
+        }
+        return text;
+    }
+
+    /** Takes any offset and fractions of seconds, as cloud CLIs print them. */
+    static Instant time(String what, String text, Instant now) {
+        try {
+            return (text.equals("now")
+                            ? now
+                            : OffsetDateTime.parse(text.replaceFirst(" ", "T")).toInstant())
+                    .truncatedTo(ChronoUnit.SECONDS);
+        } catch (DateTimeException e) {
+            throw wrong(what + ": '" + Sentences.visible(text) + "' is not a time with a zone; write it as "
+                    + now.truncatedTo(ChronoUnit.HOURS));
+        }
+    }
+
+    private static UserError wrong(String why) {
+        return new UserError(Exit.BAD_INPUT, why);
+    }
+}

@@ -1,0 +1,2 @@
+/** Lifts deletion guards. */
+package dev.holdpoint.cli.guard;
