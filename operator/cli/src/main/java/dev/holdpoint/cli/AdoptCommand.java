@@ -5,6 +5,7 @@ import dev.holdpoint.cli.adopt.AdoptReport;
 import dev.holdpoint.cli.adopt.AdoptText;
 import dev.holdpoint.cli.adopt.Adoption;
 import dev.holdpoint.cli.adopt.AdoptionException;
+import dev.holdpoint.cli.adopt.LocalValues;
 import dev.holdpoint.cli.adopt.RepositoryIndex;
 import dev.holdpoint.review.scan.StaticScan;
 import java.io.IOException;
@@ -116,7 +117,8 @@ public final class AdoptCommand implements Callable<Integer> {
                 pullRequests,
                 Optional.ofNullable(engine),
                 status.head(),
-                offline ? Optional.empty() : Optional.of(downloads()));
+                offline ? Optional.empty() : Optional.of(downloads()),
+                LocalValues.NONE);
         try {
             return Adoption.run(index, options, out, status.notes());
         } catch (AdoptionException e) {

@@ -20,7 +20,8 @@ public record AdoptOptions(
         boolean pullRequests,
         Optional<String> engine,
         Optional<String> baseline,
-        Optional<OutsideModules> modules) {
+        Optional<OutsideModules> modules,
+        LocalValues localValues) {
     /** Downloads modules. */
     public interface OutsideModules {
         /** The tree with the modules that it calls from outside the repository. Throws {@code Stalled} or {@code Unavailable} if a download fails. */

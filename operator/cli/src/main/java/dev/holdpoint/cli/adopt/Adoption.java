@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Consumer;
+import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -40,7 +40,8 @@ public final class Adoption {
             throws IOException {
         Adoption adoption = new Adoption(index, notes);
         StackFiles files = new StackFiles(out);
-        List<StackDraft> drafts = adoption.drafts(options, files, spec -> {}, (stack, spec, use) -> Optional.empty());
+        List<StackDraft> drafts =
+                adoption.drafts(options, files, (spec, state) -> {}, (stack, spec, use) -> Optional.empty());
         Files.createDirectories(out);
         List<AdoptedStack> stacks = new ArrayList<>();
         for (StackDraft draft : drafts) {
@@ -60,13 +61,19 @@ public final class Adoption {
      * @param text the stack's file
      * @param resourceTypes of the modules that were read
      */
-    public record DraftedStack(AdoptedStack stack, StackSpec spec, String text, Set<String> resourceTypes) {}
+    public record DraftedStack(
+            AdoptedStack stack,
+            StackSpec spec,
+            String text,
+            Set<String> resourceTypes,
+            List<LocalValues.Value> localValues,
+            Optional<Path> localState) {}
 
     /**
      * Like {@link #run}, but writes nothing. Stacks that {@code out} already has keep their names.
      *
      * @param heading the first comment of each file
-     * @param adjust edits each stack before it is validated
+     * @param adjust edits each stack before it is validated; it also gets the address of the stack's present state
      */
     public static Preview preview(
             RepositoryIndex index,
@@ -74,7 +81,7 @@ public final class Adoption {
             Path out,
             List<String> notes,
             String heading,
-            Consumer<StackSpec> adjust,
+            BiConsumer<StackSpec, Optional<String>> adjust,
             CloudUse.Identities identities) {
         Adoption adoption = new Adoption(index, notes);
         List<DraftedStack> drafts = adoption.drafts(options, new StackFiles(out), adjust, identities).stream()
@@ -82,14 +89,19 @@ public final class Adoption {
                         reported(draft, draft.name + ".yaml"),
                         draft.spec,
                         StackFiles.text(draft, heading),
-                        draft.resourceTypes))
+                        draft.resourceTypes,
+                        draft.localValues,
+                        draft.localState.map(LocalState::file)))
                 .toList();
         return new Preview(
                 adoption.report(drafts.stream().map(DraftedStack::stack).toList()), drafts);
     }
 
     private List<StackDraft> drafts(
-            AdoptOptions options, StackFiles files, Consumer<StackSpec> adjust, CloudUse.Identities identities) {
+            AdoptOptions options,
+            StackFiles files,
+            BiConsumer<StackSpec, Optional<String>> adjust,
+            CloudUse.Identities identities) {
         check(options, files);
         Map<String, Deployment> named = StackNames.of(deployments(), index.name(), files::pathOf);
         StackDrafter drafter = new StackDrafter(index, found, options, named);
@@ -97,7 +109,7 @@ public final class Adoption {
         named.forEach((name, one) -> drafts.add(drafter.draft(name, one)));
         StackLinks.connect(drafts);
         for (StackDraft draft : drafts) {
-            adjust.accept(draft.spec);
+            adjust.accept(draft.spec, draft.ownState);
             if (draft.reasons.isEmpty()) {
                 draft.spec.cloud =
                         identities.of(draft.name, draft.spec, draft.cloudUse).orElse(null);

@@ -16,6 +16,7 @@ import java.util.regex.Pattern;
 
 /** Chooses a stack's engine: the one that the repository pins, else the bundled OpenTofu if {@code required_version} allows it. */
 final class EngineChoice {
+private static final String OLDEST_TERRAFORM = "1.5.7";
 
     private static final Pattern EXACT = Pattern.compile("[0-9]{1,9}\\.[0-9]{1,9}\\.[0-9]{1,9}");
 
@@ -42,12 +43,14 @@ final class EngineChoice {
 
     /** Sets the engine of a stack whose modules are known. */
     void choose(StackDraft draft, LoadedModules modules, boolean hasTofuFiles) {
+
         List<String> constraints = EngineReleases.constraints(modules);
-        EngineSpec engine = pinned(draft.deployment).orElseGet(() -> derived(draft, constraints, hasTofuFiles));
+        EngineSpec engine = pinned(draft.deployment).or(() -> ofState(draft, constraints)).orElseGet(() -> derived(draft, constraints, hasTofuFiles));
         engine.upgrades = EngineUpgrades.Allow;
+
         draft.spec.engine = engine;
         String version = Objects.requireNonNullElse(engine.version, EngineReleases.BUNDLED);
-        String oldest = engine.name == EngineName.OpenTofu ? "1.6.0" : "1.5.7";
+        String oldest = engine.name == EngineName.OpenTofu ? "1.6.0" : OLDEST_TERRAFORM;
         if (VersionRange.compare(version, oldest) < 0) {
             draft.refuse(
                     "adopt-engine",
@@ -60,6 +63,20 @@ final class EngineChoice {
                     "Set engine.version to a release that fits required_version " + String.join(", ", constraints)
                             + ".");
         }
+    }
+
+    /** The release that wrote the local state. If that one cannot be used, the stack still keeps its engine. */
+    private static Optional<EngineSpec> ofState(StackDraft draft, List<String> constraints) {
+        Optional<EngineName> name = draft.localState.flatMap(LocalState::engine);
+        draft.deployment.engine = name.or(() -> draft.deployment.engine);
+        Optional<EngineSpec> kept = name.flatMap(it -> draft.localState
+                .flatMap(LocalState::version)
+                .map(version -> VersionRange.compare(version, OLDEST_TERRAFORM) < 0 ? OLDEST_TERRAFORM : version)
+                .filter(version -> VersionRange.allowsEngine(constraints, version))
+                .map(version -> engine(it, version)));
+        kept.ifPresent(it -> draft.notes.add("The engine is " + it.name + " " + it.version + ", because " + it.name
+                + " " + draft.localState.flatMap(LocalState::version).orElseThrow() + " wrote the local state."));
+        return kept;
     }
 
     private static EngineSpec derived(StackDraft draft, List<String> constraints, boolean hasTofuFiles) {

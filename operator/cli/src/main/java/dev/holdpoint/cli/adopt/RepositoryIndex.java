@@ -25,7 +25,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 
-/** The files of a checkout, listed once and read on demand. Nothing outside the checkout is read. */
+/** The files of a checkout, listed once and read on demand. No link out of the checkout is followed. */
 public final class RepositoryIndex {
     /** The scan refuses these folders whatever they contain, so one placeholder stands for their files. */
     private static final Set<String> ENGINE_FOLDERS = Set.of(".terraform", "terraform.d");
@@ -47,6 +47,8 @@ public final class RepositoryIndex {
     private final Set<String> nestedCheckouts = new TreeSet<>();
     private final Set<String> unreadable = new TreeSet<>();
 
+    private WorkingCopy workingCopy = WorkingCopy.NONE;
+
     private RepositoryIndex(Path root, Set<String> ignored) {
         this.ignored = ignored;
         this.root = root;
@@ -57,6 +59,21 @@ public final class RepositoryIndex {
         RepositoryIndex index = new RepositoryIndex(checkout.toRealPath(), ignored);
         Files.walkFileTree(index.root, index.new Walk());
         return index;
+    }
+
+    /** Adds the files that a person has beside the repository's. They are in no listing, since runs will not see them. */
+    public RepositoryIndex with(WorkingCopy copy) {
+        workingCopy = copy;
+        return this;
+    }
+
+    WorkingCopy workingCopy() {
+        return workingCopy;
+    }
+
+    /** Whether only the working copy has this file. */
+    boolean isLocal(String path) {
+        return !has(path) && workingCopy.files().contains(path);
     }
 
     private final class Walk extends SimpleFileVisitor<Path> {
@@ -176,6 +193,11 @@ public final class RepositoryIndex {
 
     /** A parsed HCL or JSON file; empty if it is missing or unreadable, which the scan reports. */
     Optional<Body> body(String path) {
+        if (isLocal(path)) {
+            return workingCopy.variables(path) instanceof Parsed.Ok<Body>(var body)
+                    ? Optional.of(body)
+                    : Optional.empty();
+        }
         return text(path)
                 .flatMap(text -> text instanceof Parsed.Ok<String>(var ok)
                         ? ConfigurationParser.parse(path, ok)

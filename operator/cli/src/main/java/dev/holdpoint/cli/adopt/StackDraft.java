@@ -6,6 +6,7 @@ import dev.holdpoint.cli.adopt.AdoptReport.Need;
 import dev.holdpoint.cli.adopt.AdoptReport.NeedKind;
 import dev.holdpoint.cli.adopt.AdoptReport.Readiness;
 import dev.holdpoint.cli.adopt.AdoptReport.Reason;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -15,7 +16,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** A stack while it is being worked out, with what it still needs. It keeps no file contents. */
+/** A stack while it is being worked out, with what it still needs.  */
 final class StackDraft {
     final String name;
     final Deployment deployment;
@@ -29,6 +30,17 @@ final class StackDraft {
 
     /** The types of the managed resources in the modules that were read. */
     final Set<String> resourceTypes = new TreeSet<>();
+
+    /** The variables that get their value from a file outside Git. */
+    final Set<String> localVariables = new TreeSet<>();
+
+    /** The values of those variables, if the user agreed. */
+    final List<LocalValues.Value> localValues = new ArrayList<>();
+
+    /** Where its state is today, for people; empty if it has neither a backend nor a local state. */
+    Optional<String> ownState = Optional.empty();
+
+    Optional<LocalState> localState = Optional.empty();
 
     CloudUse cloudUse = CloudUse.NONE;
 

@@ -105,7 +105,7 @@ final class StackDrafter {
         for (String file : deployment.varFiles) {
             if (index.has(file)) {
                 files.add(RepoPaths.relative(spec.path, file));
-            } else {
+            } else if (!index.isLocal(file)) {
                 draft.need(
                         NeedKind.VARIABLE,
                         file,
@@ -133,7 +133,9 @@ final class StackDrafter {
 
         boolean hasTofuFiles =
                 own.files().keySet().stream().anyMatch(file -> file.text().endsWith(".tofu"));
+        draft.localState = LocalState.of(draft.deployment, local.root(), index.workingCopy());
         engines.choose(draft, local, hasTofuFiles);
+        options.localValues().take(draft, local.root(), index);
         boolean copied = VariableNeeds.copy(draft, local.root());
         Set<String> outside = ModuleNeeds.sources(local);
         ModuleNeeds.allowHosts(spec, outside);

@@ -72,7 +72,15 @@ final class StateNeeds {
                 && !settings.containsKey("workspaces.name")
                 && draft.spec.workspace == null;
         draft.stateAddress = unnamed ? Optional.empty() : address(draft, type, settings, workspace(draft));
-        if (backend.isPresent() || index.isOnDisk(RepoPaths.child(draft.spec.path, "terraform.tfstate"))) {
+        String usual = RepoPaths.child(draft.spec.path, "terraform.tfstate");
+        if (draft.localState.isPresent()) {
+            draft.ownState = Optional.of("local "
+                    + index.workingCopy()
+                            .root()
+                            .relativize(draft.localState.get().file()));
+            draft.need(NeedKind.STATE, draft.ownState.get(), "`holdpoint install` offers to import it.");
+        } else if (backend.isPresent()
+                || (index.isOnDisk(usual) && index.workingCopy().file(usual).isEmpty())) {
             toImport(draft, draft.stateAddress.orElse(type));
         }
     }
@@ -84,6 +92,7 @@ final class StateNeeds {
     }
 
     private static void toImport(StackDraft draft, String backend) {
+        draft.ownState = Optional.of(backend);
         String program = draft.spec.terragrunt == null ? "terraform" : "terragrunt";
         draft.need(
                 NeedKind.STATE,

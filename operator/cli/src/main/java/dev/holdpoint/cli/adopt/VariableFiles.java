@@ -10,10 +10,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Finds the variable files that CI passes to a root module, and derives one deployment per environment from them. */
 final class VariableFiles {
@@ -42,11 +45,8 @@ final class VariableFiles {
         this.index = index;
         this.found = found;
         Set<String> rootNames = found.roots().stream().map(RepoPaths::name).collect(Collectors.toSet());
-        for (String path : index.paths()) {
-            if (path.contains(".tfvars")
-                    && !stem(path).isEmpty()
-                    && !SAMPLE.matcher(stem(path)).matches()
-                    && found.isOwn(RepoPaths.parent(path))) {
+        for (String path : all(index)) {
+            if (!stem(path).isEmpty() && !SAMPLE.matcher(stem(path)).matches() && found.isOwn(RepoPaths.parent(path))) {
                 String anchor = anchor(path);
                 Optional<String> owner = RepoPaths.upwards(RepoPaths.parent(path)).stream()
                         .filter(found::hasConfiguration)
@@ -60,6 +60,22 @@ final class VariableFiles {
                 into.add(path);
             }
         }
+    }
+
+    private static SortedSet<String> all(RepositoryIndex index) {
+        return Stream.concat(index.paths().stream(), index.workingCopy().files().stream())
+                .filter(path -> path.contains(".tfvars"))
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    /** The files that the engine loads for a deployment, in its order: a later one overrides an earlier one. */
+    static List<String> loaded(Deployment deployment, RepositoryIndex index) {
+        return Stream.concat(
+                        all(index).stream()
+                                .filter(file -> isAutomatic(deployment.path, file))
+                                .sorted(Comparator.comparing(file -> stem(file).endsWith(".auto"))),
+                        deployment.varFiles.stream())
+                .toList();
     }
 
     /** The folder that contains a file, directly or in a folder such as {@code vars} or {@code vars/prod}. */

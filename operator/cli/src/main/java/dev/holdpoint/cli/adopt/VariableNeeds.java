@@ -6,11 +6,12 @@ import dev.holdpoint.api.StackVariable;
 import dev.holdpoint.cli.adopt.AdoptReport.NeedKind;
 import dev.holdpoint.core.scan.hcl.Block;
 import dev.holdpoint.core.scan.hcl.Body;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Gives a stack the variables that CI sets, and reports those that still have no value. No secret value is copied. */
 final class VariableNeeds {
@@ -18,69 +19,73 @@ final class VariableNeeds {
 
     /** Copies the plain values. Call it before {@link #report}, and load the modules again if it returns true. */
     static boolean copy(StackDraft draft, Body root) {
-        List<StackVariable> plain = new ArrayList<>();
         for (Block variable : root.blocks("variable")) {
             String value = draft.deployment.variables.get(variable.label(0));
             if (value != null && !isSecret(variable, draft.deployment)) {
-                StackVariable one = new StackVariable();
-                one.name = variable.label(0);
-                one.value = value;
-                plain.add(one);
+                addPlain(draft, variable.label(0), value);
             }
         }
-        draft.spec.variables = plain.isEmpty() ? null : plain;
-        return !plain.isEmpty();
+        return draft.spec.variables != null;
     }
 
     /** @param given whether a variable has a value in the repository */
     static void report(StackDraft draft, Body root, Predicate<String> given) {
         Deployment deployment = draft.deployment;
-        Map<String, SecretValue> secrets = new TreeMap<>();
         for (Block variable : root.blocks("variable")) {
             String name = variable.label(0);
             boolean secret = isSecret(variable, deployment);
             boolean fromCi =
                     deployment.computedVariables.contains(name) || (secret && deployment.variables.containsKey(name));
-            if (given.test(name) && !fromCi) {
+            if (draft.localVariables.contains(name) || (given.test(name) && !fromCi)) {
                 continue;
             }
-            if (isSensitive(variable)) {
-                secrets.put(name, reference(draft.name, name));
-                draft.need(
-                        NeedKind.SECRET,
-                        name,
-                        "Create the key " + name + " in the Secret " + draft.name
-                                + " of the namespace holdpoint-secrets.");
-            } else if (secret) {
-                draft.need(
-                        NeedKind.SECRET,
-                        name,
-                        "Declare the variable with sensitive = true, then add it to secrets.variables.");
+            if (secret) {
+                needSecret(draft, name);
             } else {
-                draft.need(NeedKind.VARIABLE, name, "Add it to variables, or to a file in varFiles.");
+                draft.need(
+                        NeedKind.VARIABLE,
+                        name,
+                        "Add it to variables, or to a file in varFiles. If it is secret, add it to secrets.variables instead.");
             }
-        }
-        if (!secrets.isEmpty()) {
-            draft.spec.secrets = new StackSecrets();
-            draft.spec.secrets.variables = List.copyOf(secrets.values());
         }
     }
 
-    private static boolean isSensitive(Block variable) {
-        return Blocks.isTrue(variable, "sensitive") || Blocks.isTrue(variable, "ephemeral");
+    static void addPlain(StackDraft draft, String name, String value) {
+        StackVariable variable = new StackVariable();
+        variable.name = name;
+        variable.value = value;
+        draft.spec.variables = with(draft.spec.variables, variable).toList();
+    }
+
+    /** The stack's Secret has its name, and a key for each variable. */
+    static void addSecret(StackDraft draft, String name) {
+        SecretValue reference = new SecretValue();
+        reference.name = name;
+        reference.secret = draft.name;
+        reference.key = name;
+        StackSecrets secrets = Objects.requireNonNullElseGet(draft.spec.secrets, StackSecrets::new);
+        secrets.variables = with(secrets.variables, reference)
+                .collect(Collectors.toMap(it -> it.name, it -> it, (first, again) -> first, TreeMap::new))
+                .values()
+                .stream()
+                .toList();
+        draft.spec.secrets = secrets;
+    }
+
+    static void needSecret(StackDraft draft, String name) {
+        addSecret(draft, name);
+        draft.need(
+                NeedKind.SECRET,
+                name,
+                "Create the key " + name + " in the Secret " + draft.name + " of the namespace holdpoint-secrets.");
+    }
+
+    private static <T> Stream<T> with(List<T> listOrNull, T item) {
+        return Stream.concat(Stream.ofNullable(listOrNull).flatMap(List::stream), Stream.of(item));
     }
 
     private static boolean isSecret(Block variable, Deployment deployment) {
-        return isSensitive(variable)
-                || SecretHints.isSecretName(variable.label(0))
+        return SecretHints.isSecret(variable)
                 || SecretHints.isSecretValue(deployment.variables.getOrDefault(variable.label(0), ""));
-    }
-
-    private static SecretValue reference(String stack, String variable) {
-        SecretValue value = new SecretValue();
-        value.name = variable;
-        value.secret = stack;
-        value.key = variable;
-        return value;
     }
 }

@@ -2,19 +2,16 @@ package dev.holdpoint.cli.init;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.holdpoint.api.ApproverRoster;
-import dev.holdpoint.api.ProviderDownloads;
 import dev.holdpoint.api.RepositorySpec;
 import dev.holdpoint.api.StateCopiesSpec;
 import dev.holdpoint.cli.UserKey;
 import dev.holdpoint.cli.adopt.SettingsYaml;
 import dev.holdpoint.cli.install.Home;
 import dev.holdpoint.cli.install.InstallFolder;
-import dev.holdpoint.cli.install.PrivateFolder;
 import dev.holdpoint.core.approval.Parsed;
 import dev.holdpoint.core.approval.Roster;
 import dev.holdpoint.forge.ForgeDirectory;
 import dev.holdpoint.settings.CanonicalSettings;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -45,7 +42,7 @@ final class FirstRun {
     private final StarterPolicy policy;
     private final ApproverRoster roster;
     private final String pin;
-    private final PrivateFolder secrets;
+    private final SecretsPlace secrets;
     private final NewStacks stacks;
 
     /** Asks and looks up, the quick checks first. Writes nothing. */
@@ -53,7 +50,7 @@ final class FirstRun {
         this.context = context;
         this.folder = folder;
         InitOptions options = context.options();
-        ProviderDownloads downloads = NewStacks.downloads(context, new ProviderDownloads());
+        DownloadSources downloads = DownloadSources.of(context, List.of());
         Optional<StateCopiesSpec> copies = options.copies.spec(context);
         StarterValues chart = new StarterValues(context, home);
         cluster = ClusterFacts.of(context);
@@ -71,19 +68,10 @@ final class FirstRun {
                     + "; --approver LOGIN=FILE.pub chooses a person's key");
         }
         pin = texts.document(roster).fingerprint().toString();
-        secrets = options.secrets == null
-                ? PrivateFolder.of(pin, context.environment())
-                : new PrivateFolder(options.secrets);
-        if (real(secrets.root()).startsWith(real(folder.root()))) {
-            throw InitContext.wrong("the private keys would be in " + secrets.root()
-                    + ", inside the folder that goes to Git; pass --secrets with a folder outside it");
-        }
-        if (options.secrets != null && isInCheckout(secrets.root())) {
-            throw InitContext.wrong(
-                    "--secrets " + secrets.root()
-                            + " is inside a Git checkout, where the private keys could be committed; name a folder outside it, or leave the flag out");
-        }
-        NewFiles.demandAbsent(List.of(secrets.secrets(), secrets.statesKey()), "pass another folder with --secrets");
+        secrets = SecretsPlace.of(context, folder, pin);
+        NewFiles.demandAbsent(
+                List.of(secrets.folder().secrets(), secrets.folder().statesKey()),
+                "pass another folder with --secrets");
         repository = site.spec();
         repository.stateCopies = copies.orElse(null);
         repository.baseBranch =
@@ -115,21 +103,6 @@ final class FirstRun {
                         downloads,
                         new CloudIdentities(context, folder, List.of())),
                 List.of());
-    }
-
-    private static boolean isInCheckout(Path path) {
-        return Stream.iterate(real(path), Objects::nonNull, Path::getParent)
-                .anyMatch(folder -> Files.exists(folder.resolve(".git")));
-    }
-
-    /** Follows the symbolic links in the part of the path that exists. */
-    private static Path real(Path path) {
-        Path absolute = path.toAbsolutePath().normalize();
-        try {
-            return absolute.toRealPath();
-        } catch (IOException e) {
-            return real(absolute.getParent()).resolve(absolute.getFileName());
-        }
     }
 
     Optional<UserKey> key() {
@@ -168,6 +141,7 @@ final class FirstRun {
                 "none for an agent's edits of tags and labels outside production, until "
                         + LocalDate.ofInstant(StarterPolicy.until(now), ZoneOffset.UTC));
         stacks.print(context);
+        stacks.local().print(stacks.stacks(), true);
         context.say("");
         warnings().forEach(context::warn);
     }
@@ -251,11 +225,13 @@ final class FirstRun {
         settings.putAll(stacks.files(folder));
         NewFiles files = new NewFiles();
         files.addSecret(ConsoleSecret.addTo(
-                keys.files(secrets, repository.url, users), secrets, values, repository.url, users.reader()));
-        if (isInCheckout(secrets.root())) {
-            // Some people keep their home folder in Git.
-            files.addSecret(Map.of(secrets.root().resolve(".gitignore"), "*\n"));
-        }
+                keys.files(secrets.folder(), repository.url, users),
+                secrets.folder(),
+                values,
+                repository.url,
+                users.reader()));
+        files.addSecret(secrets.ignoreFile());
+        files.addSecret(LocalFiles.files(stacks.stacks(), secrets.folder()));
         files.add(settings);
         files.add(stacks.cloud().roles().files());
         files.add(
@@ -268,8 +244,8 @@ final class FirstRun {
         files.write();
         context.say("");
         context.say("Wrote " + folder.root() + ". It contains no secrets; keep it in Git.");
-        context.say("The private keys and tokens wait in " + secrets.root() + " until you install.");
-        context.say("Back up " + secrets.statesKey() + ": without it, nobody can decrypt your states.");
+        context.say("The private keys and tokens wait in " + secrets.folder().root() + " until you install.");
+        context.say("Back up " + secrets.folder().statesKey() + ": without it, nobody can decrypt your states.");
         return List.copyOf(settings.keySet());
     }
 

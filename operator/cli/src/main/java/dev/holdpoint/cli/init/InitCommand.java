@@ -9,6 +9,7 @@ import dev.holdpoint.cli.ShellWord;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.UserKey;
 import dev.holdpoint.cli.adopt.AdoptReport;
+import dev.holdpoint.cli.adopt.Adoption;
 import dev.holdpoint.cli.install.Home;
 import dev.holdpoint.cli.install.InstallFolder;
 import dev.holdpoint.core.approval.Parsed;
@@ -182,12 +183,12 @@ public final class InitCommand implements Callable<Integer> {
         });
         List<String> missing = MissingSignatures.of(context.settings(folder), roster(context, folder));
         List<String> steps = new ArrayList<>(stacks.cloud().roles().steps());
-        if (stacks.stacks().stream()
-                .anyMatch(draft ->
-                        draft.stack().needs().stream().anyMatch(need -> need.kind() != AdoptReport.NeedKind.STATE))) {
-            steps.add("Give each stack what the comments in " + folder.stacks()
-                    + " ask for: holdpoint settings edit -f FILE");
-        }
+        stacks.stacks().stream()
+                .map(Adoption.DraftedStack::stack)
+                .filter(stack -> stack.needs().stream().anyMatch(need -> need.kind() != AdoptReport.NeedKind.STATE))
+                .forEach(stack -> steps.add(
+                        "Give " + stack.name() + " what the comments in its file ask for: holdpoint settings edit -f "
+                                + ShellWord.of(folder.stacks().resolve(stack.file()))));
         if (!missing.isEmpty()) {
             context.say("");
             context.say("Signatures are missing:");
@@ -201,10 +202,7 @@ public final class InitCommand implements Callable<Integer> {
                                 .split("=", 2))
                         .map(flag -> " " + flag[0] + " " + ShellWord.of(flag[1]))
                         .collect(Collectors.joining()));
-        if (!stacks.stacks().isEmpty()) {
-            steps.add(
-                    "If a stack has resources already, import its state before its first change: terraform state pull | holdpoint state import STACK -");
-        }
+
         context.say("");
         context.say("Next:");
         for (int i = 0; i < steps.size(); i++) {

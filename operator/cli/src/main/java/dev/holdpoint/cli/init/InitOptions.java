@@ -141,10 +141,19 @@ final class InitOptions {
             description = "a provider registry in place of the engine's")
     String providerRegistry;
 
+    @Option(names = "--module-registry", paramLabel = "URL", description = "a module registry in place of the engine's")
+    String moduleRegistry;
+
+    @Option(
+            names = "--release-mirror",
+            paramLabel = "URL",
+            description = "a mirror of the release sites of Terraform, OpenTofu and Terragrunt")
+    String releaseMirror;
+
     @Option(
             names = "--provider-ca-file",
             paramLabel = "FILE",
-            description = "PEM certificates of the private CA of that mirror or registry")
+            description = "PEM certificates of the private CA of those mirrors and registries")
     Path providerCaFile;
 
     @Option(
@@ -158,6 +167,9 @@ final class InitOptions {
 
     @Mixin
     CloudOptions cloud = new CloudOptions();
+
+    @Mixin
+    LocalOptions local = new LocalOptions();
 
     @Mixin
     CopiesOptions copies = new CopiesOptions();

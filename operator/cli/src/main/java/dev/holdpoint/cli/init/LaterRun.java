@@ -5,7 +5,6 @@ import dev.holdpoint.api.ChangePolicy;
 import dev.holdpoint.api.ChangeRepository;
 import dev.holdpoint.api.ForgeReviews;
 import dev.holdpoint.api.InfrastructureStack;
-import dev.holdpoint.api.ProviderDownloads;
 import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.api.StackTrigger;
 import dev.holdpoint.api.UpstreamSpec;
@@ -21,7 +20,6 @@ import dev.holdpoint.core.approval.Standing;
 import dev.holdpoint.settings.CanonicalSettings;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -122,20 +120,12 @@ final class LaterRun {
                         .allMatch(spec -> spec.forgeReviews == ForgeReviews.Count
                                 && spec.triggers != null
                                 && spec.triggers.contains(StackTrigger.PullRequest));
-        List<ProviderDownloads> downloads = earlier.stream()
-                .map(spec -> spec.providerDownloads)
-                .filter(Objects::nonNull)
-                .toList();
-        boolean alike = downloads.stream()
-                        .map(it -> Arrays.asList(it.mirror, it.registry, it.caBundle))
-                        .distinct()
-                        .count()
-                == 1;
+
         return new NewStacks.Template(
                 repository,
                 requesters,
                 pullRequests,
-                NewStacks.downloads(context, alike ? downloads.getFirst() : new ProviderDownloads()),
+                DownloadSources.of(context, earlier),
                 new CloudIdentities(context, folder, earlier));
     }
 
@@ -169,6 +159,7 @@ final class LaterRun {
 
     void summarize() {
         stacks.print(context);
+        stacks.local().print(stacks.stacks(), false);
         if (stacks.stacks().isEmpty()) {
             return;
         }
@@ -179,17 +170,7 @@ final class LaterRun {
                 template.pullRequests()
                         ? "pull request reviews count, and ordinary pull requests are planned"
                         : "by signed tag; set forgeReviews and triggers on a stack to use pull request reviews");
-        Stream.of(template.downloads().mirror, template.downloads().registry)
-                .filter(Objects::nonNull)
-                .forEach(url -> context.row("Providers", url));
-        if (template.downloads().caBundle != null) {
-            context.row(
-                    "Providers",
-                    "trust a private CA, from "
-                            + (context.options().providerCaFile == null
-                                    ? "the earlier stacks"
-                                    : context.options().providerCaFile));
-        }
+        template.downloads().print(context);
         Set<String> policies = all(ChangePolicy.class)
                 .map(policy -> policy.getMetadata().getName())
                 .collect(Collectors.toSet());
@@ -214,6 +195,12 @@ final class LaterRun {
         Map<Path, String> texts = stacks.files(folder);
         NewFiles files = new NewFiles();
         files.add(texts);
+        if (stacks.stacks().stream()
+                .anyMatch(it -> it.localState().isPresent() || !it.localValues().isEmpty())) {
+            SecretsPlace secrets = SecretsPlace.of(context, folder, folder.rosterPin(context.files()));
+            files.addSecret(secrets.ignoreFile());
+            files.addSecret(LocalFiles.files(stacks.stacks(), secrets.folder()));
+        }
         files.add(stacks.cloud().roles().files());
         files.write();
         context.say("");

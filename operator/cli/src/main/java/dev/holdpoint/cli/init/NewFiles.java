@@ -45,6 +45,10 @@ final class NewFiles {
         for (Map.Entry<Path, String> entry : texts.entrySet()) {
             Path file = entry.getKey();
             try {
+                if (Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)
+                        && Files.readString(file).equals(entry.getValue())) {
+                    continue;
+                }
                 Files.createDirectories(file.toAbsolutePath().getParent(), mode(file, "rwx------"));
                 created.add(Files.createFile(file, mode(file, "rw-------")));
                 Files.writeString(file, entry.getValue());

@@ -1,13 +1,12 @@
 package dev.holdpoint.cli.init;
 
+import dev.holdpoint.api.EncodedValues;
 import dev.holdpoint.api.GuardSpec;
 import dev.holdpoint.api.HoldsKind;
 import dev.holdpoint.api.InfrastructureStack;
-import dev.holdpoint.api.ProviderDownloads;
 import dev.holdpoint.api.RepositorySpec;
 import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.api.Stage;
-import dev.holdpoint.cli.AdoptCommand;
 import dev.holdpoint.cli.CheckoutStatus;
 import dev.holdpoint.cli.TemporaryFolder;
 import dev.holdpoint.cli.adopt.AdoptOptions;
@@ -21,7 +20,6 @@ import dev.holdpoint.cli.install.InstallFolder;
 import dev.holdpoint.core.verdict.catalog.Catalog;
 import dev.holdpoint.core.verdict.catalog.Holds;
 import dev.holdpoint.review.catalog.CatalogFiles;
-import dev.holdpoint.settings.CrdSchema;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -44,7 +42,11 @@ import java.util.stream.Collectors;
  * @param guards by the name of the stack
  */
 record NewStacks(
-        AdoptReport report, List<Adoption.DraftedStack> stacks, Map<String, GuardSpec> guards, CloudIdentities cloud) {
+        AdoptReport report,
+        List<Adoption.DraftedStack> stacks,
+        Map<String, GuardSpec> guards,
+        CloudIdentities cloud,
+        LocalFiles local) {
     private static final String HEADING =
             "Written by `holdpoint init`. After an edit, `holdpoint settings edit` raises the version and signs it again.";
     private static final int MAX_TYPES = 64;
@@ -54,32 +56,13 @@ record NewStacks(
      * The settings that all new stacks share.
      *
      * @param pullRequests whether ordinary pull requests are planned, and reviews count
-     * @param downloads only its mirror, registry and CA are used
      */
     record Template(
             String repository,
             List<String> requesters,
             boolean pullRequests,
-            ProviderDownloads downloads,
+            DownloadSources downloads,
             CloudIdentities cloud) {}
-
-    /** The provider flags, over those of an earlier run. */
-    static ProviderDownloads downloads(InitContext context, ProviderDownloads earlier) {
-        InitOptions options = context.options();
-        ProviderDownloads downloads = new ProviderDownloads();
-        downloads.mirror = options.providerMirror == null ? earlier.mirror : options.providerMirror;
-        downloads.registry = options.providerRegistry == null ? earlier.registry : options.providerRegistry;
-        downloads.caBundle =
-                options.providerCaFile == null ? earlier.caBundle : context.certificates(options.providerCaFile);
-        CrdSchema.of("InfrastructureStack")
-                .problem(SettingsYaml.tree(Map.of("providerDownloads", downloads)))
-                .ifPresent(problem -> {
-                    throw InitContext.wrong(
-                            "--provider-mirror and --provider-registry take an https URL without a user or a query ("
-                                    + problem + ")");
-                });
-        return downloads;
-    }
 
     /** @param login for the clone, as {@link BaseCheckout} takes it */
     static NewStacks find(
@@ -100,7 +83,14 @@ record NewStacks(
             existing.forEach(stack -> taken.addAll(List.of(stack.getMetadata().getName(), identity(stack.getSpec()))));
             BiPredicate<String, StackSpec> isNew =
                     (name, spec) -> !taken.contains(name) && !taken.contains(identity(spec));
-            return of(preview(context.options(), checkout, folder, template, isNew), isNew, template.cloud());
+            LocalFiles local = new LocalFiles(context, repository);
+            NewStacks found = of(
+                    preview(context.options(), checkout, folder, template, isNew, local, taken),
+                    isNew,
+                    template.cloud(),
+                    local);
+            local.checkFlags(found.stacks);
+            return found;
         } catch (AdoptionException e) {
             throw InitContext.wrong(e.getMessage());
         } catch (IOException e) {
@@ -113,7 +103,9 @@ record NewStacks(
             Path checkout,
             InstallFolder folder,
             Template template,
-            BiPredicate<String, StackSpec> isNew)
+            BiPredicate<String, StackSpec> isNew,
+            LocalFiles local,
+            Set<Object> taken)
             throws IOException {
         CheckoutStatus status = CheckoutStatus.of(checkout);
         AdoptOptions adopt = new AdoptOptions(
@@ -123,26 +115,30 @@ record NewStacks(
                 template.pullRequests(),
                 Optional.ofNullable(options.engine),
                 status.head(),
-                options.offline ? Optional.empty() : Optional.of(AdoptCommand.downloads()));
+                options.offline
+                        ? Optional.empty()
+                        : Optional.of(template.downloads().modules()),
+                local.values(taken::contains));
         return Adoption.preview(
-                RepositoryIndex.of(checkout, status.ignored()),
+                RepositoryIndex.of(checkout, status.ignored()).with(local.copy()),
                 adopt,
                 folder.stacks(),
                 status.notes(),
                 HEADING,
-                spec -> {
+                (spec, state) -> {
                     spec.policies = List.of(StarterPolicy.nameFor(spec.stage));
                     spec.accounts = null;
-                    if (spec.providerDownloads != null) {
-                        spec.providerDownloads.mirror = template.downloads().mirror;
-                        spec.providerDownloads.registry = template.downloads().registry;
-                        spec.providerDownloads.caBundle = template.downloads().caBundle;
-                    }
+                    spec.encodedValues = EncodedValues.Diff;
+                    // A root module that is added later usually has a backend with nothing in it.
+                    spec.existingState = state.filter(it -> taken.isEmpty() || it.startsWith("local "))
+                            .orElse(null);
+                    template.downloads().applyTo(spec);
                 },
                 (name, spec, use) -> isNew.test(name, spec) ? template.cloud().of(name, spec, use) : Optional.empty());
     }
 
-    private static NewStacks of(Adoption.Preview preview, BiPredicate<String, StackSpec> isNew, CloudIdentities cloud) {
+    private static NewStacks of(
+            Adoption.Preview preview, BiPredicate<String, StackSpec> isNew, CloudIdentities cloud, LocalFiles local) {
         cloud.checkFlags(preview.drafts().stream()
                 .map(draft -> draft.stack().name())
                 .collect(Collectors.toCollection(TreeSet::new)));
@@ -165,7 +161,8 @@ record NewStacks(
                         all.notes()),
                 supported,
                 guards,
-                cloud);
+                cloud,
+                local);
     }
 
     /** Recognizes a stack that the user renamed. */

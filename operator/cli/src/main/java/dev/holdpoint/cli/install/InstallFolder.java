@@ -1,5 +1,6 @@
 package dev.holdpoint.cli.install;
 
+import dev.holdpoint.cli.SettingsInput;
 import java.nio.file.Path;
 
 /** The folder that {@code init} writes and {@code install} reads. It contains no secret, and belongs in Git. */
@@ -7,6 +8,11 @@ public record InstallFolder(Path root) {
     /** The chart's values. */
     public Path values() {
         return root.resolve("values.yaml");
+    }
+
+    /** The fingerprint of the first roster, from the values. */
+    public String rosterPin(SettingsInput files) {
+        return ChartValues.parse(values(), files.text(values())).rosterPin().hex();
     }
 
     /** The agents' service accounts, and who may issue their tokens. */

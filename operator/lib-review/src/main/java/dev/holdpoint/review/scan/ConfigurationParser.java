@@ -32,11 +32,15 @@ public final class ConfigurationParser {
 
     /** The file's body; empty if it has a syntax error. The name selects the syntax. */
     public static Optional<Body> parse(String name, String text) {
-        HclReading reading = !name.endsWith(".json")
+        return read(name, text) instanceof HclReading.Read(var body) ? Optional.of(body) : Optional.empty();
+    }
+
+    /** Like {@link #parse}, with the place of a syntax error. */
+    public static HclReading read(String name, String text) {
+        return !name.endsWith(".json")
                 ? HclReader.read(text)
                 : name.endsWith(".tfvars.json")
                         ? JsonConfiguration.AS_LOADED.variables(text)
                         : JsonConfiguration.AS_LOADED.configuration(text);
-        return reading instanceof HclReading.Read(var body) ? Optional.of(body) : Optional.empty();
     }
 }

@@ -1,0 +1,97 @@
+package dev.holdpoint.cli.adopt;
+
+import dev.holdpoint.cli.GitWork;
+import dev.holdpoint.core.approval.Parsed;
+import dev.holdpoint.core.change.Tree;
+import dev.holdpoint.core.scan.hcl.Body;
+import dev.holdpoint.core.scan.hcl.HclReading;
+import dev.holdpoint.review.scan.ConfigurationParser;
+import dev.holdpoint.settings.TextEncoding;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The variable files and states that a person's checkout has beside the repository's files.
+ *
+ * @param files from the root; Git ignores them or does not track them
+ */
+public record WorkingCopy(Path root, SortedSet<String> files) {
+    public static final WorkingCopy NONE = new WorkingCopy(Path.of(""), Collections.emptySortedSet());
+
+    /** Lists the checkout that contains a folder; empty if there is none. */
+    public static Optional<WorkingCopy> around(Path folder) {
+        GitWork.Result top = new GitWork(folder).attempt("rev-parse", "--show-toplevel");
+        if (top.exit() != 0) {
+            return Optional.empty();
+        }
+        Path root = Path.of(top.output().replaceFirst("\n$", ""));
+        GitWork.Result listed = new GitWork(root)
+                .attempt(
+                        "-c",
+                        "core.fsmonitor=false",
+                        "ls-files",
+                        "-z",
+                        "--others",
+                        "--exclude=.terraform",
+                        "--exclude=.terragrunt-cache",
+                        "--exclude=node_modules",
+                        "--",
+                        "*.tfvars",
+                        "*.tfvars.json",
+                        "*.tfstate");
+        if (listed.exit() != 0) {
+            throw new AdoptionException("Git cannot list the files of " + root + ": "
+                    + listed.errors().strip());
+        }
+        return Optional.of(new WorkingCopy(
+                root,
+                Stream.of(listed.output().split("\0", -1))
+                        .filter(path -> Files.isRegularFile(root.resolve(path)))
+                        .collect(Collectors.toCollection(TreeSet::new))));
+    }
+
+    /** The file on this machine, whether Git tracks it or not. */
+    Optional<Path> file(String path) {
+        return equals(NONE)
+                ? Optional.empty()
+                : Optional.of(root.resolve(path).normalize()).filter(Files::isRegularFile);
+    }
+
+    /** The states among the files, without those that have no resources. */
+    public List<Path> states() {
+        return files.stream()
+                .filter(path -> path.endsWith(".tfstate"))
+                .map(root::resolve)
+                .filter(file -> LocalState.read(file).isPresent())
+                .toList();
+    }
+
+    /** Parses a variable file. The reason for a failure names the place and contains no value. */
+    Parsed<Body> variables(String path) {
+        try (InputStream in = Files.newInputStream(root.resolve(path))) {
+            byte[] bytes = in.readNBytes(Tree.MAX_FILE + 1);
+            if (bytes.length > Tree.MAX_FILE) {
+                return new Parsed.Bad<>(path + " has more than " + Tree.MAX_FILE + " bytes");
+            }
+            return switch (TextEncoding.decode(bytes)) {
+                case Parsed.Bad<String>(var reason) -> new Parsed.Bad<>(path + ": " + reason);
+                case Parsed.Ok<String>(var text) ->
+                    switch (ConfigurationParser.read(path, text + "\n")) {
+                        case HclReading.Read(var body) -> new Parsed.Ok<>(body);
+                        case HclReading.Bad(var at, var why) -> new Parsed.Bad<>(path + ":" + at.line() + ": " + why);
+                    };
+            };
+        } catch (IOException e) {
+            return new Parsed.Bad<>(path + " cannot be read");
+        }
+    }
+}
