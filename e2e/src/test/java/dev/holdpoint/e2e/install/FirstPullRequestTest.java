@@ -19,6 +19,7 @@ import dev.holdpoint.e2e.dist.CliArchive;
 import dev.holdpoint.e2e.dist.ReleaseInfo;
 import dev.holdpoint.e2e.docs.DocPage;
 import dev.holdpoint.e2e.forge.GiteaServer;
+import dev.holdpoint.e2e.forge.GiteaSetup;
 import dev.holdpoint.e2e.image.Images;
 import dev.holdpoint.e2e.registry.LocalRegistry;
 import java.io.IOException;
@@ -73,12 +74,10 @@ class FirstPullRequestTest {
         InstalledCluster.trouble()
                 .or(() -> new GoTools(ROOT, cache, progress).unavailable(GoTool.GITEA))
                 .ifPresent(why -> abort(why));
-        List<String> commands = DocPage.of(ROOT, "docs/getting-started.md")
-                .block("holdpoint init")
-                .lines()
-                .filter(line -> !line.isBlank() && !line.startsWith("#"))
+        DocPage page = DocPage.of(ROOT, "docs/getting-started.md");
+        List<String> commands = Stream.of("init", "install", "agent kubeconfig", "propose")
+                .map(name -> page.block("holdpoint " + name).strip())
                 .toList();
-        assertThat(commands).hasSize(4);
         try (EmptyCluster empty = EmptyCluster.start(surroundings())) {
             try {
                 prepare(empty.cluster());
@@ -143,12 +142,7 @@ class FirstPullRequestTest {
                                 "Add dev",
                                 "content",
                                 Base64.getEncoder().encodeToString(DEV.getBytes(StandardCharsets.UTF_8))));
-        // The page's short way: one account for the operator and the attestor.
-        gitea.admin()
-                .send(
-                        "PATCH",
-                        REPOSITORY + "/branch_protections/holdpoint-ledger",
-                        Map.of("push_whitelist_usernames", List.of("operator")));
+        GiteaSetup.shareAccount(gitea, ExampleShop.REPOSITORY);
         ada = new NewUser(
                 Files.createDirectory(folder.resolve("ada")),
                 cluster.adminKubeconfig(),

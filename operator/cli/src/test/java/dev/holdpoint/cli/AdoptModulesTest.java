@@ -6,6 +6,7 @@ import dev.holdpoint.cli.adopt.AdoptOptions;
 import dev.holdpoint.cli.adopt.AdoptReport;
 import dev.holdpoint.cli.adopt.AdoptReport.AdoptedStack;
 import dev.holdpoint.cli.adopt.Adoption;
+import dev.holdpoint.cli.adopt.LocalValues;
 import dev.holdpoint.cli.adopt.RepositoryIndex;
 import dev.holdpoint.core.change.TreeEntry;
 import dev.holdpoint.core.scan.ModulePackage;
@@ -39,7 +40,8 @@ final class AdoptModulesTest {
                 false,
                 Optional.empty(),
                 Optional.empty(),
-                Optional.of((own, stack) -> StaticScan.whole(own, stack, listed -> List.of(), downloads)));
+                Optional.of((own, stack) -> StaticScan.whole(own, stack, listed -> List.of(), downloads)),
+                LocalValues.NONE);
         return Adoption.run(RepositoryIndex.of(repository, Set.of()), options, out, List.of())
                 .stacks()
                 .getFirst();

@@ -1,6 +1,5 @@
 package dev.holdpoint.cli;
 
-import java.nio.charset.Charset;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -12,6 +11,7 @@ import dev.holdpoint.cli.adopt.LocalValues;
 import dev.holdpoint.cli.adopt.RepositoryIndex;
 import dev.holdpoint.cli.adopt.WorkingCopy;
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

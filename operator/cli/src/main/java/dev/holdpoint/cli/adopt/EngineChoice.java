@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
 
 /** Chooses a stack's engine: the one that the repository pins, else the bundled OpenTofu if {@code required_version} allows it. */
 final class EngineChoice {
-private static final String OLDEST_TERRAFORM = "1.5.7";
+    private static final String OLDEST_TERRAFORM = "1.5.7";
 
     private static final Pattern EXACT = Pattern.compile("[0-9]{1,9}\\.[0-9]{1,9}\\.[0-9]{1,9}");
 
@@ -45,7 +45,9 @@ private static final String OLDEST_TERRAFORM = "1.5.7";
     void choose(StackDraft draft, LoadedModules modules, boolean hasTofuFiles) {
 
         List<String> constraints = EngineReleases.constraints(modules);
-        EngineSpec engine = pinned(draft.deployment).or(() -> ofState(draft, constraints)).orElseGet(() -> derived(draft, constraints, hasTofuFiles));
+        EngineSpec engine = pinned(draft.deployment)
+                .or(() -> ofState(draft, constraints))
+                .orElseGet(() -> derived(draft, constraints, hasTofuFiles));
         engine.upgrades = EngineUpgrades.Allow;
 
         draft.spec.engine = engine;

@@ -1,6 +1,5 @@
 package dev.holdpoint.cli.adopt;
 
-import dev.holdpoint.review.scan.ToolVersions;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.databind.JsonNode;
@@ -8,6 +7,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.holdpoint.api.EngineName;
 import dev.holdpoint.core.scan.hcl.Block;
 import dev.holdpoint.core.scan.hcl.Body;
+import dev.holdpoint.review.scan.ToolVersions;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;

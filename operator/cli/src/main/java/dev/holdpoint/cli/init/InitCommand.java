@@ -163,7 +163,7 @@ public final class InitCommand implements Callable<Integer> {
     /** Signs only what this run wrote and showed. Other files may have been edited by anyone. */
     private void finish(
             InitContext context, InstallFolder folder, List<Path> written, Optional<UserKey> key, NewStacks stacks) {
-        String sign = "holdpoint settings sign -f " + ShellWord.of(folder.settings()) + " --key ";
+        String sign = "holdpoint settings sign -f " + ShellWord.of(folder.settings());
         key.ifPresent(it -> {
             try {
                 int count = new SettingsSigner(context.files(), it.file())
@@ -177,8 +177,8 @@ public final class InitCommand implements Callable<Integer> {
                         .size();
                 context.say("Signed " + count + (count == 1 ? " setting" : " settings") + " with " + it.file() + ".");
             } catch (CommandLine.ParameterException e) {
-                throw InitContext.wrong(
-                        e.getMessage() + ". The files are written; sign them with: " + sign + ShellWord.of(it.file()));
+                throw InitContext.wrong(e.getMessage() + ". The files are written; sign them with: " + sign + " --key "
+                        + ShellWord.of(it.file()));
             }
         });
         List<String> missing = MissingSignatures.of(context.settings(folder), roster(context, folder));
@@ -193,7 +193,7 @@ public final class InitCommand implements Callable<Integer> {
             context.say("");
             context.say("Signatures are missing:");
             missing.forEach(line -> context.say("  " + line));
-            steps.add("Each of them reads the settings and signs, one after the other: " + sign + "KEY");
+            steps.add("Each of them reads the settings and signs, one after the other: " + sign);
         }
         steps.add("holdpoint install " + ShellWord.of(folder.root())
                 + (options.secrets == null ? "" : " --secrets " + ShellWord.of(options.secrets))

@@ -136,7 +136,7 @@ final class StarterFiles {
         String signing = others.isEmpty() ? "" : """
     Before the first installation, each of %s must read the settings and sign them:
 
-        holdpoint settings sign -f settings --key ~/.ssh/id_ed25519
+        holdpoint settings sign -f settings
 
     """.formatted(String.join(", ", others));
         return """
