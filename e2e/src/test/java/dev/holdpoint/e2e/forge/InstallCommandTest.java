@@ -84,6 +84,7 @@ class InstallCommandTest {
         words.addAll(List.of(flags));
         return Command.of(words)
                 .in(temp)
+                .with("XDG_CONFIG_HOME", temp.toString())
                 .with("PATH", helm.getParent() + ":" + System.getenv("PATH"))
                 .within(Duration.ofMinutes(5))
                 .attempt();
@@ -120,6 +121,19 @@ class InstallCommandTest {
         Files.writeString(pc.folder.policy(), policy.replaceFirst("version: 1", "version: 2"));
         assertEnds(install("--dry-run"), 4, "30-policy.yaml", "signature");
         assertThat(temp.resolve("out")).isEmptyFile();
+    }
+
+    @Test
+    void a_dry_run_keeps_the_values_of_a_stacks_secret_and_says_how_to_store_them() throws IOException {
+        Path values = Files.createDirectories(pc.secrets().stackSecrets("dev"));
+        Files.writeString(values.resolve("password"), "planted-value");
+
+        assertEnds(
+                install("--dry-run"),
+                0,
+                "kubectl create secret generic dev -n holdpoint-secrets --from-file=" + values);
+        assertThat(temp.resolve("out")).content().doesNotContain("planted-value");
+        assertThat(values.resolve("password")).exists();
     }
 
     @Test

@@ -73,6 +73,7 @@ class DoctorChecksTest {
         assertThat(words.exit()).isEqualTo(6);
         assertThat(words.output())
                 .contains("ok   the API server denies what it must", "!!   the operator is not ready")
+                .containsSubsequence("Before production:", "can be read by", "Broken:", "the operator is not ready")
                 .containsPattern("\\R     → kubectl describe pods -n holdpoint-system");
         Command.Result json = doctor(test, "-o", "json");
         assertThat(json.exit()).isEqualTo(6);
@@ -132,7 +133,7 @@ class DoctorChecksTest {
                         .filter(finding -> finding.what().matches(".*(D2|holdpoint-d2).*"));
     }
 
-    /** As one that was there before Holdpoint; it matches nothing, since there is no v9 of that kind. */
+    /** The test cluster lists this name in {@code mutators}; it matches nothing, since there is no v9 of that kind. */
     @Test
     void it_names_webhooks_that_are_sent_the_tokens_of_runs(TestCluster test) {
         Cast.of(test);
@@ -158,8 +159,10 @@ class DoctorChecksTest {
         test.installer().resource(engine).create();
         try {
             assertThat(new DoctorChecks(test.admin(), Clock.systemUTC()).findings())
+                    .contains(
+                            DoctorChecks.Finding.well(
+                                    "the webhook identity is sent the tokens of Holdpoint's runs; `mutators` lists it as trusted"))
                     .extracting(DoctorChecks.Finding::what)
-                    .contains("the webhook identity is sent the tokens of Holdpoint's runs")
                     .noneMatch(what -> what.startsWith("nobody knows"));
         } finally {
             test.admin().resource(engine).delete();

@@ -18,6 +18,8 @@ final class PublicNames {
     static Set<String> commands() {
         Set<String> names = new TreeSet<>();
         addCommand("holdpoint", Commands.whole(), names);
+        // The commands of pods are left out of the completion.
+        Commands.names().forEach(name -> addCommand("holdpoint", Commands.lineFor(name), names));
         return names;
     }
 

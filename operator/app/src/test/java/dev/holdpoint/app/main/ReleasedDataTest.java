@@ -9,24 +9,19 @@ import dev.holdpoint.testing.Processes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import org.junit.jupiter.api.Test;
+import java.util.List;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
-/** A ledger and signed settings that the released version wrote still verify. */
+/** A ledger and signed settings that each released version wrote still verify. */
 final class ReleasedDataTest {
-    static final Path RELEASE =
-            Path.of(System.getProperty("holdpoint.root"), "operator/app/src/test/resources/compat/f4f5efe1");
-
-    private static final String ROOT = "a58f87329b87cfc78799b25da1f52dc76e4d2831ada99ca466b2c80ba36e7c8f";
-    private static final String HEAD = "64781aef57ee34b52a8dd3e3d5ffd440e0441982ee122cfef97d7d4e69c16fae";
-
     @TempDir
     Path folder;
 
-    @Test
-    void the_ledger_verifies() {
+    @ParameterizedTest
+    @MethodSource("dev.holdpoint.app.main.ReleasedData#all")
+    void the_ledger_verifies(ReleasedData release) {
         Processes.must(
                 folder,
                 "git",
@@ -34,42 +29,51 @@ final class ReleasedDataTest {
                 "-q",
                 "-b",
                 "main",
-                RELEASE.resolve("ledger.bundle").toString(),
+                release.file("ledger.bundle").toString(),
                 "clone");
 
         Cli verified = Cli.run(
-                new VerifyCommand(), "--repo", folder.resolve("clone").toString(), "--root", ROOT, "--head", HEAD);
+                new VerifyCommand(),
+                "--repo",
+                folder.resolve("clone").toString(),
+                "--root",
+                release.root(),
+                "--head",
+                release.head());
 
         assertThat(verified.exit()).as(verified.output()).isZero();
-        assertThat(verified.output()).contains("17 entries");
+        assertThat(verified.output()).contains(release.entries() + " entries");
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"istk.json", "crepo.json", "chpol.json", "dguard.json", "roster.json"})
-    void signed_settings_verify(String file) {
-        Cli verified = verify(RELEASE.resolve(file));
+    @MethodSource("dev.holdpoint.app.main.ReleasedData#all")
+    void signed_settings_verify(ReleasedData release) {
+        for (String file : List.of("istk.json", "crepo.json", "chpol.json", "dguard.json", "roster.json")) {
+            Cli verified = verify(release, release.file(file));
 
-        assertThat(verified.exit()).as(verified.output()).isZero();
+            assertThat(verified.exit()).as(verified.output()).isZero();
+        }
     }
 
-    @Test
-    void an_edited_stack_does_not_verify() throws IOException {
-        String signed = Files.readString(RELEASE.resolve("istk.json"));
-        assertThat(signed).contains("stacks/shop");
+    @ParameterizedTest
+    @MethodSource("dev.holdpoint.app.main.ReleasedData#all")
+    void an_edited_stack_does_not_verify(ReleasedData release) throws IOException {
+        String signed = Files.readString(release.file("istk.json"));
+        String edited = signed.replaceFirst("(\"path\"\\s*:\\s*\")", "$1other/");
+        assertThat(edited).isNotEqualTo(signed);
 
-        Cli verified =
-                verify(Files.writeString(folder.resolve("istk.json"), signed.replace("stacks/shop", "stacks/other")));
+        Cli verified = verify(release, Files.writeString(folder.resolve("istk.json"), edited));
 
         assertThat(verified.exit()).as(verified.output()).isEqualTo(4);
     }
 
-    private static Cli verify(Path file) {
+    private static Cli verify(ReleasedData release, Path file) {
         return Cli.run(
                 new SettingsCommand(),
                 "verify",
                 "-f",
                 file.toString(),
                 "--roster",
-                RELEASE.resolve("roster.json").toString());
+                release.file("roster.json").toString());
     }
 }

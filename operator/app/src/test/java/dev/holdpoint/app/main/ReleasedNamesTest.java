@@ -8,6 +8,7 @@ import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -32,7 +33,8 @@ final class ReleasedNamesTest {
         JsonNode values = new YAMLMapper()
                 .readTree(ROOT.resolve("charts/holdpoint/values.yaml").toFile());
 
-        assertThat(values.fieldNames()).toIterable().containsAll(released("chart-values.txt"));
+        assertThat(released("chart-values.txt"))
+                .noneMatch(name -> values.at("/" + name.replace('.', '/')).isMissingNode());
     }
 
     @Test
@@ -46,8 +48,11 @@ final class ReleasedNamesTest {
     }
 
     private static List<String> released(String file) throws IOException {
-        List<String> names = Files.readAllLines(ReleasedDataTest.RELEASE.resolve(file));
-        assertThat(names).as(file).isNotEmpty();
+        List<String> names = new ArrayList<>();
+        for (ReleasedData release : ReleasedData.all()) {
+            assertThat(release.file(file)).isNotEmptyFile();
+            names.addAll(Files.readAllLines(release.file(file)));
+        }
         return names;
     }
 }

@@ -58,15 +58,16 @@ final class WebhookFindings {
     private static Optional<Finding> judge(
             KubernetesClient client, String mutators, HasMetadata webhook, String may, String remedy) {
         String name = webhook.getMetadata().getName();
-        if (mutators.contains("'" + name + "'") || mutators.contains("'" + name + "=")) {
-            return Optional.of(Finding.well("the webhook " + name + " is trusted: the value `mutators` lists it"));
-        }
+        boolean listed = mutators.contains("'" + name + "'") || mutators.contains("'" + name + "=");
         String what = "the webhook " + name + " " + may;
         // Not by a name of ours: rule G1 denies those to everybody but the installer, whatever they do.
         webhook.setMetadata(new ObjectMetaBuilder().withName("doctors-copy").build());
         HttpResponse<String> answer = dryRun(client, webhook);
         boolean broken = String.valueOf(answer.body()).contains(G2)
                 || answer.headers("Warning").stream().anyMatch(warning -> warning.contains(G2));
+        if (broken && listed) {
+            return Optional.of(Finding.well(what + "; `mutators` lists it as trusted"));
+        }
         return broken || !answer.isSuccessful()
                 ? Optional.of(Finding.todo(
                         broken ? what : "nobody knows whether " + what,

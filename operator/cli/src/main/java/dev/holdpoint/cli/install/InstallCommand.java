@@ -238,7 +238,8 @@ public final class InstallCommand implements Callable<Integer> {
                         : "Holdpoint is installed. Applies wait for the acknowledgement.");
         if (!unrecovered.isEmpty()) {
             out.println("Stacks that wait for their state: " + unrecovered.size() + ". Run: holdpoint recover "
-                    + ShellWord.of(root) + " --state-key FILE");
+                    + ShellWord.of(root) + " --state-key "
+                    + (Files.exists(local.statesKey()) ? ShellWord.of(local.statesKey()) : "FILE") + cluster.flags());
         }
         return finish(client, local, agents, settings, usable);
     }
@@ -250,6 +251,13 @@ public final class InstallCommand implements Callable<Integer> {
             List<HasMetadata> agents,
             FolderSettings settings,
             FolderSettings usable) {
+        boolean hasStacks = !settings.all(InfrastructureStack.class).isEmpty();
+        if (!hasStacks) {
+            spec.commandLine()
+                    .getOut()
+                    .println("The folder has no stack yet. Push a root module, and run: holdpoint init "
+                            + ShellWord.of(root));
+        }
         Optional<String> agent = agents.stream()
                 .filter(ServiceAccount.class::isInstance)
                 .map(account -> account.getMetadata().getName())
@@ -261,12 +269,9 @@ public final class InstallCommand implements Callable<Integer> {
                         .map(status -> status.current)
                         .isEmpty())
                 .toList();
-        String flags = Stream.of("--kubeconfig", "--context")
-                .filter(spec.commandLine().getParseResult()::hasMatchedOption)
-                .map(flag ->
-                        " " + flag + " " + ShellWord.of(spec.findOption(flag).getValue()))
-                .collect(Collectors.joining());
-        new NextSteps(client, settings, spec.commandLine().getOut()).print(local, agent, stateless, flags);
+        String flags = cluster.flags();
+        new NextSteps(client, settings, spec.commandLine().getOut())
+                .print(local, agent.filter(any -> hasStacks), stateless, flags);
         return new ImportOffer(
                         states,
                         spec,

@@ -116,7 +116,7 @@ record PodReadiness(KubernetesClient client) {
                     if (BAD_IMAGE.matcher(why).find()) {
                         return new Obstacle(
                                 why,
-                                "correct `image` in values.yaml, or let the nodes pull that image (docs/distribution.md)",
+                                "correct `image` in values.yaml, or set `imagePullSecrets` for a private registry",
                                 Duration.ZERO);
                     }
                     return "CreateContainerConfigError".equals(waiting.getReason())

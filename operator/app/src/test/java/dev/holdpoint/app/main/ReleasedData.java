@@ -1,0 +1,25 @@
+package dev.holdpoint.app.main;
+
+import java.nio.file.Path;
+import java.util.List;
+
+/** A release whose files are in {@code compat/}, with the first roster, the head and the length of its ledger. */
+record ReleasedData(String commit, String root, String head, int entries) {
+    static List<ReleasedData> all() {
+        return List.of(
+                new ReleasedData(
+                        "f4f5efe1",
+                        "a58f87329b87cfc78799b25da1f52dc76e4d2831ada99ca466b2c80ba36e7c8f",
+                        "64781aef57ee34b52a8dd3e3d5ffd440e0441982ee122cfef97d7d4e69c16fae",
+                        17),
+                new ReleasedData(
+                        "66e7d4ff",
+                        "85e960528c77688ee7358baf030537fa869f60cf8ddf6c49e0f1c2c04859b1a7",
+                        "b47ed12874cc7145bc2d8ddc68e3d3460803c282ed60f26aceda1f16f7b012a1",
+                        26));
+    }
+
+    Path file(String name) {
+        return Path.of(System.getProperty("holdpoint.root"), "operator/app/src/test/resources/compat", commit, name);
+    }
+}
