@@ -1,6 +1,8 @@
 package dev.holdpoint.review.derive;
 
+import dev.holdpoint.api.AwsProfile;
 import dev.holdpoint.api.CatalogAddition;
+import dev.holdpoint.api.CloudSpec;
 import dev.holdpoint.api.DeclaredEffect;
 import dev.holdpoint.api.DeclaredIntent;
 import dev.holdpoint.api.GuardSpec;
@@ -22,16 +24,22 @@ import dev.holdpoint.core.verdict.catalog.Holds;
 import dev.holdpoint.core.verdict.check.AutoApprovalRule;
 import dev.holdpoint.core.verdict.input.EffectivePolicy;
 import dev.holdpoint.core.verdict.input.Guard;
+import dev.holdpoint.core.verdict.input.PlanIdentity;
 import dev.holdpoint.core.verdict.input.RecoveryTerms;
+import dev.holdpoint.ports.RunVariables;
 import dev.holdpoint.review.scan.StackPermits;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.openqa.selenium.Keys;
 
 /** Converts the settings' specs into the verdict's types. A missing value gets its strictest meaning. */
 public final class EffectivePolicies {
@@ -53,7 +61,27 @@ public final class EffectivePolicies {
                         permits(stack.map(StackPermits::of)),
                         catalog(catalog, policies).readingOnce())
                 .living(stack.map(spec -> orEmpty(spec.gate)).orElse(List.of()))
+                .plannedAs(stack.map(spec -> spec.cloud)
+                        .map(EffectivePolicies::planIdentity)
+                        .orElse(PlanIdentity.UNKNOWN))
                 .recovering(stack.map(spec -> spec.recoveryPoints).flatMap(EffectivePolicies::recovery));
+    }
+
+    private static PlanIdentity planIdentity(CloudSpec cloud) {
+        Function<String, Stream<String>> values = name ->
+                orEmpty(cloud.plan).stream().filter(it -> name.equals(it.name)).map(it -> it.value);
+        return new PlanIdentity(
+                Stream.concat(
+                                values.apply("AWS_ROLE_ARN"),
+                                orEmpty(cloud.awsProfiles).stream().map(it -> it.planRole))
+                        .filter(arn -> arn != null && arn.matches(AwsProfile.ROLE))
+                        .distinct()
+                        .toList(),
+                Stream.of(RunVariables.GOOGLE_SERVICE_ACCOUNT, "GOOGLE_IMPERSONATE_SERVICE_ACCOUNT")
+                        .flatMap(values)
+                        .map(email -> "serviceAccount:" + email)
+                        .toList(),
+                values.apply("ARM_CLIENT_ID").anyMatch(Objects::nonNull));
     }
 
     /** A file that no API server has validated may lack fields; the opt-in then has no effect. */

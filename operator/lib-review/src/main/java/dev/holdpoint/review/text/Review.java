@@ -31,8 +31,8 @@ public final class Review {
     private static final int HEADINGS = 2_000;
 
     private static final Set<String> WEAKER = Set.of("protection-lowered", "backup-lowered");
-    private static final Set<String> EXPOSURE =
-            Set.of("network-exposure", "identity-widened", "secret-published", "provider-retargeted");
+    private static final Set<String> EXPOSURE = Set.of(
+            "network-exposure", "identity-widened", "plan-role-writes", "secret-published", "provider-retargeted");
     private static final Set<String> CONTENT = Set.of("content-removed", "data-overwritten");
 
     /** The lists of lost resources say the same as these findings. */

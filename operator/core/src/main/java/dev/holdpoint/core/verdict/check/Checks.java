@@ -37,6 +37,7 @@ public final class Checks {
             new BackupLowered(),
             new NetworkExposure(),
             new IdentityWidened(),
+            new PlanRoleWrites(),
             new ActsLater(),
             new SecretPublished(),
             new ContentRemoved(),

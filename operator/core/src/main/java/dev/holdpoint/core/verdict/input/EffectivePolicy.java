@@ -30,7 +30,8 @@ public record EffectivePolicy(
         List<String> gate,
         Optional<String> closed,
         Optional<LocalDate> disposable,
-        Optional<RecoveryTerms> recovery) {
+        Optional<RecoveryTerms> recovery,
+        PlanIdentity planIdentity) {
     public EffectivePolicy {
         guards = List.copyOf(guards);
         gate = List.copyOf(gate);
@@ -48,28 +49,47 @@ public record EffectivePolicy(
                 List.of(),
                 Optional.empty(),
                 Optional.empty(),
-                Optional.empty());
+                Optional.empty(),
+                PlanIdentity.UNKNOWN);
     }
 
     /** With the stack's opt-in to recovery points. */
     public EffectivePolicy recovering(Optional<RecoveryTerms> terms) {
-        return new EffectivePolicy(production, guards, massDestroy, permits, catalog, gate, closed, disposable, terms);
+        return new EffectivePolicy(
+                production, guards, massDestroy, permits, catalog, gate, closed, disposable, terms, planIdentity);
+    }
+
+    /** With the identity of the stack's plan runs. */
+    public EffectivePolicy plannedAs(PlanIdentity identity) {
+        return new EffectivePolicy(
+                production, guards, massDestroy, permits, catalog, gate, closed, disposable, recovery, identity);
     }
 
     /** With what the gate lives on. */
     public EffectivePolicy living(List<String> on) {
-        return new EffectivePolicy(production, guards, massDestroy, permits, catalog, on, closed, disposable, recovery);
+        return new EffectivePolicy(
+                production, guards, massDestroy, permits, catalog, on, closed, disposable, recovery, planIdentity);
     }
 
     /** At a moment at which nothing may be applied, for this reason. */
     public EffectivePolicy closed(String why) {
         return new EffectivePolicy(
-                production, guards, massDestroy, permits, catalog, gate, Optional.of(why), disposable, recovery);
+                production,
+                guards,
+                massDestroy,
+                permits,
+                catalog,
+                gate,
+                Optional.of(why),
+                disposable,
+                recovery,
+                planIdentity);
     }
 
     /** With what the platform said of the stack's end, where that counts today. */
     public EffectivePolicy disposable(Optional<LocalDate> until) {
-        return new EffectivePolicy(production, guards, massDestroy, permits, catalog, gate, closed, until, recovery);
+        return new EffectivePolicy(
+                production, guards, massDestroy, permits, catalog, gate, closed, until, recovery, planIdentity);
     }
 
     /** With these guards lifted, by name: for which addresses, and how. */
@@ -77,7 +97,8 @@ public record EffectivePolicy(
         List<Guard> now = guards.stream()
                 .map(guard -> guard.lifting(lifted.getOrDefault(guard.name(), Map.of())))
                 .toList();
-        return new EffectivePolicy(production, now, massDestroy, permits, catalog, gate, closed, disposable, recovery);
+        return new EffectivePolicy(
+                production, now, massDestroy, permits, catalog, gate, closed, disposable, recovery, planIdentity);
     }
 
     /**
