@@ -3,10 +3,12 @@ package dev.holdpoint.e2e.runner;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.holdpoint.api.AwsProfile;
 import dev.holdpoint.api.CloudSpec;
 import dev.holdpoint.api.CloudVariable;
 import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.core.plan.ProviderLock;
+import dev.holdpoint.e2e.aws.MotoAccount;
 import dev.holdpoint.e2e.aws.ProviderPackage;
 import dev.holdpoint.e2e.cluster.OnlyInFull;
 import dev.holdpoint.e2e.cluster.TextFile;
@@ -34,7 +36,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The real Google and Azure AD providers sign in during a plan, against fake token services. */
+/** The real AWS, Google and Azure AD providers sign in during a plan, against fake token services. */
 @OnlyInFull
 @Tag("slow")
 @Timeout(value = 15, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
@@ -68,6 +70,52 @@ class CloudSignInTest {
                     """.formatted(ACCOUNT));
 
             assertThat(planned).as(cloud.requests::toString).isInstanceOf(Delivery.Plan.class);
+        }
+    }
+
+    @Test
+    void aws_assumes_the_plan_role_of_the_stack_and_of_each_profile() throws Exception {
+        AwsProfile profile = new AwsProfile();
+        profile.name = "dns";
+        profile.planRole = "arn:aws:iam::222222222222:role/dns-plan";
+        profile.applyRole = "arn:aws:iam::222222222222:role/dns-apply";
+        profile.region = "eu-west-1";
+        try (MotoAccount moto = new MotoAccount();
+                FakeCloud others = new FakeCloud(folder.resolve("pki"), HOSTS, any -> Optional.empty())) {
+            cloud(
+                    "sts.amazonaws.com",
+                    Map.of(
+                            "AWS_ROLE_ARN",
+                            "arn:aws:iam::123456789012:role/shop-plan",
+                            "AWS_WEB_IDENTITY_TOKEN_FILE",
+                            token().toString(),
+                            "AWS_EC2_METADATA_DISABLED",
+                            "true",
+                            "AWS_ENDPOINT_URL",
+                            moto.endpoint.toString(),
+                            "AWS_ENDPOINT_URL_STS",
+                            moto.endpoint.toString()));
+            stack.cloud.awsProfiles = List.of(profile);
+            Delivery planned = plan(others, "aws", "6.46.0", """
+                provider "aws" { region = "eu-central-1" }
+                provider "aws" {
+                  alias   = "dns"
+                  profile = "dns"
+                }
+                data "aws_caller_identity" "own" {}
+                data "aws_caller_identity" "dns" {
+                  provider = aws.dns
+                  lifecycle {
+                    postcondition {
+                      condition = (strcontains(self.arn, "222222222222:assumed-role/dns-plan/")
+                        && strcontains(data.aws_caller_identity.own.arn, "assumed-role/shop-plan/"))
+                      error_message = "Signed in as ${self.arn} and ${data.aws_caller_identity.own.arn}."
+                    }
+                  }
+                }
+                """);
+
+            assertThat(planned).isInstanceOf(Delivery.Plan.class);
         }
     }
 

@@ -100,7 +100,7 @@ final class CloudNeeds {
                     || provider.body().blocks("dynamic").stream()
                             .anyMatch(it -> it.label(0).equals(block))
                     || setting(provider, values, block).isPresent()) {
-                draft.need(NeedKind.CREDENTIAL, block, "Replace it with a profile before you install this stack.");
+                draft.need(NeedKind.CREDENTIAL, block, "Replace it with a profile, and add that to cloud.awsProfiles.");
                 draft.notes.add(
                         label(provider) + " has " + block
                                 + ", so plans and applies would use the same role. Do not let the plan role assume a role that can write: plans run before anyone approves. Replace the block with a profile; cloud.awsProfiles gives that a role for each phase (docs/cloud.md).");

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Writes one root module per AWS account that creates the stacks' roles. Each stack has a file, so a later run only adds files. */
@@ -138,10 +139,11 @@ final class AwsRolesModule {
 
     List<String> warnings() {
         List<String> warnings = new ArrayList<>();
-        modules.values()
-                .forEach(module -> warnings.add(
-                        "A new apply role is an administrator, and a new plan role can read the whole account, including its secrets. You can narrow both in "
-                                + module + "."));
+        if (!modules.isEmpty()) {
+            warnings.add(
+                    "A new apply role is an administrator, and a new plan role can read the whole account, including its secrets. You can narrow both in "
+                            + modules.values().stream().map(Path::toString).collect(Collectors.joining(" and ")) + ".");
+        }
         issuer.filter(ClusterIssuer::isPrivate)
                 .ifPresent(url -> warnings.add("AWS cannot reach the cluster's OIDC issuer " + url
                         + ", so it will refuse the runs' tokens. Give the cluster a public issuer (docs/cloud.md)."));
