@@ -312,6 +312,85 @@ class InitOnGiteaTest {
         done(pc.verify());
     }
 
+    private String cloud(String stack, String field) throws IOException {
+        return pc.stack(stack).path("cloud").path(field).toString();
+    }
+
+    @Test
+    void each_stack_gets_the_identities_of_its_cloud() throws IOException {
+        String id = "11111111-1111-1111-1111-11111111111";
+        push(Map.of(
+                "gcp/main.tf",
+                "resource \"google_pubsub_topic\" \"a\" {}\n",
+                "azure/main.tf",
+                "resource \"azurerm_resource_group\" \"a\" {}\n",
+                "dns/main.tf",
+                "provider \"aws\" { profile = \"dns\" }\n",
+                "old/main.tf",
+                "provider \"aws\" { profile = \"old\" }\n"));
+        String said = done(init(
+                "--approver",
+                ada,
+                "--yes",
+                "--aws-account=123456789012",
+                "--aws-region=eu-west-1",
+                "--aws-profile=dns=222222222222",
+                "--aws-plan-role=old=arn:aws:iam::333333333333:role/read",
+                "--aws-apply-role=old=arn:aws:iam::333333333333:role/write",
+                "--oidc-issuer=https://oidc.example/id/1",
+                "--google-provider=projects/1/locations/global/workloadIdentityPools/p/providers/k",
+                "--google-plan-account=plan@p.iam.gserviceaccount.com",
+                "--google-apply-account=apply@p.iam.gserviceaccount.com",
+                "--azure-tenant=" + id + 1,
+                "--azure-subscription=" + id + 2,
+                "--azure-plan-client=" + id + 3,
+                "--azure-apply-client=" + id + 4));
+
+        done(pc.verify());
+        assertThat(said)
+                .contains("-chdir=" + pc.folder.root() + "/aws-roles apply")
+                .doesNotContain("credential ", "No new stack uses");
+        assertThat(cloud("live-prod", "plan")).contains("123456789012:role/holdpoint-live-prod-plan", "eu-west-1");
+        assertThat(cloud("live-prod", "apply")).contains("role/holdpoint-live-prod-apply");
+        assertThat(cloud("dns", "awsProfiles")).contains("222222222222:role/holdpoint-dns-plan");
+        assertThat(cloud("old", "awsProfiles")).contains("role/read", "role/write");
+        assertThat(cloud("gcp", "plan")).contains("plan@p").doesNotContain("AWS_");
+        assertThat(cloud("azure", "apply")).contains(id + 1, id + 2, id + 4).doesNotContain(id + 3);
+        assertThat(pc.stack("live-dev").has("cloud")).isFalse();
+        assertThat(InitWorkstation.contents(pc.folder.root()).keySet())
+                .filteredOn(file -> file.contains("/stack-"))
+                .containsExactlyInAnyOrder("aws-roles/stack-dns.tf", "aws-roles-123456789012/stack-live-prod.tf");
+    }
+
+    @Test
+    void wrong_cloud_flags_write_nothing() {
+        String role = "=arn:aws:iam::123456789012:role/ci";
+        refused(init("--aws-account=12"), "12 digits");
+        refused(init("--cloud-env=AWS_SECRET_ACCESS_KEY=x"), "belong in the stack's secrets");
+        refused(init("--commit", head), "is not that folder");
+        refused(init("--approver", ada, "--aws-account=prod=123456789012"), "the stacks are: live-dev, live-prod");
+        refused(init("--approver", ada, "--aws-plan-role" + role), "also needs --aws-apply-role");
+        refused(init("--approver", ada, "--aws-plan-role" + role, "--aws-apply-role" + role), "cannot both use");
+    }
+
+    @Test
+    void a_root_of_an_unmerged_commit_gets_the_earlier_account_and_the_baseline_of_the_base_branch()
+            throws IOException {
+        gitea.admin().post("/repos/init/infra-" + number + "/branches", Map.of("new_branch_name", "base"));
+        done(init("--approver", ada, "--yes", "--branch=base", "--aws-account=123456789012", "--aws-region=eu-west-1"));
+        Map<String, String> before = InitWorkstation.contents(pc.folder.root());
+        String commit = push(Map.of("queue/main.tf", "resource \"aws_sqs_queue\" \"a\" {}\n"));
+
+        assertThat(done(init("--commit", commit, "--yes"))).contains("not merged", "hashicorp/aws", "aws-roles apply");
+
+        done(pc.verify());
+        assertThat(pc.stack("queue").at("/capabilities/baseline").asText()).isEqualTo(head);
+        assertThat(cloud("queue", "plan")).contains("123456789012:role/holdpoint-queue-plan", "eu-west-1");
+        assertThat(InitWorkstation.contents(pc.folder.root()))
+                .containsAllEntriesOf(before)
+                .containsKey("aws-roles/stack-queue.tf");
+    }
+
     @Test
     void on_a_terminal_it_offers_defaults_and_asks_again_after_a_wrong_answer() throws IOException {
         Path clone = pc.home.resolve("infra");

@@ -6,6 +6,7 @@ import dev.holdpoint.cli.adopt.AdoptOptions;
 import dev.holdpoint.cli.adopt.AdoptReport;
 import dev.holdpoint.cli.adopt.AdoptReport.AdoptedStack;
 import dev.holdpoint.cli.adopt.Adoption;
+import dev.holdpoint.cli.adopt.LocalValues;
 import dev.holdpoint.cli.adopt.RepositoryIndex;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -34,7 +35,8 @@ final class AdoptCloudTest {
                 false,
                 Optional.empty(),
                 Optional.empty(),
-                Optional.empty());
+                Optional.empty(),
+                LocalValues.NONE);
         List<AdoptedStack> stacks = Adoption.run(RepositoryIndex.of(repository, Set.of()), options, out, List.of())
                 .stacks();
         assertThat(stacks).hasSize(1);

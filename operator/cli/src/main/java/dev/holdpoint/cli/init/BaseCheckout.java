@@ -51,7 +51,7 @@ final class BaseCheckout {
         }
     }
 
-    private static String git(
+    static String git(
             TemporaryFolder folder,
             RepositorySpec repository,
             Optional<String> login,
@@ -91,7 +91,7 @@ final class BaseCheckout {
                     "cannot " + action + " " + repository.url + " (" + said + "); check that it exists and that "
                             + (login.isPresent()
                                     ? "the reader's token can read it"
-                                    : "your Git login can read it, or pass --checkout DIR"));
+                                    : "your Git login can read it, or pass --repo and set HOLDPOINT_READER_TOKEN, or pass --checkout DIR"));
         }
         return result.output();
     }

@@ -98,6 +98,7 @@ public final class InitCommand implements Callable<Integer> {
                 ProxyProperties.of(environment).forEach(System.getProperties()::putIfAbsent);
                 options.cloud.check();
                 InstallFolder folder = new InstallFolder(root);
+                ProposedCommit.check(options, folder, isWritten(folder));
                 if (isWritten(folder)) {
                     addStacks(context, folder);
                 } else {
@@ -155,6 +156,9 @@ public final class InitCommand implements Callable<Integer> {
             context.say("There is no new stack to add.");
             finish(context, folder, List.of(), Optional.empty(), run.stacks());
         } else {
+            if (options.commit != null) {
+                ProposedCommit.show(context, run.stacks());
+            }
             context.confirm("\nAdd " + (key.isPresent() ? "and sign " : "") + "these stacks?");
             finish(context, folder, run.write(), key, run.stacks());
         }

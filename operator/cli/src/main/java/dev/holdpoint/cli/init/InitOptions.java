@@ -124,6 +124,12 @@ final class InitOptions {
     Path checkout;
 
     @Option(
+            names = "--commit",
+            paramLabel = "SHA",
+            description = "on a later run, add the root modules that this commit of a pull request adds")
+    String commit;
+
+    @Option(
             names = "--engine",
             paramLabel = "NAME@VERSION",
             description = "the engine of all stacks (default: as the repository pins it, else the bundled OpenTofu)")

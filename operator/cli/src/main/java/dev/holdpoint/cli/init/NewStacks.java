@@ -79,13 +79,18 @@ record NewStacks(
         context.say("Reading " + (given == null ? repository.baseBranch + " of " + repository.url : given) + " ...");
         try (TemporaryFolder temporary = TemporaryFolder.create()) {
             Path checkout = given == null ? BaseCheckout.cloneInto(temporary, repository, login) : given;
+            // The baseline stays on the base branch, so the programs of a proposed commit still need permission.
+            CheckoutStatus status = CheckoutStatus.of(checkout);
+            Optional<ProposedCommit> proposed = Optional.ofNullable(context.options().commit)
+                    .map(commit -> ProposedCommit.checkOut(temporary, checkout, repository, login, commit));
             Set<Object> taken = new HashSet<>();
             existing.forEach(stack -> taken.addAll(List.of(stack.getMetadata().getName(), identity(stack.getSpec()))));
-            BiPredicate<String, StackSpec> isNew =
-                    (name, spec) -> !taken.contains(name) && !taken.contains(identity(spec));
+            BiPredicate<String, StackSpec> isNew = (name, spec) -> !taken.contains(name)
+                    && !taken.contains(identity(spec))
+                    && proposed.map(it -> it.folders().contains(spec.path)).orElse(true);
             LocalFiles local = new LocalFiles(context, repository);
             NewStacks found = of(
-                    preview(context.options(), checkout, folder, template, isNew, local, taken),
+                    preview(context.options(), checkout, status, folder, template, isNew, local, taken),
                     isNew,
                     template.cloud(),
                     local);
@@ -101,13 +106,13 @@ record NewStacks(
     private static Adoption.Preview preview(
             InitOptions options,
             Path checkout,
+            CheckoutStatus status,
             InstallFolder folder,
             Template template,
             BiPredicate<String, StackSpec> isNew,
             LocalFiles local,
             Set<Object> taken)
             throws IOException {
-        CheckoutStatus status = CheckoutStatus.of(checkout);
         AdoptOptions adopt = new AdoptOptions(
                 template.repository(),
                 List.of(StarterPolicy.PRODUCTION),

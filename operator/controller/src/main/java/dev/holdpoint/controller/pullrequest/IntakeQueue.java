@@ -97,8 +97,12 @@ final class IntakeQueue {
             Followed followed = repositories.computeIfAbsent(name, any -> new Followed());
             followed.stacks =
                     stacks.stream().map(stack -> stack.getMetadata().getName()).toList();
+            // A new stack counts only once the ledger has it, which is later than its object appears.
             String versions = followed.stacks + " "
-                    + parts.lister().find(ChangeRepository.class, name).map(it -> it.getSpec().version);
+                    + stacks.stream()
+                            .map(stack -> stack.getStatus() != null && stack.getStatus().inForce != null)
+                            .toList()
+                    + " " + parts.lister().find(ChangeRepository.class, name).map(it -> it.getSpec().version);
             if (!versions.equals(followed.versions)) {
                 followed.versions = versions;
                 followed.renewal = Instant.MIN;

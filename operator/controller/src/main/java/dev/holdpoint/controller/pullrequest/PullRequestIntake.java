@@ -18,6 +18,7 @@ import dev.holdpoint.reconcile.context.ChangeGroup;
 import dev.holdpoint.reconcile.context.PullRequestAuthors;
 import dev.holdpoint.review.text.PullRequestNotices.Problem;
 import dev.holdpoint.settings.RecordedStack;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -103,7 +104,14 @@ final class PullRequestIntake {
         String stack = next.map(it -> it.stack().name())
                 .or(() -> current.stream().findFirst().map(ChangeGroup::stack))
                 .orElse(context.stack());
-        List<CommentCommand> commands = CommentCommands.read(subject.discussion());
+        List<CommentCommand> commands = new ArrayList<>(CommentCommands.read(subject.discussion()));
+        NewRootModules roots = new NewRootModules(subject, baseHead, edited.get(), affected);
+        roots.comment();
+        // With no stack to plan, a withdrawal means that the new root module gets no stack.
+        boolean unmanaged = roots.needStacks()
+                && next.isEmpty()
+                && commands.removeIf(command -> command.request() instanceof CommentCommand.Withdraw
+                        && subject.discussion().mayCommand(command.author(), stack));
         Optional<CommentCommand> plan = parts.commands()
                 .carryOut(
                         subject.discussion(),
@@ -133,6 +141,8 @@ final class PullRequestIntake {
         subject.withdraw(SourcePullRequests.NO_EDITS);
         if (next.isPresent()) {
             subject.status(State.PENDING, "Edits the stack " + stack + ", which does not plan pull requests");
+        } else if (roots.needStacks() && !unmanaged) {
+            subject.status(State.PENDING, "Adds a root module that has no stack; see Holdpoint's comment");
         } else {
             allowMerge(subject, baseHead);
         }
