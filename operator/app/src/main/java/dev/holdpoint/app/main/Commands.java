@@ -244,11 +244,9 @@ final class Commands {
     static CommandLine whole() {
         CommandLine line = new CommandLine(root());
         ALL.forEach((name, listed) -> {
-            if (listed.group() == Group.PODS) {
-                return;
-            }
             Object command = listed.command().get();
             line.addSubcommand(name, command instanceof CloneOnly ? inClone(name, listed.sentence()) : command);
+            line.getSubcommands().get(name).getCommandSpec().usageMessage().hidden(listed.group() == Group.PODS);
         });
         return line;
     }

@@ -64,12 +64,10 @@ public record GuardedShop(ShopWorld world, TestUser user) {
         }
         CompletableFuture<Cli> command = CompletableFuture.supplyAsync(
                 () -> Cli.run(new GuardLiftCommand(user.at(world.now, typed)), words.toArray(String[]::new)));
-        int seen = world.kube.writes().size();
+
         while (!command.isDone()) {
             Pause.of(Duration.ofMillis(50));
-            int writes = world.kube.writes().size();
-            if (writes > seen) {
-                seen = writes;
+            if (!world.kube.writes().isEmpty()) {
                 reconcile();
             }
         }
