@@ -18,7 +18,7 @@ public final class Wait {
         }
     }
 
-    static boolean quietly(Duration limit, Duration poll, BooleanSupplier condition) {
+    public static boolean quietly(Duration limit, Duration poll, BooleanSupplier condition) {
         long end = System.nanoTime() + limit.toNanos();
         while (!condition.getAsBoolean()) {
             if (System.nanoTime() >= end) {

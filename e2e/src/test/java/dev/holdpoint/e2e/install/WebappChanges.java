@@ -61,7 +61,7 @@ public enum WebappChanges {
         }
     }
 
-    private static void replace(Path file, String pattern, String replacement) throws IOException {
+    static void replace(Path file, String pattern, String replacement) throws IOException {
         assertThat(file).content().containsPattern(pattern);
         Files.writeString(file, Files.readString(file).replaceAll(pattern, replacement));
     }

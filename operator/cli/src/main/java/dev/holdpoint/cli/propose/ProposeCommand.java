@@ -122,7 +122,12 @@ public final class ProposeCommand implements Callable<Integer> {
         result.lines().forEach(this::say);
         if (!ChangeState.isOpen(change)) {
             throw new UserError(
-                    Exit.REFUSED, result.change() + " is " + result.phase() + "." + ChangeState.reasons(change));
+                    Exit.REFUSED,
+                    result.change() + " is " + result.phase() + "." + ChangeState.reasons(change)
+                            + DeclaringCommand.of(
+                                            spec.commandLine().getParseResult().originalArgs(), result.findings())
+                                    .map(line -> "\nIf all of that is intended, run:\n  " + line)
+                                    .orElse(""));
         }
         return ChangeState.needsAdministrator(change) || ProposalProgress.forgeNeedsAdministrator(change)
                 ? Exit.STALLED

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
@@ -43,8 +44,10 @@ final class UndeclaredEffect implements Check {
         intent.allowances()
                 .forEach(one -> left.merge(key(one.kind(), one.type()), Math.max(0, one.atMost()), Math::addExact));
         Map<Intent.Kind, Set<String>> outside = new EnumMap<>(Intent.Kind.class);
+        Map<Intent.Kind, Integer> all = new EnumMap<>(Intent.Kind.class);
         for (ClassifiedChange one : seen.classified()) {
             for (Intent.Kind kind : kinds(one)) {
+                all.merge(kind, 1, Integer::sum);
                 if (!covered(one, kind, intent, left)) {
                     outside.computeIfAbsent(kind, k -> new TreeSet<>())
                             .add(one.action().address());
@@ -52,11 +55,20 @@ final class UndeclaredEffect implements Check {
             }
         }
         List<Finding> found = new ArrayList<>();
-        outside.forEach((kind, addresses) -> found.add(finding(kind, addresses, intent)));
+        outside.forEach((kind, addresses) -> found.add(finding(kind, addresses, intent, all)));
         return found;
     }
 
-    private static Finding finding(Intent.Kind kind, Set<String> addresses, Intent intent) {
+    /** @param all the plan's effects; a declaration that leaves one out is refused again */
+    private static Finding finding(
+            Intent.Kind kind, Set<String> addresses, Intent intent, Map<Intent.Kind, Integer> all) {
+        StringJoiner effects = new StringJoiner(", ");
+        StringJoiner flags = new StringJoiner(" ");
+        all.forEach((each, count) -> {
+            String name = each.name().toLowerCase(Locale.ROOT);
+            effects.add("{effect: " + each.name().charAt(0) + name.substring(1) + ", atMost: " + count + "}");
+            flags.add("--expect " + name + "=" + count);
+        });
         String word = kind.name().toLowerCase(Locale.ROOT);
         return RULE.refuse(Tier.HIGH)
                 .at(addresses.size() == 1 ? addresses.iterator().next() : "")
@@ -67,8 +79,8 @@ final class UndeclaredEffect implements Check {
                         + FindingPhrases.list(addresses) + ".")
                 .requester(
                         "Find out why the plan does this. If it is not intended, correct the files.",
-                        "If it is intended, open the change again and declare it in `intent.effects`: `{effect: "
-                                + kind.name().charAt(0) + word.substring(1) + ", atMost: " + addresses.size() + "}`.");
+                        "If it is intended, propose the change again with `" + flags
+                                + "`, or with this in `intent.effects`: `" + effects + "`.");
     }
 
     private static boolean covered(ClassifiedChange one, Intent.Kind kind, Intent intent, Map<String, Integer> left) {
