@@ -77,6 +77,18 @@ spec:
                     maxItems: 32
                     type: array
                     x-kubernetes-list-type: atomic
+                  localModules:
+                    description: "Called lets a change add and edit the local modules that the configuration calls. Default: Listed, only those in path and sharedPaths."
+                    enum:
+                    - Called
+                    - Listed
+                    type: string
+                  newProviders:
+                    description: "Ask lets a person allow a provider that providers does not list. It is downloaded under providerDownloads. Default: Deny."
+                    enum:
+                    - Ask
+                    - Deny
+                    type: string
                 type: object
               cloud:
                 description: The cloud roles of plan and apply runs.
@@ -223,6 +235,12 @@ spec:
                     maxLength: 64
                     pattern: "^[0-9a-f]{64}$"
                     type: string
+                  upgrades:
+                    description: "Allow lets required_version or a version file select a newer release, which is downloaded under providerDownloads. Default: Deny."
+                    enum:
+                    - Allow
+                    - Deny
+                    type: string
                   version:
                     description: "Exact version. Without an image, any release but the bundled OpenTofu is downloaded under providerDownloads."
                     maxLength: 32
@@ -234,6 +252,9 @@ spec:
                 x-kubernetes-validations:
                 - message: "holdpoint/S1: write {name: OpenTofu} for the bundled engine; any other engine needs version, and an image needs sha256 too"
                   rule: "has(self.image) ? has(self.version) && has(self.sha256) : has(self.version) || (self.name == 'OpenTofu' && !has(self.sha256))"
+                  reason: FieldValueForbidden
+                - message: "holdpoint/S1: sha256 pins one release; remove it and image, or remove upgrades"
+                  rule: '!has(self.upgrades) || self.upgrades == ''Deny'' || !has(self.sha256)'
                   reason: FieldValueForbidden
               existingState:
                 description: "Where the stack's state was before Holdpoint, such as a file or a backend's address. While Holdpoint stores no state for the stack, it plans only a state import."
