@@ -1,11 +1,13 @@
 package dev.holdpoint.cli;
 
+import dev.holdpoint.cli.adopt.WorkingCopy;
 import dev.holdpoint.ports.Stalled;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -65,6 +67,40 @@ public record CheckoutStatus(Optional<String> head, Set<String> ignored, List<St
         } catch (Stalled e) {
             return without(Set.of(), "Git is not installed.");
         }
+    }
+
+    /** The local states and variable files of the checkout that contains a folder; empty if there is none. */
+    public static Optional<WorkingCopy> workingCopy(Path folder) {
+        GitWork.Result top = new GitWork(folder).attempt("rev-parse", "--show-toplevel");
+        if (top.exit() != 0) {
+            return Optional.empty();
+        }
+        Path root = Path.of(top.output().replaceFirst("\n$", ""));
+        GitWork.Result listed = new GitWork(root)
+                .attempt(
+                        "-c",
+                        "core.fsmonitor=false",
+                        "ls-files",
+                        "-z",
+                        "--others",
+                        "--exclude=.terraform",
+                        "--exclude=.terragrunt-cache",
+                        "--exclude=node_modules",
+                        "--",
+                        "*.tfvars",
+                        "*.tfvars.json",
+                        "*.tfstate");
+        if (listed.exit() != 0) {
+            throw new UserError(
+                    Exit.BAD_INPUT,
+                    "Git cannot list the files of " + root + ": "
+                            + listed.errors().strip());
+        }
+        return Optional.of(new WorkingCopy(
+                root,
+                Stream.of(listed.output().split("\0", -1))
+                        .filter(path -> Files.isRegularFile(root.resolve(path)))
+                        .collect(Collectors.toCollection(TreeSet::new))));
     }
 
     private static CheckoutStatus without(Set<String> ignored, String why) {

@@ -9,7 +9,6 @@ import dev.holdpoint.cli.adopt.Adoption;
 import dev.holdpoint.cli.adopt.Adoption.DraftedStack;
 import dev.holdpoint.cli.adopt.LocalValues;
 import dev.holdpoint.cli.adopt.RepositoryIndex;
-import dev.holdpoint.cli.adopt.WorkingCopy;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
@@ -59,7 +58,7 @@ class WorkingCopyTest {
     private List<DraftedStack> drafts() throws IOException {
         return Adoption.preview(
                         RepositoryIndex.of(root, CheckoutStatus.of(root).ignored())
-                                .with(WorkingCopy.around(root).orElseThrow()),
+                                .with(CheckoutStatus.workingCopy(root).orElseThrow()),
                         new AdoptOptions(
                                 "infra",
                                 List.of("production"),

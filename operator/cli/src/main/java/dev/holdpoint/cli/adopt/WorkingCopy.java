@@ -1,6 +1,5 @@
 package dev.holdpoint.cli.adopt;
 
-import dev.holdpoint.cli.GitWork;
 import dev.holdpoint.core.approval.Parsed;
 import dev.holdpoint.core.change.Tree;
 import dev.holdpoint.core.scan.hcl.Body;
@@ -15,9 +14,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
-import java.util.TreeSet;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * The variable files and states that a person's checkout has beside the repository's files.
@@ -26,38 +22,6 @@ import java.util.stream.Stream;
  */
 public record WorkingCopy(Path root, SortedSet<String> files) {
     public static final WorkingCopy NONE = new WorkingCopy(Path.of(""), Collections.emptySortedSet());
-
-    /** Lists the checkout that contains a folder; empty if there is none. */
-    public static Optional<WorkingCopy> around(Path folder) {
-        GitWork.Result top = new GitWork(folder).attempt("rev-parse", "--show-toplevel");
-        if (top.exit() != 0) {
-            return Optional.empty();
-        }
-        Path root = Path.of(top.output().replaceFirst("\n$", ""));
-        GitWork.Result listed = new GitWork(root)
-                .attempt(
-                        "-c",
-                        "core.fsmonitor=false",
-                        "ls-files",
-                        "-z",
-                        "--others",
-                        "--exclude=.terraform",
-                        "--exclude=.terragrunt-cache",
-                        "--exclude=node_modules",
-                        "--",
-                        "*.tfvars",
-                        "*.tfvars.json",
-                        "*.tfstate");
-        if (listed.exit() != 0) {
-            throw new AdoptionException("Git cannot list the files of " + root + ": "
-                    + listed.errors().strip());
-        }
-        return Optional.of(new WorkingCopy(
-                root,
-                Stream.of(listed.output().split("\0", -1))
-                        .filter(path -> Files.isRegularFile(root.resolve(path)))
-                        .collect(Collectors.toCollection(TreeSet::new))));
-    }
 
     /** The file on this machine, whether Git tracks it or not. */
     Optional<Path> file(String path) {

@@ -1,6 +1,7 @@
 package dev.holdpoint.cli.init;
 
 import dev.holdpoint.api.RepositorySpec;
+import dev.holdpoint.cli.CheckoutStatus;
 import dev.holdpoint.cli.GitWork;
 import dev.holdpoint.cli.adopt.Adoption.DraftedStack;
 import dev.holdpoint.cli.adopt.LocalValues;
@@ -35,8 +36,8 @@ final class LocalFiles {
         this.options = context.options().local;
         Path given = context.options().checkout;
         this.copy = given == null
-                ? WorkingCopy.around(Path.of(".")).filter(it -> isCloneOf(it.root(), repository))
-                : WorkingCopy.around(given).filter(any -> Files.exists(given.resolve(".git")));
+                ? CheckoutStatus.workingCopy(Path.of(".")).filter(it -> isCloneOf(it.root(), repository))
+                : CheckoutStatus.workingCopy(given).filter(any -> Files.exists(given.resolve(".git")));
         if (copy.isEmpty() && Boolean.TRUE.equals(options.use)) {
             throw InitContext.wrong("--local-values reads the current checkout, and this folder is in no clone of "
                     + repository.url + "; run init there, or pass --checkout");
