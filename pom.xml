@@ -73,6 +73,9 @@
     <!-- Tests end before the optimizing JIT pays off: it took nearly half of their processor time. -->
     <test.compilers>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</test.compilers>
     <test.forks>1</test.forks>
+    <!-- The launcher selects tests with these two: a JUnit tag expression, and a name from e2e/suites.txt. -->
+    <test.tags />
+    <holdpoint.suite />
     <!-- `./holdpoint dist` needs the SBOM of the module that builds the jar, and of no other. -->
     <cyclonedx.skip>true</cyclonedx.skip>
   </properties>
@@ -580,6 +583,11 @@
           <version>3.5.6</version>
           <configuration>
             <forkCount>${test.forks}</forkCount>
+            <groups>${test.tags}</groups>
+            <!-- The default order is the file system's, which differs between clones. -->
+            <runOrder>alphabetical</runOrder>
+            <!-- One class can have tests in both stages of the default run. -->
+            <reportsDirectory>${project.build.directory}/surefire-reports/${holdpoint.suite}</reportsDirectory>
             <failIfNoTests>false</failIfNoTests>
             <!-- One test by name runs with -am, and the modules before it have none of that name. -->
             <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
@@ -747,6 +755,27 @@
                 </configuration>
               </execution>
             </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <!-- For the second stage of the default run: each new jar would make Maven compile the modules after it again. -->
+    <profile>
+      <id>compiled</id>
+      <activation>
+        <property>
+          <name>holdpoint.compiled</name>
+        </property>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <configuration>
+              <skipMain>true</skipMain>
+              <skip>true</skip>
+            </configuration>
           </plugin>
         </plugins>
       </build>

@@ -119,6 +119,11 @@
       <artifactId>selenium-chrome-driver</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>org.junit.platform</groupId>
+      <artifactId>junit-platform-launcher</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
   <build>
     <plugins>
@@ -126,6 +131,8 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
+          <!-- SuiteFilter selects the tests of this module. -->
+          <groups combine.self="override" />
           <!-- These tests wait for others more than they work: the other compiler would take their processor time. -->
           <argLine>-Xmx1g -XX:TieredStopAtLevel=1 -XX:+EnableDynamicAgentLoading --enable-native-access=ALL-UNNAMED</argLine>
           <systemPropertyVariables>
@@ -168,19 +175,6 @@
       </activation>
       <properties>
         <chains>3</chains>
-      </properties>
-    </profile>
-    <profile>
-      <id>fast</id>
-      <activation>
-        <property>
-          <name>holdpoint.fast</name>
-          <value>true</value>
-        </property>
-      </activation>
-      <properties>
-        <!-- Without a cluster to share, each test class has its own folder and servers. -->
-        <test.forks>3</test.forks>
       </properties>
     </profile>
   </profiles>

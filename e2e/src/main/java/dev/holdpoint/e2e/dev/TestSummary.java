@@ -5,6 +5,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import javax.xml.parsers.DocumentBuilderFactory;
 import javax.xml.parsers.ParserConfigurationException;
@@ -13,7 +16,7 @@ import org.w3c.dom.NodeList;
 import org.xml.sax.SAXException;
 
 /**
- * Sums up Surefire's reports: what was skipped, by name and with the reason, what failed, and one last line
+ * Sums up Surefire's reports: the slowest classes, each skip with its reason, each failure, and one last line
  * {@code N passed, N failed, N skipped}. Started from its source, so that it speaks even when nothing compiled.
  */
 public final class TestSummary {
@@ -22,47 +25,53 @@ public final class TestSummary {
     private static final int WORDS = 2_000;
     private static final int SEEN = 600;
 
-    /** As {@code HeldBefore} begins its reason: hundreds of such lines would tell nobody anything. */
-    private static final String BEFORE = "held before";
+    private static final int SLOWEST = 20;
 
-    /** The reason that {@code ClusterExtension} gives in {@code --fast}. */
-    private static final String CLUSTER = "needs a cluster";
+    /** Marks a skip that no machine could avoid, such as a feature that an old engine lacks. */
+    private static final String NOT_APPLICABLE = "Assumption failed: not applicable:";
 
-    private int needCluster;
+    private final boolean skipsFail;
+    private final Map<String, Double> seconds = new TreeMap<>();
     private int passed;
-    private int before;
     private final List<String> failed = new ArrayList<>();
     private final List<String> skipped = new ArrayList<>();
 
-    private TestSummary() {}
+    private TestSummary(boolean skipsFail) {
+        this.skipsFail = skipsFail;
+    }
 
-    /** Arguments: the project's root and Maven's exit code. Ends with 0 only when every test passed or was skipped. */
+    /** Arguments: the project's root and Maven's exit code. Exits with 1 after a failure, and with {@code CI=true} after a skip too. */
     public static void main(String[] arguments) throws IOException {
-        TestSummary summary = new TestSummary();
+        TestSummary summary = new TestSummary(Boolean.parseBoolean(System.getenv("CI")));
         try (Stream<Path> files = Files.find(Path.of(arguments[0]), 8, (file, attributes) -> isReport(file))) {
             files.sorted().forEach(summary::read);
         }
         if (!arguments[1].equals("0")) {
             summary.build(arguments[1], Path.of(arguments[0], "target", "test.log"));
         }
-        if (summary.passed + summary.before + summary.failed.size() == 0) {
+        if (summary.passed + summary.failed.size() == 0) {
             summary.failed.add("no test ran at all");
         }
+        summary.printSlowest();
         Path kills = Path.of(arguments[0], "e2e", "target", "crash-report.md");
         if (Files.exists(kills)) {
             System.out.println("what was killed at which step, and what became of it: " + kills);
         }
         summary.skipped.forEach(line -> System.out.println("skipped: " + line));
         summary.failed.forEach(line -> System.out.println("failed: " + line));
-        if (summary.needCluster > 0) {
-            System.out.println(summary.needCluster + " more need a cluster; ./holdpoint test runs them");
-        }
-        if (summary.before > 0) {
-            System.out.println(summary.before + " more held in an earlier long run with these very files");
-        }
         System.out.println(summary.passed + " passed, " + summary.failed.size() + " failed, " + summary.skipped.size()
                 + " skipped");
         System.exit(summary.failed.isEmpty() ? 0 : 1);
+    }
+
+    private void printSlowest() {
+        if (!seconds.isEmpty()) {
+            System.out.println("slowest classes:");
+        }
+        seconds.entrySet().stream()
+                .sorted(Map.Entry.<String, Double>comparingByValue().reversed())
+                .limit(SLOWEST)
+                .forEach(entry -> System.out.printf(Locale.ROOT, "%8.1f s  %s%n", entry.getValue(), entry.getKey()));
     }
 
     /** Repeats what Maven said of its own failures: whoever sees the end of a log alone must know why it ended so. */
@@ -96,16 +105,20 @@ public final class TestSummary {
     }
 
     private static boolean isReport(Path file) {
-        return file.getParent().endsWith("target/surefire-reports")
+        return file.toString().contains("/target/surefire-reports/")
                 && file.getFileName().toString().matches("TEST-.*\\.xml");
     }
 
     private void read(Path report) {
         try {
-            NodeList cases = DocumentBuilderFactory.newInstance()
+            Element suite = DocumentBuilderFactory.newInstance()
                     .newDocumentBuilder()
                     .parse(report.toFile())
-                    .getElementsByTagName("testcase");
+                    .getDocumentElement();
+            if (suite.hasAttribute("time")) {
+                seconds.merge(suite.getAttribute("name"), Double.valueOf(suite.getAttribute("time")), Double::sum);
+            }
+            NodeList cases = suite.getElementsByTagName("testcase");
             for (int i = 0; i < cases.getLength(); i++) {
                 count((Element) cases.item(i));
             }
@@ -124,10 +137,8 @@ public final class TestSummary {
             failed.add(name + ": " + shortly(trouble.getAttribute("message")));
         } else if (skips.getLength() > 0) {
             String reason = reason((Element) skips.item(0));
-            if (reason.startsWith(BEFORE)) {
-                before++;
-            } else if (reason.contains(CLUSTER)) {
-                needCluster++;
+            if (skipsFail && !reason.contains(NOT_APPLICABLE)) {
+                failed.add(name + ": skipped, which CI=true does not allow: " + reason);
             } else {
                 skipped.add(name + ": " + reason);
             }

@@ -46,6 +46,7 @@ final class AttackSetup implements AutoCloseable {
     /** The estate is built once per cluster; until {@link #close} everybody there is bound to cluster-admin. */
     static AttackSetup open(TestCluster test) {
         AttackSetup scene = ALL.computeIfAbsent(test, AttackSetup::new);
+        scene.estate.restoreStorage();
         scene.estate.everybodyIsAdmin();
         return scene;
     }

@@ -35,8 +35,10 @@ import io.fabric8.kubernetes.api.model.SecretBuilder;
 import io.fabric8.kubernetes.api.model.certificates.v1.CertificateSigningRequest;
 import io.fabric8.kubernetes.api.model.certificates.v1.CertificateSigningRequestBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.HttpURLConnection;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -91,7 +93,6 @@ final class AttackedObjects {
         }
         locks();
         changes();
-        bytes();
         identities();
         new Canary(client("canary"), Clock.systemUTC(), PaperPods.INSTALLATION.image(), false, "canary").look();
     }
@@ -458,12 +459,21 @@ final class AttackedObjects {
         }
     }
 
-    private void bytes() {
-        client("controller").resource(PlanObjects.of("plan-x")).create();
-        client("controller").resource(secret("plan-x-0", "holdpoint.dev/plan")).create();
-        client("run of held")
-                .resource(secret("state-held-a-0", "holdpoint.dev/state"))
-                .create();
+    /** Creates the stored plan and state where they are missing: a test of retention on the same cluster deletes unused plans. */
+    void restoreStorage() {
+        createIfMissing("controller", PlanObjects.of("plan-x"));
+        createIfMissing("controller", secret("plan-x-0", "holdpoint.dev/plan"));
+        createIfMissing("run of held", secret("state-held-a-0", "holdpoint.dev/state"));
+    }
+
+    private void createIfMissing(String who, HasMetadata object) {
+        try {
+            client(who).resource(object).create();
+        } catch (KubernetesClientException e) {
+            if (e.getCode() != HttpURLConnection.HTTP_CONFLICT) {
+                throw e;
+            }
+        }
     }
 
     private static Secret secret(String name, String type) {

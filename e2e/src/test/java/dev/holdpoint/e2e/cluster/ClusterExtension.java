@@ -1,6 +1,7 @@
 package dev.holdpoint.e2e.cluster;
 
 import dev.holdpoint.e2e.install.Release;
+import dev.holdpoint.e2e.suites.FastSuite;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
@@ -50,10 +51,7 @@ public final class ClusterExtension implements ExecutionCondition, ParameterReso
 
     /** Why a cluster, or one with pods, cannot run here; empty when it can. */
     public static Optional<String> trouble(boolean needsPods) {
-        if (Boolean.getBoolean("holdpoint.fast")) {
-            // TestSummary counts the tests with this reason instead of listing them.
-            return Optional.of("needs a cluster, which --fast does not start");
-        }
+        FastSuite.forbid("a cluster");
         if (!System.getProperty("os.name").equals("Linux")) {
             return Optional.of("the native cluster needs Linux, this is " + System.getProperty("os.name"));
         }
@@ -147,6 +145,7 @@ public final class ClusterExtension implements ExecutionCondition, ParameterReso
 
     /** Two test runs that start at once must not choose the same addresses, nor two threads of one. */
     static NativeCluster alone(Cache cache, Supplier<NativeCluster> work) {
+        FastSuite.forbid("a cluster");
         Path file = cache.folder("clusters").resolveSibling("choosing-addresses.lock");
         synchronized (ClusterExtension.class) {
             try (FileChannel channel = FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE);

@@ -8,6 +8,7 @@ import dev.holdpoint.e2e.cluster.FileTree;
 import dev.holdpoint.e2e.cluster.GoTool;
 import dev.holdpoint.e2e.cluster.GoTools;
 import dev.holdpoint.e2e.cluster.Progress;
+import dev.holdpoint.e2e.suites.FastSuite;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -56,6 +57,7 @@ public final class MinioExtension implements ExecutionCondition, ParameterResolv
     }
 
     private static Running start() {
+        FastSuite.forbid("MinIO");
         try {
             Path folder = Files.createTempDirectory("holdpoint-minio");
             Running running = new Running(

@@ -34,7 +34,7 @@ class LauncherTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"everything", "--fast --full", "--only", "--only ATest BTest"})
+    @ValueSource(strings = {"everything", "--fast --full", "--suite", "--only", "--only ATest BTest"})
     void test_refuses_other_words(String words) {
         Command.Result result = test(words.split(" "));
 
@@ -50,6 +50,20 @@ class LauncherTest {
         assertThat(result.output())
                 .contains("no test class matches 'NoSuch*Test'")
                 .doesNotContain("running tests");
+        assertThat(result.exit()).isEqualTo(2);
+    }
+
+    @Test
+    void suites_are_listed_and_an_unknown_one_is_refused() {
+        assertThat(test("--list-suites").output().lines())
+                .startsWith("default")
+                .contains("pods", "fuzz")
+                .doesNotContain("fast", "manual")
+                .doesNotHaveDuplicates();
+
+        Command.Result result = test("--suite", "pod");
+
+        assertThat(result.output()).contains("no suite is named 'pod'", " pods ");
         assertThat(result.exit()).isEqualTo(2);
     }
 

@@ -6,12 +6,11 @@ import dev.holdpoint.e2e.cluster.Command;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import org.junit.jupiter.api.Tag;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The last lines of `./holdpoint test` say why it failed to somebody who sees nothing else. */
-@Tag("slow")
 class TestSummaryTest {
     private static final Path SOURCE = Path.of(System.getProperty("holdpoint.root", "."))
             .resolve("e2e/src/main/java/dev/holdpoint/e2e/dev/TestSummary.java");
@@ -65,36 +64,46 @@ class TestSummaryTest {
     }
 
     @Test
-    void what_held_before_is_counted_and_not_listed() throws IOException {
+    void a_skip_fails_the_run_only_in_ci() throws IOException {
         report(
-                "<testcase name='one' classname='a.B'><skipped message='held before, at 2026-12-21T07:00:00Z, with these very"
-                        + " files'/></testcase><testcase name='two' classname='a.B'><skipped message='no pods here'/></testcase>");
+                "<testcase name='one' classname='a.B'/><testcase name='two' classname='a.B'><skipped message='no Gitea'/></testcase>"
+                        + "<testcase name='three' classname='a.B'><skipped>a.TestAbortedException: Assumption failed: not applicable: late</skipped></testcase>");
 
-        assertThat(attempted("0").output())
+        Command.Result local = attempted("0", false);
+        Command.Result ci = attempted("0", true);
+
+        assertThat(local.exit()).isZero();
+        assertThat(local.output()).contains("skipped: a.B.two: no Gitea", "1 passed, 0 failed, 2 skipped");
+        assertThat(ci.exit()).isOne();
+        assertThat(ci.output())
                 .contains(
-                        "1 more held in an earlier long run",
-                        "skipped: a.B.two: no pods here",
-                        "0 passed, 0 failed, 1 skipped")
-                .doesNotContain("a.B.one");
+                        "failed: a.B.two: skipped, which CI=true does not allow: no Gitea",
+                        "1 passed, 1 failed, 1 skipped");
     }
 
     @Test
-    void tests_that_need_a_cluster_are_counted_in_a_fast_run() throws IOException {
-        report("<testcase name='one' classname='a.B'/><testcase name='two' classname='a.B'>"
-                + "<skipped message='needs a cluster, which --fast does not start'/></testcase>");
+    void the_twenty_slowest_classes_are_listed_with_the_time_of_both_stages() throws IOException {
+        for (String stage : List.of("fast", "default")) {
+            Path reports = Files.createDirectories(root.resolve("a/target/surefire-reports/" + stage));
+            for (int i = 1; i <= 25; i++) {
+                Files.writeString(
+                        reports.resolve("TEST-C" + i + ".xml"),
+                        "<testsuite name='C%d' time='%d.0'><testcase/></testsuite>".formatted(i, i));
+            }
+        }
 
-        assertThat(attempted("0").output())
-                .contains("1 more need a cluster", "1 passed, 0 failed, 0 skipped")
-                .doesNotContain("a.B.two");
+        assertThat(attempted("0", false).output().lines().map(String::strip))
+                .startsWith("slowest classes:", "50.0 s  C25", "48.0 s  C24")
+                .endsWith("12.0 s  C6", "50 passed, 0 failed, 0 skipped");
     }
 
     private String summed(String status) {
-        Command.Result result = attempted(status);
+        Command.Result result = attempted(status, false);
         assertThat(result.ok()).isFalse();
         return result.output();
     }
 
-    private Command.Result attempted(String status) {
+    private Command.Result attempted(String status, boolean ci) {
         return Command.of(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                         "-XX:TieredStopAtLevel=1",
@@ -102,6 +111,7 @@ class TestSummaryTest {
                         SOURCE.toString(),
                         root.toString(),
                         status)
+                .with("CI", String.valueOf(ci))
                 .attempt();
     }
 

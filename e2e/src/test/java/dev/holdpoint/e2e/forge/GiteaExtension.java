@@ -7,6 +7,7 @@ import dev.holdpoint.e2e.cluster.FileTree;
 import dev.holdpoint.e2e.cluster.GoTool;
 import dev.holdpoint.e2e.cluster.GoTools;
 import dev.holdpoint.e2e.cluster.Progress;
+import dev.holdpoint.e2e.suites.FastSuite;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -60,6 +61,7 @@ final class GiteaExtension implements ExecutionCondition, ParameterResolver {
     }
 
     private static Running start() {
+        FastSuite.forbid("Gitea");
         try {
             Path folder = Files.createTempDirectory("holdpoint-gitea");
             int port;

@@ -15,12 +15,10 @@ final class CrashReport {
     private static final Path FILE = Path.of("target", "crash-report.md");
 
     private final Instant started = Instant.now().truncatedTo(ChronoUnit.SECONDS);
-    private final long seed;
     private final int possible;
     private final List<Row> rows = new ArrayList<>();
 
-    CrashReport(long seed, int possible) {
-        this.seed = seed;
+    CrashReport(int possible) {
         this.possible = possible;
     }
 
@@ -48,7 +46,7 @@ final class CrashReport {
         List<String> lines = new ArrayList<>(List.of(
                 "# Kills on the path",
                 "",
-                "Written by `CrashTest`, `OrderCrashTest` and `ManyDeathsTest`, started " + started + ", seed " + seed
+                "Written by the crash tests, started " + started
                         + ", "
                         + rows.size() + " of " + possible
                         + " kills, "

@@ -6,6 +6,6 @@ import java.util.stream.Stream;
 @AtThePlace
 final class CrashTest extends Kills {
     static Stream<Kill> kills() {
-        return all().filter(kill -> !kill.moment().isOfAnOrder());
+        return singles().filter(kill -> !kill.moment().isOfAnOrder());
     }
 }

@@ -8,38 +8,24 @@ import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.OutcomeResult;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.StackStateStatus;
-import dev.holdpoint.core.testing.Seeds;
+import dev.holdpoint.e2e.cluster.OnlyInFull;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.Random;
-import java.util.Set;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * A crash at any instant neither applies twice, nor loses state, nor leaves a lock that nobody can explain. Every victim at
- * every step, in {@link CrashTest}, {@link OrderCrashTest} and {@link ManyDeathsTest}, with {@code -Dholdpoint.full=true}; otherwise an evicted apply pod and one
- * other, drawn by a seed that is printed ({@code -Dholdpoint.seed=N} draws the same again, {@code -Dholdpoint.kills=REGEX} runs those whose name it finds).
+ * every step, in the subclasses and {@link ManyDeathsTest}. {@code -Dholdpoint.kills=REGEX} selects kills by name.
  */
 abstract class Kills {
-    private static final boolean FULL = Boolean.getBoolean("holdpoint.full");
-    private static final long SEED = Seeds.ofCommit();
-    private static final int SAMPLE = 1;
-
-    /** Draining a node is routine, and an apply has the most to lose from it. */
-    private static final List<Kill> ALWAYS = List.of(new Kill(Moment.ENGINE_AT_WORK, Victim.EVICTED_POD));
-
     private static final Optional<Pattern> WANTED =
             Optional.ofNullable(System.getProperty("holdpoint.kills")).map(Pattern::compile);
 
@@ -47,12 +33,19 @@ abstract class Kills {
     static final int MANY = 100;
 
     private static final Duration PATIENCE = Duration.ofMinutes(15);
-    static final CrashReport REPORT = new CrashReport(SEED, (int) all().count());
+    static final CrashReport REPORT = new CrashReport((int) all().count());
 
     record Kill(Moment moment, Victim victim) {
         @Override
         public String toString() {
             return (victim + " at " + moment).toLowerCase(Locale.ROOT).replace('_', ' ');
+        }
+
+        boolean isInRunPod() {
+            return switch (victim) {
+                case OPERATOR, ATTESTOR, BOTH_ROLES, API_SERVER -> false;
+                case POD, EVICTED_POD, COMPANION, ENGINE, WRAPPER -> true;
+            };
         }
 
         private String change() {
@@ -69,32 +62,18 @@ abstract class Kills {
                         .map(victim -> new Kill(moment, victim)));
     }
 
-    private static Set<Kill> chosen() {
-        if (WANTED.isPresent()) {
-            return all().filter(kill -> WANTED.get().matcher(kill.toString()).find())
-                    .collect(Collectors.toSet());
-        }
-        return FULL ? all().filter(kill -> !ManyDeathsTest.plays(kill)).collect(Collectors.toSet()) : sample(SEED);
+    /** The kills that each get a change of their own. */
+    static Stream<Kill> singles() {
+        return all().filter(kill -> WANTED.map(
+                        wanted -> wanted.matcher(kill.toString()).find())
+                .orElseGet(() -> !ManyDeathsTest.plays(kill)));
     }
 
-    static Set<Kill> sample(long seed) {
-        List<Kill> others = new ArrayList<>(all().toList());
-        others.removeAll(ALWAYS);
-        Collections.shuffle(others, new Random(seed));
-        Set<Kill> sample = new HashSet<>(ALWAYS);
-        sample.addAll(others.subList(0, SAMPLE));
-        return sample;
-    }
-
-    @ParameterizedTest(name = "{0}")
+    @ParameterizedTest(name = "{0}", allowZeroInvocations = true)
     @MethodSource("kills")
+    @OnlyInFull
     void a_kill_at_any_step_applies_at_most_once_and_loses_nothing(Kill kill, TestInstallation place) {
-        assumeTrue(
-                chosen().contains(kill),
-                FULL && ManyDeathsTest.plays(kill)
-                        ? kill + " is played on the way of one change, with others"
-                        : kill + " was not drawn by seed " + SEED + "; -Dholdpoint.full=true runs all");
-        System.err.println("crash: " + kill + ", seed " + SEED);
+        System.err.println("crash: " + kill);
         place.first();
         Instant began = Instant.now();
         StackStateStatus before = place.state();
@@ -132,7 +111,7 @@ abstract class Kills {
         if (place.status(name).phase == Phase.Failed) {
             goesOn(place, name);
         }
-        assumeTrue(hit > 0, kill + " came too late: nobody was left to be hit");
+        assumeTrue(hit > 0, "not applicable: the target of " + kill + " had already ended");
     }
 
     static String said(TestInstallation place, String name) {

@@ -29,11 +29,9 @@ import org.junit.jupiter.params.provider.EnumSource;
 class ManyDeathsTest {
     /** Whether a kill is played here. Who dies as the engine begins leaves nobody to stop it in the middle. */
     static boolean plays(Kill kill) {
-        return switch (kill.victim()) {
-            case OPERATOR, ATTESTOR, BOTH_ROLES, API_SERVER ->
-                kill.moment() != Moment.APPLYING && !kill.victim().mayEndTheOrder(kill.moment());
-            case POD, EVICTED_POD, COMPANION, ENGINE, WRAPPER -> false;
-        };
+        return !kill.isInRunPod()
+                && kill.moment() != Moment.APPLYING
+                && !kill.victim().mayEndTheOrder(kill.moment());
     }
 
     @ParameterizedTest

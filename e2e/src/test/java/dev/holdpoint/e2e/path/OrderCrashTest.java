@@ -2,10 +2,10 @@ package dev.holdpoint.e2e.path;
 
 import java.util.stream.Stream;
 
-/** Kills from the last vote on: there is most to lose. */
+/** Kills the operator, the attestor or the API server after the last approval. */
 @AtThePlace(aside = true)
 final class OrderCrashTest extends Kills {
     static Stream<Kill> kills() {
-        return all().filter(kill -> kill.moment().isOfAnOrder());
+        return singles().filter(kill -> kill.moment().isOfAnOrder() && !kill.isInRunPod());
     }
 }

@@ -1,7 +1,6 @@
 package dev.holdpoint.e2e.runner;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeFalse;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.holdpoint.api.EngineName;
@@ -120,16 +119,21 @@ class ForgedPlanTest {
     @CsvSource({
         "'', false, false",
         "-target=terraform_data.typed, true, false",
-        "-exclude=terraform_data.typed, true, false",
         "-destroy, false, true",
     })
     void what_a_plan_was_made_for_is_read_from_its_own_fields(String option, boolean targeted, boolean destroys)
             throws Exception {
-        assumeFalse(name == EngineName.Terraform && option.startsWith("-exclude"), "Terraform has no -exclude");
         byte[] made = option.isEmpty() ? plan : runs.plan(files(FIRST), Optional.of(state), option);
         PlanFile opened = ((PlanFile.Opening.Opened) PlanFile.open(made)).plan();
         assertThat(opened.targeted()).isEqualTo(targeted);
         assertThat(opened.destroys()).isEqualTo(destroys);
+        // Terraform has no -exclude.
+        if (targeted && name == EngineName.OpenTofu) {
+            byte[] excluding = runs.plan(files(FIRST), Optional.of(state), "-exclude=terraform_data.typed");
+            assertThat(((PlanFile.Opening.Opened) PlanFile.open(excluding)).plan())
+                    .returns(true, PlanFile::targeted)
+                    .returns(false, PlanFile::destroys);
+        }
     }
 
     @Test

@@ -15,6 +15,7 @@ import java.util.regex.Pattern;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.ShrinkingMode;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Configuration in which much is forbidden stays refused, whatever happens to a part of it. */
@@ -103,6 +104,7 @@ class ConfigurationFuzzTest {
     }
 
     @Test
+    @Tag("long")
     void so_it_does_thousands_of_times() {
         Tries.more(200_000, ConfigurationFuzzTest::play);
     }

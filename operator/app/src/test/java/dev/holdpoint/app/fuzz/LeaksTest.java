@@ -20,6 +20,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -67,6 +68,7 @@ class LeaksTest {
     }
 
     @Test
+    @Tag("long")
     void nor_do_hundreds_of_others() throws IOException {
         assumeTrue(Boolean.getBoolean("holdpoint.full"), "500 planted plans run with -Dholdpoint.full=true");
         long first = Seeds.ofCommit();

@@ -20,6 +20,7 @@ import java.util.zip.ZipOutputStream;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.ShrinkingMode;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Whoever forges a plan file writes a sound archive: what is spoiled here are the message, the states and the modules inside. */
@@ -103,6 +104,7 @@ class PlanFileFuzzTest {
     }
 
     @Test
+    @Tag("long")
     void so_are_thousands_of_others() {
         Tries.more(30_000, PlanFileFuzzTest::play);
     }

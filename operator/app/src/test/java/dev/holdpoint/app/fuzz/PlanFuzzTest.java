@@ -19,6 +19,7 @@ import java.util.Set;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.ShrinkingMode;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -36,6 +37,7 @@ class PlanFuzzTest {
     }
 
     @Test
+    @Tag("long")
     void so_are_thousands_of_others() {
         Tries.more(20_000, PlanFuzzTest::play);
     }

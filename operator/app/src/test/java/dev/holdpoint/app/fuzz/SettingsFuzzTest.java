@@ -21,6 +21,7 @@ import java.util.Random;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.ShrinkingMode;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -141,6 +142,7 @@ class SettingsFuzzTest {
     }
 
     @Test
+    @Tag("long")
     void nor_do_thousands_of_others() {
         Tries.more(20_000, SettingsFuzzTest::play);
     }

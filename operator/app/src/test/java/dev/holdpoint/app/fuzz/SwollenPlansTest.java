@@ -77,6 +77,7 @@ class SwollenPlansTest {
     }
 
     @Test
+    @Tag("long")
     void and_a_thousand_others() {
         Tries.more(1_000, this::play);
     }

@@ -17,6 +17,7 @@ import java.util.stream.Stream;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
@@ -150,6 +151,7 @@ class SignatureMutationTest {
 
     /** {@code -Dholdpoint.seed=N} begins with that one. */
     @Test
+    @Tag("long")
     void readers_never_throw_on_a_million_mutated_inputs() {
         assumeTrue(Boolean.getBoolean("holdpoint.full"), "a million inputs run with -Dholdpoint.full=true");
         long first = Seeds.ofCommit();

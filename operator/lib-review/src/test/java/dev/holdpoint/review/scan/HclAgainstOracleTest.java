@@ -25,9 +25,12 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What we read out of a text is what the engines' own parser reads out of it, or we refuse the text. */
+@Tag("slow")
+@Tag("sampled")
 final class HclAgainstOracleTest {
     private static final int MUTATIONS = Boolean.getBoolean("holdpoint.full") ? 400_000 : FuzzBudget.tries(12_000);
 

@@ -22,12 +22,14 @@ import java.util.Random;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The same effect under other names, in another order or place is judged the same; another effect is not. */
+@Tag("sampled")
 class CorpusMutationTest {
     private static final int TRIES = Boolean.getBoolean("holdpoint.full") ? 50 : 8;
     private static final long SEED = Long.getLong("holdpoint.seed", 20261219L);

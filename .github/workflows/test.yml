@@ -1,0 +1,73 @@
+# Runs the default tests on each change, and every long suite nightly: docs/testing.md.
+name: Test
+
+on:
+  pull_request:
+  push:
+    branches: [main]
+  schedule:
+    - cron: '17 2 * * *'
+  workflow_dispatch:
+
+permissions:
+  contents: read
+
+concurrency:
+  group: test-${{ github.event_name }}-${{ github.ref }}
+  cancel-in-progress: true
+
+defaults:
+  run:
+    shell: bash
+
+jobs:
+  list:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 5
+    outputs:
+      suites: ${{ steps.list.outputs.suites }}
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - id: list
+        run: |
+          case "$GITHUB_EVENT_NAME" in
+            schedule | workflow_dispatch) suites="$(./holdpoint test --list-suites | jq -Rnc '[inputs]')" ;;
+            *) suites='["default"]' ;;
+          esac
+          echo "suites=$suites" >>"$GITHUB_OUTPUT"
+
+  test:
+    needs: list
+    runs-on: ubuntu-24.04
+    timeout-minutes: 90
+    strategy:
+      fail-fast: false
+      matrix:
+        suite: ${{ fromJSON(needs.list.outputs.suites) }}
+    steps:
+      # The upgrade tests build earlier commits.
+      - uses: actions/checkout@v5
+        with:
+          fetch-depth: 0
+          persist-credentials: false
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: '25'
+      - uses: mamba-org/setup-micromamba@d7c9bd84e824b79d2af72a2d4196c7f4300d3476 # v3.0.0
+      - uses: hashicorp/setup-terraform@v3
+        with:
+          terraform_version: 1.11.4
+          terraform_wrapper: false
+      - run: |
+          sudo apt-get update -q
+          sudo apt-get install -y -q debootstrap debian-archive-keyring
+      - name: Install promtool
+        if: matrix.suite == 'tools'
+        run: sudo apt-get install -y -q prometheus
+      # Pods need root.
+      - env:
+          SUITE: ${{ matrix.suite }}
+        run: sudo -H env CI=true "PATH=$PATH" "HOLDPOINT_JAVA_HOME=$JAVA_HOME" ./holdpoint test --suite "$SUITE"

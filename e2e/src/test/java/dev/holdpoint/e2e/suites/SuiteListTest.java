@@ -1,0 +1,140 @@
+package dev.holdpoint.e2e.suites;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.platform.engine.discovery.DiscoverySelectors.selectPackage;
+
+import dev.holdpoint.e2e.cluster.TextFile;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.platform.engine.FilterResult;
+import org.junit.platform.engine.discovery.ClassNameFilter;
+import org.junit.platform.launcher.PostDiscoveryFilter;
+import org.junit.platform.launcher.core.LauncherConfig;
+import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
+import org.junit.platform.launcher.core.LauncherFactory;
+
+/** Compares {@code e2e/suites.txt} with the tests that JUnit discovers. */
+class SuiteListTest {
+    private static final SuiteList LIST = SuiteList.read();
+    private static final List<TestMethod> ALL = discover("");
+
+    /** Collects in a filter, because the finished plan omits the methods of a parameterized class. */
+    private static List<TestMethod> discover(String suite) {
+        List<TestMethod> found = new ArrayList<>();
+        SuiteFilter filter = new SuiteFilter(suite);
+        PostDiscoveryFilter collector = test -> {
+            FilterResult result = filter.apply(test);
+            if (result.included()) {
+                test.getSource().flatMap(TestMethod::of).ifPresent(found::add);
+            }
+            return result;
+        };
+        LauncherFactory.create(LauncherConfig.builder()
+                        .enablePostDiscoveryFilterAutoRegistration(false)
+                        .build())
+                .discover(LauncherDiscoveryRequestBuilder.request()
+                        .selectors(selectPackage("dev.holdpoint.e2e"))
+                        .filters(ClassNameFilter.includeClassNamePatterns(".*Test"), collector)
+                        .build());
+        return found;
+    }
+
+    private static boolean runsByDefault(TestMethod test) {
+        return SuiteList.DEFAULT_RUN.stream().anyMatch(suite -> LIST.runs(suite, test));
+    }
+
+    @Test
+    void every_test_has_a_suite() {
+        assertThat(ALL).isNotEmpty();
+        assertThat(ALL.stream().filter(test -> LIST.entryOf(test).isEmpty()).map(TestMethod::name))
+                .as("tests to add to e2e/suites.txt")
+                .isEmpty();
+        TextFile.write(
+                SuiteList.ROOT.resolve("e2e/target/suites.tsv"),
+                ALL.stream()
+                        .flatMap(test -> LIST.entryOf(test).stream()
+                                .map(entry -> entry.suite() + "\t" + entry.needs() + "\t" + test.name() + "\n"))
+                        .sorted()
+                        .collect(Collectors.joining()));
+    }
+
+    /** Otherwise a renamed test would silently leave the default run. */
+    @Test
+    void every_pattern_of_the_default_run_matches_a_test() {
+        assertThat(LIST.entries())
+                .filteredOn(entry -> SuiteList.DEFAULT_RUN.contains(entry.suite()))
+                .allMatch(entry -> ALL.stream().anyMatch(entry::matches));
+    }
+
+    @Test
+    void the_default_stage_has_the_attacks_and_the_journey_but_no_fast_or_long_test() {
+        assertThat(discover("default"))
+                .noneMatch(TestMethod::isLong)
+                .extracting(test -> test.type().getSimpleName())
+                .contains("ApiProfileTest", "ForgedPlanTest", "KubeStateStoreTest", "FirstPullRequestTest")
+                .doesNotContain("SuiteListTest", "StaticProfileTest", "MutantsTest", "StackInputsRunTest");
+    }
+
+    @Test
+    void a_sampled_test_is_repeated_in_its_long_suite() {
+        assertThat(ALL)
+                .filteredOn(test -> test.name().startsWith("attacks/RulesTakenAwayTest#"))
+                .isNotEmpty()
+                .allMatch(test -> LIST.runs("default", test) && LIST.runs("admission", test));
+    }
+
+    @Test
+    void the_declared_need_covers_the_servers_that_extensions_start() {
+        Map<String, String> servers = Map.of(
+                "MinioExtension",
+                "mock-cloud",
+                "GiteaExtension",
+                "gitea",
+                "ClusterExtension",
+                "api-server",
+                "PathExtension",
+                "pods");
+        for (TestMethod test : ALL) {
+            LIST.entryOf(test)
+                    .ifPresent(entry -> assertThat(test.annotations(ExtendWith.class)
+                                    .flatMap(with -> Stream.of(with.value()))
+                                    .map(extension -> servers.getOrDefault(extension.getSimpleName(), "nothing")))
+                            .as("%s needs more than '%s'; correct e2e/suites.txt", test.name(), entry.needs())
+                            .isSubsetOf(SuiteList.NEEDS.subList(0, SuiteList.NEEDS.indexOf(entry.needs()) + 1)));
+        }
+    }
+
+    @Test
+    void every_promise_has_tests_in_the_default_run() throws IOException {
+        Pattern named = Pattern.compile("\\w+Test");
+        List<String> cells = Files.readAllLines(SuiteList.ROOT.resolve("docs/promises.md")).stream()
+                .filter(line -> line.matches("\\| \\d+\\. .*"))
+                .map(line -> line.split("\\|")[2])
+                .toList();
+        Map<String, Boolean> byDefault = ALL.stream()
+                .collect(Collectors.toMap(
+                        test -> test.type().getSimpleName(), SuiteListTest::runsByDefault, Boolean::logicalOr));
+
+        // A class outside e2e always runs by default.
+        assertThat(cells)
+                .isNotEmpty()
+                .allSatisfy(cell -> assertThat(named.matcher(cell).results())
+                        .isNotEmpty()
+                        .allMatch(name -> byDefault.getOrDefault(name.group(), true)));
+    }
+
+    @Test
+    void a_line_without_a_need_is_refused() {
+        assertThatThrownBy(() -> SuiteList.parse("pods path/ATest path/BTest"))
+                .hasMessageContainingAll("e2e/suites.txt", "api-server", "found: pods path/ATest");
+    }
+}
