@@ -115,16 +115,21 @@ public final class TestSummary {
                     .newDocumentBuilder()
                     .parse(report.toFile())
                     .getDocumentElement();
-            if (suite.hasAttribute("time")) {
-                seconds.merge(suite.getAttribute("name"), Double.valueOf(suite.getAttribute("time")), Double::sum);
-            }
+            double sum = 0;
             NodeList cases = suite.getElementsByTagName("testcase");
             for (int i = 0; i < cases.getLength(); i++) {
                 count((Element) cases.item(i));
+                sum += time((Element) cases.item(i));
             }
+            // The class's time includes its setup, but covers only one engine if the class uses both Jupiter and jqwik.
+            seconds.merge(suite.getAttribute("name"), Math.max(time(suite), sum), Double::sum);
         } catch (IOException | SAXException | ParserConfigurationException e) {
             failed.add(report + " cannot be read: " + e.getMessage());
         }
+    }
+
+    private static double time(Element element) {
+        return element.hasAttribute("time") ? Double.parseDouble(element.getAttribute("time")) : 0;
     }
 
     private void count(Element test) {

@@ -10,11 +10,11 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
 /**
- * Runs a class in turn with the pod scenarios, and beside all other tests. The scenarios end long before those do, which would
- * leave a processor idle.
+ * Runs a class in the second lane, in turn with any pod scenarios. In the default run, this lane computes while the first one waits
+ * for its clusters. The class must not use the shared cluster or Gitea.
  */
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
 @Execution(CONCURRENT)
 @ResourceLock("path")
-@interface InPodLane {}
+public @interface InPodLane {}

@@ -12,6 +12,7 @@ import dev.holdpoint.api.FileEditSpec;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.core.approval.SignedCommit;
 import dev.holdpoint.core.change.EditFinding;
+import dev.holdpoint.e2e.forge.InPodLane;
 import dev.holdpoint.git.JGitRepository;
 import dev.holdpoint.ports.Refs;
 import dev.holdpoint.ports.Stalled;
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** From what an agent asked to a commit, or to findings. */
+@InPodLane
 class ChangeBuilderTest {
     private static final String STACK = "infra/shop";
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.holdpoint.core.approval.SignedCommit;
 import dev.holdpoint.e2e.cluster.Command;
+import dev.holdpoint.e2e.forge.InPodLane;
 import dev.holdpoint.git.JGitRepository;
 import dev.holdpoint.ports.CommitDraft;
 import dev.holdpoint.ports.CommitDraft.FileWrite;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Our commits under the eyes of git itself. */
+@InPodLane
 class CommitOracleTest {
     private static final String BRANCH = "refs/heads/holdpoint/a/b";
 

@@ -2,6 +2,7 @@ package dev.holdpoint.e2e.git;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdpoint.e2e.forge.InPodLane;
 import dev.holdpoint.git.GitRemote;
 import dev.holdpoint.git.JGitRepository;
 import dev.holdpoint.git.RefScope;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What agents push is bounded one by one and together, and costs nobody anything until a change needs it. */
+@InPodLane
 class GuestBranchesTest {
     private static final int MIB = 1 << 20;
 

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.holdpoint.core.change.EditFinding;
 import dev.holdpoint.core.change.Tree;
 import dev.holdpoint.core.change.TreeEntry;
+import dev.holdpoint.e2e.forge.InPodLane;
 import dev.holdpoint.git.JGitRepository;
 import dev.holdpoint.ports.CommitDraft.FileWrite;
 import dev.holdpoint.ports.Stalled;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Trees that Git carries and no checkout should see: refused by name, and never in the way of others. */
+@InPodLane
 class HostileTreeTest {
     private static final String FILE = "100644";
 

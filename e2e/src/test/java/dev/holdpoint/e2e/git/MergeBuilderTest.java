@@ -12,6 +12,7 @@ import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.verdict.Tier;
 import dev.holdpoint.core.verdict.Verdict;
 import dev.holdpoint.core.verdict.dataloss.RecoveryNeeds;
+import dev.holdpoint.e2e.forge.InPodLane;
 import dev.holdpoint.git.JGitRepository;
 import dev.holdpoint.ports.CommitDraft;
 import dev.holdpoint.ports.PushResult;
@@ -39,6 +40,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The preview of a change, and its way to the base branch. */
+@InPodLane
 class MergeBuilderTest {
     private static final String PAGE = ".holdpoint/changes/payments/chg-7f3a/REVIEW.md";
     private static final Derived DERIVED = new Derived(

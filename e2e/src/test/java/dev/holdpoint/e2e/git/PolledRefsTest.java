@@ -3,6 +3,7 @@ package dev.holdpoint.e2e.git;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.holdpoint.e2e.forge.InPodLane;
 import dev.holdpoint.git.GitRemote;
 import dev.holdpoint.git.JGitRepository;
 import dev.holdpoint.git.RefScope;
@@ -27,6 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A role polls only the refs that it needs, fetches others on demand, and names the ref and file that exceed a limit. */
 @Tag("slow")
+@InPodLane
 class PolledRefsTest {
     private static final int MIB = 1 << 20;
     private static final String FEATURE = "refs/heads/feature";

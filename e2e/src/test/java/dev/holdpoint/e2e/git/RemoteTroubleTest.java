@@ -7,6 +7,7 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
 import dev.holdpoint.e2e.cluster.Authority;
+import dev.holdpoint.e2e.forge.InPodLane;
 import dev.holdpoint.git.GitRemote;
 import dev.holdpoint.git.JGitRepository;
 import dev.holdpoint.ports.Refs;
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A remote that is not there, not itself, or not well: each failure says who must act. */
+@InPodLane
 class RemoteTroubleTest {
     private static final String PASSWORD = "hunter2-of-the-operator";
 

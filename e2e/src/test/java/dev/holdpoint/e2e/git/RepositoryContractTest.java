@@ -2,6 +2,7 @@ package dev.holdpoint.e2e.git;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdpoint.e2e.forge.InPodLane;
 import dev.holdpoint.git.JGitRepository;
 import dev.holdpoint.ports.CommitDraft.FileWrite;
 import dev.holdpoint.ports.PushResult;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What the port of a repository promises about refs and histories, on the real adapter against a real server. */
+@InPodLane
 class RepositoryContractTest {
     private static final String BRANCH = "refs/heads/holdpoint/payments/chg-1";
 

@@ -1,5 +1,6 @@
 package dev.holdpoint.e2e.git;
 
+import dev.holdpoint.e2e.forge.InPodLane;
 import dev.holdpoint.git.JGitRepository;
 import dev.holdpoint.git.SshGit;
 import java.io.IOException;
@@ -11,6 +12,7 @@ import java.util.Locale;
 import org.junit.jupiter.api.AfterEach;
 
 /** The same promises where the repository is reached by SSH. */
+@InPodLane
 class SshServerRepositoryTest extends RepositoryContractTest {
     private SshGit server;
 

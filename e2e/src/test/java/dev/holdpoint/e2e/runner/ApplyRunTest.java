@@ -7,6 +7,7 @@ import dev.holdpoint.core.apply.ApplyOutcome.Applied;
 import dev.holdpoint.core.apply.ApplyOutcome.NothingDone;
 import dev.holdpoint.core.apply.ApplyOutcome.PartlyDone;
 import dev.holdpoint.e2e.cluster.Wait;
+import dev.holdpoint.e2e.forge.InPodLane;
 import dev.holdpoint.ports.RunApi.Assignment;
 import dev.holdpoint.ports.RunApi.Delivery;
 import dev.holdpoint.ports.RunKind;
@@ -33,6 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Applies with the real engine that go well, go wrong, or must not begin. */
 @Timeout(value = 15, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@InPodLane
 class ApplyRunTest {
     private static final String TWO = """
             resource "terraform_data" "a" { input = 1 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.holdpoint.api.EngineName;
+import dev.holdpoint.e2e.forge.InPodLane;
 import dev.holdpoint.review.derive.Formats.PlanFileReading;
 import dev.holdpoint.review.engine.EngineFormats;
 import dev.holdpoint.review.engine.PlanFile;
@@ -38,6 +39,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  */
 @ParameterizedClass
 @EnumSource
+@InPodLane
 class ForgedPlanTest {
     private static final String FIRST = """
             variable "size" {

@@ -2,6 +2,7 @@ package dev.holdpoint.e2e.runner;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdpoint.e2e.forge.InPodLane;
 import dev.holdpoint.ports.RunApi.Assignment;
 import dev.holdpoint.ports.RunApi.Delivery;
 import dev.holdpoint.ports.RunApi.Diagnostic;
@@ -23,6 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A plan runs code of the change: whatever that does, the companion hands over a plan, words of its own, or nothing. */
 @Timeout(value = 15, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@InPodLane
 class HostilePlanRunTest {
     /** Finds the plan file's name in the arguments. */
     private static final String OUT =
