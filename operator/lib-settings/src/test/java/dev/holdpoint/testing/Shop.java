@@ -1,6 +1,6 @@
 package dev.holdpoint.testing;
 
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.holdpoint.api.AccountsSpec;
 import dev.holdpoint.api.AgentSpec;
@@ -101,7 +101,7 @@ public final class Shop {
     private KeyFiles newKey(String name) {
         Process made =
                 Processes.run(folder, List.of("ssh-keygen", "-q", "-t", "ed25519", "-N", "", "-C", name, "-f", name));
-        assumeTrue(made.exitValue() == 0, "ssh-keygen is not on this machine");
+        assertTrue(made.exitValue() == 0, "ssh-keygen could not create a key");
         try {
             return new KeyFiles(
                     Files.readString(folder.resolve(name)), Files.readString(folder.resolve(name + ".pub")));

@@ -1,6 +1,6 @@
 package dev.holdpoint.core.approval;
 
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-/** The real {@code ssh-keygen} and {@code git}, as oracles. A missing one skips the test by name. */
+/** The real {@code ssh-keygen} and {@code git}, as oracles. A missing one fails the test. */
 final class Tool {
 
     private Tool() {}
@@ -27,7 +27,7 @@ final class Tool {
         for (String name : names) {
             boolean found = Arrays.stream(System.getenv("PATH").split(":"))
                     .anyMatch(folder -> Files.isExecutable(Path.of(folder, name)));
-            assumeTrue(found, name + " is not on this machine");
+            assertTrue(found, name + " is not on this machine");
         }
     }
 
