@@ -171,7 +171,16 @@ record ResourceDiff(String shown, String collapsed) {
             boolean access = changed.stream().anyMatch(name -> keys.isAccess(name) && AttributeDiff.isBrief(now(name)));
             for (String name : names) {
                 if (!AttributeDiff.differs(old(name), now(name)) && !now(name).isEmpty()) {
-                    if (AttributeDiff.isBrief(now(name)) && (isName(name) || (access && keys.isAccess(name)))) {
+                    if (isReformatted(name)) {
+                        put(
+                                visible,
+                                name,
+                                List.of(new DiffLine(
+                                        DiffLine.CHANGED,
+                                        1,
+                                        redactor.name(name),
+                                        "(same JSON, formatted differently)")));
+                    } else if (AttributeDiff.isBrief(now(name)) && (isName(name) || (access && keys.isAccess(name)))) {
                         put(visible, name, render(name));
                     } else {
                         unchanged++;
@@ -210,6 +219,14 @@ record ResourceDiff(String shown, String collapsed) {
                 visible.putAll(collapsed);
                 collapsed.clear();
             }
+        }
+
+        /** For an attribute whose parsed values are equal. Without a line for it, an update could show no change at all. */
+        private boolean isReformatted(String name) {
+            return one.action().effect() == Effect.UPDATE
+                    && one.action().after().at(name).getFirst() instanceof Value.Text text
+                    && one.action().before().at(name).getFirst() instanceof Value.Text old
+                    && !old.equals(text);
         }
 
         private boolean isOnlyComputed(String name) {

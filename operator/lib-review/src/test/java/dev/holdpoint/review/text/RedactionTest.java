@@ -21,6 +21,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -106,6 +107,31 @@ class RedactionTest {
                         "my_(sensitive) = \"a (sensitive)\"");
         assertThat(Corpus.model(plan, Optional.empty()).redactor().finding(note))
                 .isEqualTo(note);
+    }
+
+    @Test
+    void an_update_that_adds_a_mark_is_no_change_and_one_that_removes_it_is() {
+        String plan = """
+            {"format_version": "1.2", "terraform_version": "1.15.5", "errored": false, "applyable": true, "resource_changes": [
+              {"address": "aws_db_instance.a", "mode": "managed", "type": "aws_db_instance", "name": "a",
+               "change": {"actions": ["update"], "before": {"x": "a", "y": "b"}, "after": {"x": "a", "y": "b"},
+                 "before_sensitive": MARKS, "after_sensitive": {"x": true}}}]}""";
+        UnaryOperator<String> outcome = marks -> Corpus.outcome(
+                Corpus.model(plan.replace("MARKS", marks).getBytes(StandardCharsets.UTF_8), Optional.empty()));
+
+        assertThat(outcome.apply("{}")).isEqualTo("humans NONE");
+        assertThat(outcome.apply("{\"y\": true}")).isEqualTo("humans NORMAL");
+    }
+
+    @Test
+    void an_update_that_only_reformats_json_says_so() {
+        String plan = """
+            {"format_version": "1.2", "terraform_version": "1.15.5", "errored": false, "resource_changes": [
+              {"address": "aws_sqs_queue.a", "mode": "managed", "type": "aws_sqs_queue", "name": "a",
+               "change": {"actions": ["update"], "before": {"x": "[1, 2]"}, "after": {"x": "[1,2]"}}}]}""";
+
+        assertThat(everythingThatLeaves(plan.getBytes(StandardCharsets.UTF_8)))
+                .contains("!     x = (same JSON, formatted differently)");
     }
 
     @Test
