@@ -8,6 +8,7 @@ import dev.holdpoint.core.approval.SignedTag;
 import dev.holdpoint.core.flow.Actor;
 import dev.holdpoint.core.ledger.PlanApproved;
 import dev.holdpoint.core.ledger.ProviderPermission;
+import dev.holdpoint.core.text.CommandText;
 import dev.holdpoint.ports.Forge;
 import dev.holdpoint.ports.Forges;
 import dev.holdpoint.ports.Unavailable;
@@ -41,10 +42,13 @@ record ProviderHold(Forges forges, Clock clock) implements ApplyHold {
         if (sources.isEmpty() || permission(seen).isPresent()) {
             return Optional.empty();
         }
+        String name = seen.change().getMetadata().getNamespace() + "/"
+                + seen.change().getMetadata().getName();
         return Optional.of(Outcome.awaits(
                 Actor.APPROVERS,
                 "the attestor finds no valid permission for the provider " + String.join(", ", sources)
-                        + ". If its tag or comment was deleted or edited, push or post it again; otherwise withdraw the change",
+                        + ". Its tag or comment may have been deleted or edited. To allow it, run `"
+                        + CommandText.allow(name, seen.standing().orElseThrow().changeCommit()) + "`",
                 clock.instant().plus(RECHECK)));
     }
 
