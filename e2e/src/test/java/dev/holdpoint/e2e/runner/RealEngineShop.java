@@ -27,6 +27,7 @@ import dev.holdpoint.runner.EngineRun;
 import dev.holdpoint.testing.GitShop;
 import dev.holdpoint.testing.MemoryGate;
 import dev.holdpoint.testing.Shop;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
@@ -38,6 +39,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -47,6 +49,9 @@ final class RealEngineShop implements AutoCloseable {
     ShopAtWork roles;
     private final Path folder;
     private int changes;
+
+    /** The engine that the stack names, if it is not the usual one. */
+    Optional<RealEngine> otherEngine = Optional.empty();
 
     /** The providers that runs get. */
     Optional<Path> mirror = Optional.empty();
@@ -60,6 +65,15 @@ final class RealEngineShop implements AutoCloseable {
 
     /** @param edit edits the stack before it is signed */
     RealEngineShop(Path folder, Consumer<StackSpec> edit) throws IOException {
+        this(folder, edit, (shop, settings) -> {
+            if (settings instanceof ApproverRoster roster) {
+                letCarlOwnTheAgent(roster.getSpec());
+            }
+        });
+    }
+
+    /** @param others edits the roster, the repository and the policy before they are signed */
+    RealEngineShop(Path folder, Consumer<StackSpec> edit, BiConsumer<Shop, HasMetadata> others) throws IOException {
         this.folder = folder;
         String engine = PlayedPod.engineDigest().hex();
         GitShop git = new GitShop(Files.createDirectory(folder.resolve("world")));
@@ -69,8 +83,8 @@ final class RealEngineShop implements AutoCloseable {
                 stack.getSpec().permits = new PermitsSpec();
                 stack.getSpec().permits.provisioners = Permission.Ask;
                 edit.accept(stack.getSpec());
-            } else if (settings instanceof ApproverRoster roster) {
-                letCarlOwnTheAgent(roster.getSpec());
+            } else {
+                others.accept(git.shop, settings);
             }
         };
         world = new ShopWorld(git);
@@ -103,7 +117,7 @@ final class RealEngineShop implements AutoCloseable {
         what.accept(change.getSpec());
         world.install(change);
         // Scripted runs have the same Job names for every change, and roles remember Jobs by name.
-        roles = new ShopAtWork(world);
+        roles = new ShopAtWork(world, world.now);
         roles.follow(change);
     }
 
@@ -211,6 +225,9 @@ final class RealEngineShop implements AutoCloseable {
         }
         PlayedPod pod = new PlayedPod(root, kind, given, new MemoryGate());
         pod.packages = packages;
+        if (otherEngine.isPresent()) {
+            pod.engineIs(otherEngine.get());
+        }
         if (mirror.isPresent()) {
             Files.createSymbolicLink(pod.paths.providers(), mirror.get());
         }

@@ -173,7 +173,7 @@ final class UpgradeRoundTest {
     private String apply() throws Exception {
         assertThat(shop.startApply().get()).isEqualTo(EngineRun.DONE);
         String review = shop.review();
-        System.out.println(review);
+
         shop.settle();
         assertThat(shop.status().message).isEqualTo("applied and merged");
         return review;
@@ -182,28 +182,34 @@ final class UpgradeRoundTest {
     @Test
     void a_newer_engine() throws Exception {
         String main = "terraform { required_version = \"%s\" }\n" + QUEUE;
-        adopt(MAIN, main.formatted("~> 1.5.0", 1));
+        adopt(MAIN, main.formatted("~> 1.5.0", 0));
+        planWithoutPermission(Map.of(MAIN, main.formatted("~> 1.5.0", 1)));
+        apply();
+        assertThat(shop.state()).contains(OLD);
+
         ask(Map.of(MAIN, main.formatted("~> 1.4.0", 1)));
         assertThat(shop.status().phase).isEqualTo(Phase.Refused);
 
         planWithoutPermission(Map.of(MAIN, main.formatted("~> 1.15.0", 1)));
-        String review = apply();
+        assertThat(apply()).contains("Terraform is upgraded from 1.5.7 to 1.15.5.");
+
+        planWithoutPermission(Map.of(MAIN, main.formatted("~> 1.15.0", 2)));
+        assertThat(apply()).doesNotContain("upgraded");
         assertThat(shop.state()).contains(NEW);
-        assertThat(review).contains("Terraform is upgraded from 1.5.7 to 1.15.5.");
     }
 
     @Test
     void a_new_major_version_of_a_provider() throws Exception {
         adopt(MAIN, PROVIDER.formatted("acme/random", "~> 5.40"));
         planWithoutPermission(Map.of(MAIN, PROVIDER.formatted("acme/random", "~> 6.2")));
-        assertThat(apply()).contains("constraint of provider acme/random changes", "runs at version 6.2.0");
+        assertThat(apply()).contains("constraint of provider `acme/random` changes", "runs at version 6.2.0");
     }
 
     @Test
     void a_utility_provider_is_downloaded_only_when_it_is_used() throws Exception {
         adopt(MAIN, QUEUE.formatted(1));
         planWithoutPermission(Map.of("shop/pet.tf", PET));
-        assertThat(apply()).contains("now uses provider hashicorp/random");
+        assertThat(apply()).contains("now uses provider `hashicorp/random`");
         assertThat(registry.requests().toString())
                 .contains("hashicorp/random")
                 .doesNotContain("hashicorp/null", "hashicorp/time");
@@ -220,7 +226,7 @@ final class UpgradeRoundTest {
                 Map.of("shop/b.tf", "module \"b\" { source = \"../modules/bell\" }\n", module, QUEUE.formatted(1)));
         String review = apply();
         planWithoutPermission(Map.of(module, QUEUE.formatted(2)));
-        assertThat(review).contains("now calls the local module modules/bell");
+        assertThat(review).contains("now calls the local module `modules/bell`");
         assertThat(shop.review()).contains("module.b.terraform_data.queue").doesNotContain("now calls");
     }
 

@@ -374,7 +374,8 @@ public final class ShopAtWork {
                 ports.rounds(),
                 clock,
                 clock,
-                ports.admissionHealth());
+                ports.admissionHealth(),
+                ports.secrets());
     }
 
     /** The real port, but this happens after each call of one of its methods. */

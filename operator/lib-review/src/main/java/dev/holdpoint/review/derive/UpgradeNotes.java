@@ -67,7 +67,7 @@ public final class UpgradeNotes {
                 ? Optional.empty()
                 : Optional.of(note(
                         EngineUpgrade.RULE,
-                        "(all)",
+                        "(engine)",
                         stack.engine.name + " is " + (VersionRange.compare(from, to) > 0 ? "downgraded" : "upgraded")
                                 + " from " + from + " to " + to + ".",
                         "Read the engine's upgrade notes."));
@@ -78,7 +78,7 @@ public final class UpgradeNotes {
                 .filter(source -> !after.get(source).equals(before.get(source)))
                 .map(source -> note(
                         ProviderNotes.CHANGED,
-                        "(all)",
+                        "(providers)",
                         before.containsKey(source)
                                 ? "The version constraint of provider " + source + " changes from " + before.get(source)
                                         + " to " + after.get(source) + "."
