@@ -35,7 +35,7 @@ public final class CommitReplay {
     private record Stack(String name, Path file, StackSpec spec) {}
 
     /** @param causes the first example of each reason for an extra step */
-    private record Outcome(String commit, int stacks, Map<String, String> causes) {
+    private record Outcome(int stacks, Map<String, String> causes) {
         boolean counts() {
             return stacks > 0 || !causes.isEmpty();
         }
@@ -76,9 +76,6 @@ public final class CommitReplay {
                 .forEach(one -> counts.merge(String.join(", ", one.causes().keySet()), 1, Integer::sum));
         System.out.println("\n| Causes | Commits |\n|---|---|");
         counts.forEach((causes, count) -> System.out.println("| " + causes + " | " + count + " |"));
-        System.out.println();
-        all.forEach(one ->
-                one.causes().forEach((cause, saw) -> System.out.println(one.commit() + " " + cause + ": " + saw)));
     }
 
     private static void row(String name, List<Outcome> outcomes) {
@@ -113,7 +110,9 @@ public final class CommitReplay {
                 causes.putIfAbsent("removed stack", stack.name());
             }
         }
-        return new Outcome(head.getFileName() + " " + commit.substring(0, 8), affected.size(), causes);
+        causes.forEach((cause, saw) ->
+                System.err.println(head.getFileName() + " " + commit.substring(0, 8) + " " + cause + ": " + saw));
+        return new Outcome(affected.size(), causes);
     }
 
     private List<Stack> adopt(Path checkout) throws IOException {

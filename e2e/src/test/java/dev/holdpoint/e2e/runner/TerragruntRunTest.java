@@ -265,6 +265,17 @@ final class TerragruntRunTest {
         assertThat(rejection()).contains("would find \"outside.txt\" outside the repository");
     }
 
+    @Test
+    void a_source_takes_the_default_of_get_env_only_if_the_run_lacks_the_variable() throws Exception {
+        String unit = SOURCE.replace("app", "${get_env(\"STYLE\", \"app\")}") + "inputs = { value = 1 }";
+        stack.file(UNIT, unit.replace("STYLE", "LANG"));
+        assertThat(rejection()).contains("The environment variable \"LANG\" is set in this run");
+
+        stack.file(UNIT, unit);
+        stack.apply(accepted());
+        assertThat(applied()).isEqualTo("1");
+    }
+
     private static String review(Preview preview) {
         return preview.files().values().stream()
                 .map(file -> new String(file, StandardCharsets.UTF_8))

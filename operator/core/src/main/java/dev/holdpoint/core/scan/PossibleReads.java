@@ -5,6 +5,7 @@ import dev.holdpoint.core.scan.hcl.Block;
 import dev.holdpoint.core.scan.hcl.Body;
 import dev.holdpoint.core.scan.hcl.Expr;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
@@ -16,15 +17,16 @@ final class PossibleReads {
     private final String root;
     private final Set<LikelyPaths.Likely> paths = new HashSet<>();
 
-    PossibleReads(String root) {
+    PossibleReads(String root, List<ConfigurationFile> configuration) {
         this.root = root;
+        configuration.forEach(this::add);
     }
 
     boolean include(String file) {
         return paths.stream().anyMatch(it -> RepoPath.isWithin(file, it.path()) && file.endsWith(it.suffix()));
     }
 
-    void add(ConfigurationFile file) {
+    private void add(ConfigurationFile file) {
         Optional<String> module = Optional.of(file.folder());
         for (Block block : file.objects()) {
             if (ExternalPrograms.starts(block)

@@ -117,6 +117,10 @@ final class ProviderSettings implements ScanRule {
             }
         }
         for (Block block : body.blocks()) {
+            if (block.type().equals("exec") && TokenCommands.isOne(block.body())) {
+                into.add(setting("exec", block.line(), false));
+                continue;
+            }
             String name = block.type().equals("dynamic") ? block.label(0) : block.type();
             named(name, block.line(), into);
             if (!LABELS.contains(name)) {
@@ -133,6 +137,8 @@ final class ProviderSettings implements ScanRule {
                 if (key.isEmpty()) {
                     into.add(new Setting(
                             entry.key().line(), "a key of a provider setting is computed.", "Write it out.", true));
+                } else if (key.get().equals("exec") && TokenCommands.isOne(entry.value())) {
+                    into.add(setting("exec", entry.key().line(), false));
                 } else if (!LABELS.contains(key.get())) {
                     if (!isSwitch(key.get(), entry.value())) {
                         named(key.get(), entry.key().line(), into);
@@ -169,12 +175,16 @@ final class ProviderSettings implements ScanRule {
 
     private static void named(String name, int line, List<Setting> into) {
         if (NAMES.contains(name) || ENDINGS.stream().anyMatch(name::endsWith)) {
-            into.add(new Setting(
-                    line,
-                    "the provider setting " + Place.quoted(name)
-                            + " reads a file, starts a program or sends requests elsewhere.",
-                    REMEDY,
-                    !NO_FILES.matcher(name).matches()));
+            into.add(setting(name, line, !NO_FILES.matcher(name).matches()));
         }
+    }
+
+    private static Setting setting(String name, int line, boolean readsFiles) {
+        return new Setting(
+                line,
+                "the provider setting " + Place.quoted(name)
+                        + " reads a file, starts a program or sends requests elsewhere.",
+                REMEDY,
+                readsFiles);
     }
 }

@@ -51,7 +51,7 @@ public record StackInputs(Tree.Reading tree, InputPaths paths, InputPaths used) 
         private final Deque<Runnable> unread = new ArrayDeque<>();
         private final List<InputPaths.Read> reads = new ArrayList<>();
         private final Set<EditFinding> findings = new LinkedHashSet<>();
-        private final PossibleReads possibleReads;
+        private final List<ConfigurationFile> configuration = new ArrayList<>();
 
         /** Files of the stack's folder that exceed the limit, and refuse the tree only if they may be read. */
         private final List<TreeEntry> large = new ArrayList<>();
@@ -61,7 +61,6 @@ public record StackInputs(Tree.Reading tree, InputPaths paths, InputPaths used) 
         Collector(RepositoryFiles repository, Loading how) {
             this.repository = repository;
             this.how = how;
-            this.possibleReads = new PossibleReads(how.root());
         }
 
         StackInputs collect() {
@@ -74,7 +73,12 @@ public record StackInputs(Tree.Reading tree, InputPaths paths, InputPaths used) 
             select(new FileSelection(how.root(), true, "", FileSelection.Required.ALL));
             select(FileSelection.optional(how.root(), ""));
             follow();
-            large.stream().filter(file -> possibleReads.include(file.rawPath())).forEach(this::add);
+            if (!large.isEmpty()) {
+                PossibleReads possibleReads = new PossibleReads(how.root(), configuration);
+                large.stream()
+                        .filter(file -> possibleReads.include(file.rawPath()))
+                        .forEach(this::add);
+            }
             return new StackInputs(tree(), new InputPaths(reads), used);
         }
 
@@ -237,7 +241,7 @@ public record StackInputs(Tree.Reading tree, InputPaths paths, InputPaths used) 
                     && (path.text().endsWith(".json") ? how.json().configuration(text) : HclReader.read(text))
                             instanceof HclReading.Read(var body)) {
                 PathReference.in(new ConfigurationFile(path, body)).forEach(reference -> reach(path, reference));
-                possibleReads.add(new ConfigurationFile(path, body));
+                configuration.add(new ConfigurationFile(path, body));
                 if (how.capabilities().enabled()) {
                     LikelyPaths.in(body, how.root(), ConfigurationFile.folder(path))
                             .forEach(this::likely);

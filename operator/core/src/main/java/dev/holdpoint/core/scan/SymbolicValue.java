@@ -38,18 +38,8 @@ final class SymbolicValue {
     private final PathPattern items;
 
     private SymbolicValue(Shape shape, SortedMap<String, SymbolicValue> members, String context, boolean secret) {
-        this(shape, members, context, secret, PathPattern.ANY, PathPattern.ANY);
-    }
-
-    private SymbolicValue(
-            Shape shape,
-            SortedMap<String, SymbolicValue> members,
-            String context,
-            boolean secret,
-            PathPattern pattern,
-            PathPattern items) {
-        this.pattern = pattern;
-        this.items = items;
+        this.pattern = PathPattern.ANY;
+        this.items = PathPattern.ANY;
         this.shape = shape;
         this.members = members;
         this.context = context;
@@ -57,6 +47,16 @@ final class SymbolicValue {
         List<String> parts = new ArrayList<>(List.of(shape.name(), context));
         members.forEach((key, member) -> parts.addAll(List.of(key, member.digest)));
         this.digest = hash(parts);
+    }
+
+    private SymbolicValue(SymbolicValue same, PathPattern pattern, PathPattern items) {
+        this.pattern = pattern;
+        this.items = items;
+        this.shape = same.shape;
+        this.members = same.members;
+        this.context = same.context;
+        this.secret = same.secret;
+        this.digest = same.digest;
     }
 
     /** The result of an operation on other values; secret if one of them is. */
@@ -107,17 +107,18 @@ final class SymbolicValue {
 
     /** The same value after a step that keeps its members, such as a type conversion. */
     SymbolicValue through(String step) {
-        return new SymbolicValue(shape, members, hash(List.of(step, context)), secret, pattern, items);
+        return new SymbolicValue(
+                new SymbolicValue(shape, members, hash(List.of(step, context)), secret), pattern, items);
     }
 
     /** The same value, known to be a string with this pattern. */
     SymbolicValue matching(PathPattern known) {
-        return known.equals(pattern) ? this : new SymbolicValue(shape, members, context, secret, known, items);
+        return new SymbolicValue(this, known, items);
     }
 
     /** The same value, known to be a collection of strings with this pattern. */
     SymbolicValue withItems(PathPattern known) {
-        return new SymbolicValue(shape, members, context, secret, pattern, known);
+        return new SymbolicValue(this, pattern, known);
     }
 
     PathPattern pattern() {

@@ -493,4 +493,25 @@ class CapabilitiesTest {
         add(ROOT, "output \"x\" { value = module.b.id }");
         assertThat(altered()).containsExactly("capability-secret");
     }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            false | "aws"; args = ["eks", "get-token", "--cluster-name", local.name]
+            false | "gke-gcloud-auth-plugin"
+            true  | "./aws"; args = ["eks", "get-token"]
+            true  | "aws"; args = ["eks", "get-token", "--role-arn", "file://${local.name}"]
+            true  | "aws"; args = ["eks", "get-token", "--ca-bundle", "values.yaml"]
+            true  | "aws"; args = ["eks", "get-token"]; env = { AWS_CONFIG_FILE = "values.yaml" }
+            """)
+    void the_token_command_of_a_cloud_needs_a_person_once_and_reads_no_files(boolean reads, String command) {
+        String exec = "{\n command = " + command.replace(';', '\n') + "\n}";
+        add(ROOT, "provider \"kubernetes\" {\n exec " + exec + "\n}");
+        add(ROOT, "provider \"helm\" {\n kubernetes = { exec = " + exec + " }\n}");
+        assertThat(altered()).containsExactly("capability-provider");
+        assertThat(scan(CapabilitySettings.OFF).refused()).isNotEmpty();
+
+        before.putAll(after);
+        add("prod/values.yaml", "replicas: 2");
+        assertThat(altered()).hasSize(reads ? 1 : 0);
+    }
 }
