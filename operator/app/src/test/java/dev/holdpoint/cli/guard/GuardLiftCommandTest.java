@@ -150,4 +150,17 @@ final class GuardLiftCommandTest {
         assertThat(cli.output()).contains(message);
         assertThat(cli.exit()).isEqualTo(Exit.BAD_INPUT);
     }
+
+    @Test
+    void a_second_lift_of_the_same_address_is_not_signed_unseen() throws IOException {
+        complete(shop.lift(ANSWERS, GUARD, DATABASE));
+        Files.writeString(
+                shop.file(),
+                Files.readString(shop.file())
+                        .replace("version: 2", "version: 3")
+                        .replace(
+                                "  stack:",
+                                "  - {address: '" + DATABASE + "', until: '2026-11-26T00:00:00Z'}\n  stack:"));
+        assertBad("lifts that you have not signed", "y\n", GUARD, DATABASE);
+    }
 }

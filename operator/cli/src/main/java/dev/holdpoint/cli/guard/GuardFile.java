@@ -85,7 +85,10 @@ record GuardFile(DocumentEditor editor) {
                 .filter(lift -> !known.contains(SettingsYaml.tree(lift)))
                 .map(lift -> lift.address)
                 .toList();
-        if (!unseen.isEmpty() && !unseen.equals(List.of(address)) && !editor.isSignedBy(key)) {
+        // The command shows one lift of the address.
+        boolean shown = unseen.equals(List.of(address))
+                && lifts(guard()).filter(lift -> address.equals(lift.address)).count() == 1;
+        if (!unseen.isEmpty() && !shown && !editor.isSignedBy(key)) {
             throw new UserError(
                     Exit.BAD_INPUT,
                     editor.file() + " has lifts that you have not signed: "
