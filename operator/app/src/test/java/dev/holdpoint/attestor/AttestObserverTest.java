@@ -45,10 +45,7 @@ class AttestObserverTest {
                 new RoundReader(world.ports(), new RenderCache()),
                 new RunReports(),
                 new RoundJudge(OperatorSignatures::good));
-        return new AttestObserver(world.ports(), parts)
-                .observe(change)
-                .snapshot()
-                .basis();
+        return Observers.withoutForge(world, parts).observe(change).snapshot().basis();
     }
 
     private void planMadeAt(String ledgerHead) {

@@ -22,6 +22,7 @@ import dev.holdpoint.core.flow.AttestStep;
 import dev.holdpoint.core.flow.BallotView;
 import dev.holdpoint.core.flow.Basis;
 import dev.holdpoint.core.flow.FlowPhase;
+import dev.holdpoint.core.flow.Lazy;
 import dev.holdpoint.core.flow.PreviewCheck;
 import dev.holdpoint.core.flow.Run;
 import dev.holdpoint.core.flow.SettingsStanding;
@@ -295,7 +296,8 @@ class AttestPerformerTest {
                 false,
                 false,
                 false,
-                false);
+                false,
+                new Lazy<>(Optional::empty));
     }
 
     private OutcomeStatus failed(ApplyRun run, FlowPhase stage) {
@@ -327,8 +329,8 @@ class AttestPerformerTest {
         change.getStatus().phase = Phase.Planning;
         change = world.kube.client().resource(change).updateStatus();
         world.ports().grants().write(new Grants.Grant(ShopWorld.UID, Shop.STACK, 1, Sha256.of(new byte[0])));
-        AttestorObservation seen = new AttestObserver(
-                        world.ports(),
+        AttestorObservation seen = Observers.withoutForge(
+                        world,
                         new AttestorDependencies(
                                 world.branches(),
                                 new RoundReader(world.ports(), new RenderCache()),

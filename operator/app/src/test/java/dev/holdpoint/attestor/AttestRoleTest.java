@@ -47,11 +47,10 @@ class AttestRoleTest {
         GitLedger ledger = new GitLedger(repository, world.shop.root(), world.shop.key("attestor"));
         ledger.read(Optional.empty());
         return new AttestRole(
-                new AttestObserver(world.ports(), null),
+                Observers.withoutForge(world, null),
                 new AttestPerformer(world.ports(), any -> ledger, List.of()),
                 new StatusWriter(world.kube.client(), ShopWorld.CLOCK, (before, now) -> {}),
                 turns,
-                new GroupOrders(world.changes()),
                 ShopWorld.CLOCK);
     }
 

@@ -12,6 +12,7 @@ import dev.holdpoint.core.flow.AttestStep;
 import dev.holdpoint.core.flow.BallotView;
 import dev.holdpoint.core.flow.Basis;
 import dev.holdpoint.core.flow.FlowPhase;
+import dev.holdpoint.core.flow.Lazy;
 import dev.holdpoint.core.flow.PreviewCheck;
 import dev.holdpoint.core.flow.Run;
 import dev.holdpoint.core.flow.SettingsStanding;
@@ -70,7 +71,8 @@ class LastLookTest {
                 recorded,
                 false,
                 true,
-                false);
+                false,
+                new Lazy<>(Optional::empty));
         AttestorObservation seen = new AttestorObservation(
                 snapshot,
                 change,

@@ -73,8 +73,8 @@ class MergedAsTest {
     }
 
     private ChangeEnded fact() {
-        AttestObserver observer = new AttestObserver(
-                world.ports(),
+        AttestObserver observer = Observers.withoutForge(
+                world,
                 new AttestorDependencies(
                         world.branches(),
                         new RoundReader(world.ports(), new RenderCache()),

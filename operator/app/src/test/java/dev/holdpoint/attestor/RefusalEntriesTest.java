@@ -85,7 +85,7 @@ class RefusalEntriesTest {
     private AttestStep reconcile() {
         GitLedger ledger = new GitLedger(repository, world.shop.root(), world.shop.key("attestor"));
         ledger.read(Optional.empty());
-        AttestorObservation seen = new AttestObserver(world.ports(), null).observe(change);
+        AttestorObservation seen = Observers.withoutForge(world, null).observe(change);
         AttestStep step = AttestFlow.decide(seen.snapshot()).step();
         assertThat(new AttestPerformer(world.ports(), any -> ledger, List.of())
                         .perform(step, seen)

@@ -117,7 +117,7 @@ class StateCopiesTest {
     }
 
     private AttestorObservation observed() {
-        return new AttestObserver(world.ports(), null).observe(world.change(Phase.Refused));
+        return Observers.withoutForge(world, null).observe(world.change(Phase.Refused));
     }
 
     @Test

@@ -6,6 +6,7 @@ import dev.holdpoint.api.ApprovalStatus;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.LockStatus;
 import dev.holdpoint.api.Phase;
+import dev.holdpoint.controller.pullrequest.ChangeSplitter;
 import dev.holdpoint.core.flow.ControllerSnapshot;
 import dev.holdpoint.core.flow.Step;
 import dev.holdpoint.core.ledger.ChangeEnded;
@@ -59,7 +60,13 @@ class EndedChangeTest {
                 new StackQueue(world.kube.client(), world.ports()),
                 new Successions(new Changes(world.kube.client()), (namespace, name) -> {}),
                 world.shop.key("ada"));
-        return new ControllerObserver(world.ports(), parts).observe(change).snapshot();
+        return new ControllerObserver(
+                        world.ports(),
+                        parts,
+                        new Changes(world.kube.client()),
+                        (context, commit) -> ChangeSplitter.Observation.NONE)
+                .observe(change)
+                .snapshot();
     }
 
     private void recorded() {

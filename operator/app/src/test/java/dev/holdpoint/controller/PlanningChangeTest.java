@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.holdpoint.api.GitSource;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.Phase;
+import dev.holdpoint.controller.pullrequest.ChangeSplitter;
 import dev.holdpoint.core.flow.ControllerSnapshot;
 import dev.holdpoint.core.flow.QueuePosition;
 import dev.holdpoint.core.flow.Run;
@@ -60,7 +61,13 @@ class PlanningChangeTest {
                 new StackQueue(world.kube.client(), world.ports()),
                 new Successions(new Changes(world.kube.client()), (namespace, name) -> {}),
                 world.shop.key("ada"));
-        return new ControllerObserver(world.ports(), parts).observe(change).snapshot();
+        return new ControllerObserver(
+                        world.ports(),
+                        parts,
+                        new Changes(world.kube.client()),
+                        (context, commit) -> ChangeSplitter.Observation.NONE)
+                .observe(change)
+                .snapshot();
     }
 
     private void plan(Optional<Runs.Unstarted> unplaced) {

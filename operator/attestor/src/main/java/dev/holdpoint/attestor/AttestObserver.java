@@ -10,21 +10,24 @@ import dev.holdpoint.core.flow.AttestSnapshot;
 import dev.holdpoint.core.flow.BallotView;
 import dev.holdpoint.core.flow.Basis;
 import dev.holdpoint.core.flow.FlowPhase;
+import dev.holdpoint.core.flow.Hold;
+import dev.holdpoint.core.flow.Lazy;
 import dev.holdpoint.core.flow.Objection;
 import dev.holdpoint.core.flow.PreviewCheck;
 import dev.holdpoint.core.flow.Run;
 import dev.holdpoint.core.flow.SettingsStanding;
 import dev.holdpoint.core.ledger.PlanApproved;
-import dev.holdpoint.ports.Forges;
 import dev.holdpoint.ports.Grants;
 import dev.holdpoint.ports.RunKind;
 import dev.holdpoint.ports.Stalled;
+import dev.holdpoint.reconcile.Changes;
 import dev.holdpoint.reconcile.Phases;
 import dev.holdpoint.reconcile.Ports;
 import dev.holdpoint.reconcile.Withdrawals;
 import dev.holdpoint.reconcile.context.ChangeBranch;
 import dev.holdpoint.reconcile.context.ChangeContext;
 import dev.holdpoint.reconcile.context.ChangeContextLoader;
+import dev.holdpoint.reconcile.context.ChangeGroup;
 import dev.holdpoint.reconcile.context.HeldElsewhere;
 import dev.holdpoint.reconcile.context.OnBase;
 import dev.holdpoint.reconcile.context.RoundJudge;
@@ -47,13 +50,10 @@ final class AttestObserver {
     private final HeldElsewhere elsewhere;
 
     private final ReviewReader reviews;
+    private final Changes changes;
 
-    /** For repositories without a forge. */
-    AttestObserver(Ports ports, AttestorDependencies parts) {
-        this(ports, parts, new ReviewReader(Forges.NONE, RelatedChanges.NONE, change -> {}, ports.steady()));
-    }
-
-    AttestObserver(Ports ports, AttestorDependencies parts, ReviewReader reviews) {
+    AttestObserver(Ports ports, AttestorDependencies parts, ReviewReader reviews, Changes changes) {
+        this.changes = changes;
         this.reviews = reviews;
         this.ports = ports;
         this.contextLoader = new ChangeContextLoader(ports);
@@ -90,27 +90,13 @@ final class AttestObserver {
     private AttestorObservation early(InfrastructureChange change, FlowPhase stage) {
         Facts facts = new Facts(stage, round(change), new SettingsStanding.InForce(""));
         facts.granted = ports.grants().any(change.getMetadata().getUid());
-        return new AttestorObservation(
-                facts.snapshot(),
-                change,
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty());
+        return facts.withoutPlan(change, Optional.empty());
     }
 
     private static AttestorObservation nothing(
             InfrastructureChange change, FlowPhase stage, SettingsStanding settings) {
         Facts facts = new Facts(stage, round(change), settings);
-        return new AttestorObservation(
-                facts.snapshot(),
-                change,
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty());
+        return facts.withoutPlan(change, Optional.empty());
     }
 
     private static int round(InfrastructureChange change) {
@@ -129,14 +115,7 @@ final class AttestObserver {
                 new SettingsStanding.InForce(context.settings().digest().hex()));
         facts.granted = ports.grants().any(context.uid());
         facts.unrecordedRefusal = !context.history().refused(context.uid(), facts.round);
-        return new AttestorObservation(
-                facts.snapshot(),
-                context.change(),
-                Optional.of(context),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty());
+        return facts.withoutPlan(context.change(), Optional.of(context));
     }
 
     private AttestorObservation decided(ChangeContext context, FlowPhase stage) {
@@ -264,6 +243,8 @@ final class AttestObserver {
                     .<BallotView>map(cover -> new BallotView.Covered(cover.words()))
                     .orElseGet(() -> view(count.votes().ballot(), required));
             facts.heldBack = isGiven(facts.ballot) ? heldBack(context, preview.get()) : Optional.empty();
+            facts.groupHold =
+                    new Lazy<>(() -> ChangeGroup.flowOf(context, changes).beforeOrder(context.stack()));
             if (facts.unrecorded == 0
                     && facts.derived instanceof PreviewCheck.Same
                     && !(facts.ballot instanceof BallotView.Denied)) {
@@ -335,11 +316,23 @@ final class AttestObserver {
         private boolean unrecordedRefusal;
         private boolean mergedSeen;
         private boolean unmerged;
+        private Lazy<Optional<Hold>> groupHold = new Lazy<>(Optional::empty);
 
         private Facts(FlowPhase stage, int round, SettingsStanding settings) {
             this.stage = stage;
             this.round = round;
             this.settings = settings;
+        }
+
+        private AttestorObservation withoutPlan(InfrastructureChange change, Optional<ChangeContext> context) {
+            return new AttestorObservation(
+                    snapshot(),
+                    change,
+                    context,
+                    Optional.empty(),
+                    Optional.empty(),
+                    Optional.empty(),
+                    Optional.empty());
         }
 
         private AttestSnapshot snapshot() {
@@ -361,7 +354,8 @@ final class AttestObserver {
                     endRecorded,
                     unrecordedRefusal,
                     mergedSeen,
-                    unmerged);
+                    unmerged,
+                    groupHold);
         }
     }
 }

@@ -2,6 +2,7 @@ package dev.holdpoint.attestor;
 
 import dev.holdpoint.api.ChangeStatus;
 import dev.holdpoint.api.ForgeReviews;
+import dev.holdpoint.api.GroupStatus;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.core.approval.Ballot;
 import dev.holdpoint.core.flow.Actor;
@@ -21,6 +22,7 @@ import dev.holdpoint.reconcile.Role;
 import dev.holdpoint.reconcile.StatusOwner;
 import dev.holdpoint.reconcile.StatusWriter;
 import dev.holdpoint.reconcile.context.ChangeContext;
+import dev.holdpoint.reconcile.context.ChangeGroup;
 import dev.holdpoint.reconcile.context.StateView;
 import dev.holdpoint.reconcile.runs.RunRoles;
 import dev.holdpoint.review.derive.SettingsInForce;
@@ -34,7 +36,6 @@ final class AttestRole implements Role {
     private final AttestPerformer performer;
     private final StatusWriter reporter;
     private final LedgerAppendQueue turns;
-    private final GroupOrders groups;
     private final Clock clock;
 
     AttestRole(
@@ -42,9 +43,7 @@ final class AttestRole implements Role {
             AttestPerformer performer,
             StatusWriter reporter,
             LedgerAppendQueue turns,
-            GroupOrders groups,
             Clock clock) {
-        this.groups = groups;
         this.observer = observer;
         this.performer = performer;
         this.reporter = reporter;
@@ -79,7 +78,7 @@ final class AttestRole implements Role {
 
     private Look look(InfrastructureChange change) {
         AttestorObservation seen = observer.observe(change);
-        return new Look(seen, groups.schedule(AttestFlow.decide(seen.snapshot()), seen));
+        return new Look(seen, AttestFlow.decide(seen.snapshot()));
     }
 
     private Duration act(Look look) {
@@ -127,9 +126,25 @@ final class AttestRole implements Role {
         reporter.report(change, next, message, status -> {
             votes(status, seen);
             performer.reportHolds(seen, status);
-            status.group = GroupOrders.status(seen, outcome).orElse(null);
+            status.group = group(seen, outcome).orElse(null);
             outcome.edit().ifPresent(edit -> edit.accept(status));
         });
+    }
+
+    /** The value of {@code status.group}; empty unless the round has its approvals and no order. */
+    private static Optional<GroupStatus> group(AttestorObservation seen, Outcome outcome) {
+        AttestSnapshot now = seen.snapshot();
+        if (!ChangeGroup.isMember(seen.change())
+                || now.stage() != FlowPhase.AWAITING_APPROVAL
+                || !(now.ballot() instanceof BallotView.Granted)
+                || !(now.derived() instanceof PreviewCheck.Same)
+                || now.basis().stale().isPresent()) {
+            return Optional.empty();
+        }
+        GroupStatus status = new GroupStatus();
+        status.approvedRound = now.round();
+        status.delayed = (outcome.trouble().isPresent() || now.heldBack().isPresent()) ? true : null;
+        return Optional.of(status);
     }
 
     /** "2 of 2" may still lack a signed tag or a hardware key. */

@@ -88,7 +88,8 @@ public final class AttestorWiring {
         AttestObserver observer = new AttestObserver(
                 ports,
                 new AttestorDependencies(branches, rounds, reports, new RoundJudge(parts.signatures())),
-                reviews);
+                reviews,
+                changes);
         EventRecorder eventRecorder = new EventRecorder(parts.client(), ports.clock(), parts.beside());
         StatusWriter reporter = new StatusWriter(parts.client(), ports.clock(), eventRecorder::announce);
         LedgerAppendQueue turns = new LedgerAppendQueue(this::wake, this::exists, ports.steady());
@@ -100,13 +101,9 @@ public final class AttestorWiring {
         holds.add(new StateCopyHold(copier, copying, ports.clock(), ports.steady()));
         // Last, because it may take a backup.
         holds.add(new RecoveryPointHold(recoveryPoints, ports.clock(), this::wake));
-        Role role = new AttestRole(
-                observer,
-                new AttestPerformer(ports, ledgers, holds),
-                reporter,
-                turns,
-                new GroupOrders(changes),
-                ports.clock());
+        Role role =
+                new AttestRole(observer, new AttestPerformer(ports, ledgers, holds), reporter, turns, ports.clock());
+
         this.reconciler = new ChangeReconciler(
                 new GroupWakes(new BudgetedRole(role, rounds.memoryBudget()), changes, this::wake), changes);
         this.desk = new AttestorRunApi(ports, changes, new RunApiDependencies(renders, reports, this::wake));

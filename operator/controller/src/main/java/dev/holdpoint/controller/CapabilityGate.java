@@ -6,8 +6,7 @@ import dev.holdpoint.core.approval.Parsed;
 import dev.holdpoint.core.approval.PlanAllowance;
 import dev.holdpoint.core.approval.SignedTag;
 import dev.holdpoint.core.flow.Actor;
-import dev.holdpoint.core.flow.FlowDecision;
-import dev.holdpoint.core.flow.Step;
+import dev.holdpoint.core.flow.Hold;
 import dev.holdpoint.core.scan.ScanFinding;
 import dev.holdpoint.core.text.CommandText;
 import dev.holdpoint.core.text.Excerpt;
@@ -77,15 +76,14 @@ final class CapabilityGate {
         return allowedBy.isEmpty();
     }
 
-    /** The decision in place of starting the plan. */
-    FlowDecision<Step> waiting() {
+    /** The capabilities that need permission, and who can give it. */
+    Hold waiting() {
         List<String> people = allowance.eligible();
         ScanFinding first = altered.getFirst();
         String what = "not planned yet: " + Excerpt.marked(first.place() + ": " + first.saw(), MAX_QUOTED)
                 + (altered.size() > 1 ? " See status.permission for " + (altered.size() - 1) + " more." : "");
         if (people.isEmpty()) {
-            return new FlowDecision<>(
-                    new Step.Wait(),
+            return new Hold(
                     what
                             + " Nobody on the roster may allow it: that takes a person who may approve this change at tier high.",
                     Actor.PLATFORM);
@@ -97,7 +95,7 @@ final class CapabilityGate {
                         + (byComment ? "with the comment `/holdpoint allow " + allowance.commit() + "` or " : "")
                         + "with `" + command + "`"
                         + (ignored.isEmpty() ? "" : ". A tag does not count: " + ignored.getFirst());
-        return new FlowDecision<>(new Step.Wait(), Excerpt.marked(message, MAX_MESSAGE), Actor.APPROVERS);
+        return new Hold(Excerpt.marked(message, MAX_MESSAGE), Actor.APPROVERS);
     }
 
     PermissionStatus status() {

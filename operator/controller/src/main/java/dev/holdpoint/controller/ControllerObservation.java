@@ -1,7 +1,9 @@
 package dev.holdpoint.controller;
 
 import dev.holdpoint.api.InfrastructurePlan;
+import dev.holdpoint.controller.pullrequest.ChangeSplitter;
 import dev.holdpoint.core.flow.ControllerSnapshot;
+import dev.holdpoint.core.flow.Lazy;
 import dev.holdpoint.reconcile.context.ChangeBranch;
 import dev.holdpoint.reconcile.context.ChangeContext;
 import dev.holdpoint.review.derive.Preview;
@@ -18,4 +20,6 @@ record ControllerObservation(
         ChangeBranch.Found branch,
         Optional<InfrastructurePlan> plan,
         Optional<RoundSources> sources,
-        Optional<Preview> preview) {}
+        Optional<Preview> preview,
+        ChangeSplitter.Observation split,
+        Lazy<Optional<CapabilityGate>> gate) {}

@@ -3,11 +3,13 @@ package dev.holdpoint.controller;
 import dev.holdpoint.api.ChangeStatus;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.InfrastructurePlan;
+import dev.holdpoint.controller.pullrequest.ChangeSplitter;
 import dev.holdpoint.core.approval.SshSigner;
 import dev.holdpoint.core.flow.ApplyRun;
 import dev.holdpoint.core.flow.Basis;
 import dev.holdpoint.core.flow.FlowPhase;
 import dev.holdpoint.core.flow.Judgement;
+import dev.holdpoint.core.flow.Lazy;
 import dev.holdpoint.core.flow.Objection;
 import dev.holdpoint.core.flow.QueuePosition;
 import dev.holdpoint.core.flow.Run;
@@ -18,11 +20,13 @@ import dev.holdpoint.core.verdict.Severity;
 import dev.holdpoint.core.verdict.Verdict;
 import dev.holdpoint.ports.RunKind;
 import dev.holdpoint.ports.Runs;
+import dev.holdpoint.reconcile.Changes;
 import dev.holdpoint.reconcile.Phases;
 import dev.holdpoint.reconcile.Ports;
 import dev.holdpoint.reconcile.context.ChangeBranch;
 import dev.holdpoint.reconcile.context.ChangeContext;
 import dev.holdpoint.reconcile.context.ChangeContextLoader;
+import dev.holdpoint.reconcile.context.ChangeGroup;
 import dev.holdpoint.reconcile.context.HeldElsewhere;
 import dev.holdpoint.reconcile.context.OnBase;
 import dev.holdpoint.reconcile.context.PreviewCommit;
@@ -37,6 +41,7 @@ import dev.holdpoint.review.derive.RoundSources;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiFunction;
 
 /** Reads everything that the controller decides on, and changes nothing. */
 final class ControllerObserver {
@@ -53,8 +58,16 @@ final class ControllerObserver {
     private final Successions successions;
     private final WaitingRenders waiting;
     private final SshSigner operator;
+    private final Changes changes;
+    private final BiFunction<ChangeContext, Optional<String>, ChangeSplitter.Observation> splits;
 
-    ControllerObserver(Ports ports, ControllerDependencies parts) {
+    ControllerObserver(
+            Ports ports,
+            ControllerDependencies parts,
+            Changes changes,
+            BiFunction<ChangeContext, Optional<String>, ChangeSplitter.Observation> splits) {
+        this.changes = changes;
+        this.splits = splits;
         this.ports = ports;
         this.contextLoader = new ChangeContextLoader(ports);
         this.branches = parts.branches();
@@ -84,19 +97,13 @@ final class ControllerObserver {
 
     /** Everything unknown reads as "an earlier stage". */
     private ControllerObservation bare(InfrastructureChange change, FlowPhase stage, SettingsStanding settings) {
-        SnapshotBuilder facts = new SnapshotBuilder(stage, settings);
-        return new ControllerObservation(
-                facts.snapshot(change, successions),
-                Optional.empty(),
-                ChangeBranch.Found.only(new SourceStatus.Unbuilt()),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty());
+        return new SnapshotBuilder(stage, settings).withoutRound(change, successions);
     }
 
     private ControllerObservation ended(ChangeContext context, FlowPhase stage) {
         SnapshotBuilder facts = new SnapshotBuilder(
                 stage, new SettingsStanding.InForce(context.settings().digest().hex()));
+        facts.context = Optional.of(context);
         ChangeStatus status = context.change().getStatus();
         boolean ended = context.history().ended(context.uid());
         // The attestor records an applied change when it has seen the merge: what the base becomes later undoes
@@ -114,18 +121,15 @@ final class ControllerObserver {
         facts.cleaned = job.isEmpty()
                 && context.refs().at(context.branchRef()).isEmpty()
                 && context.refs().below(context.tagPrefix()).isEmpty();
-        return new ControllerObservation(
-                facts.snapshot(context.change(), successions),
-                Optional.of(context),
-                ChangeBranch.Found.only(new SourceStatus.Unbuilt()),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty());
+        facts.split = splits.apply(context, Optional.empty());
+        facts.group = new Lazy<>(() -> ChangeGroup.flowOf(context, changes));
+        return facts.withoutRound(context.change(), successions);
     }
 
     private ControllerObservation living(ChangeContext context, FlowPhase stage) {
         SnapshotBuilder facts = new SnapshotBuilder(
                 stage, new SettingsStanding.InForce(context.settings().digest().hex()));
+        facts.context = Optional.of(context);
         int round = facts.round(context.change());
         ChangeBranch.Found branch = uploads.checked(context, branches.of(context));
         facts.source = branch.source();
@@ -162,6 +166,13 @@ final class ControllerObserver {
             preview = sources.map(s -> rounds.preview(context, s));
             facts.judgement = preview.map(it -> judgement(context, it)).orElseGet(Judgement.None::new);
             facts.previewed = previewed(context, branch, sources, preview);
+            facts.split = splits.apply(
+                    context,
+                    branch.standing()
+                            .filter(any -> facts.plan instanceof Run.NotStarted)
+                            .map(ChangeBranch.Standing::changeCommit));
+            facts.gate = new Lazy<>(() -> CapabilityGate.of(
+                    context, branch.standing().orElseThrow(), ports.clock().instant()));
         }
         facts.apply = apply(context, stage, round);
         // Finding the queue position reads all changes, and a started apply is no longer queued.
@@ -169,7 +180,14 @@ final class ControllerObserver {
                 ? neighbours.lane(context)
                 : StackQueue.atWork(context).orElseGet(QueuePosition.Clear::new);
         return new ControllerObservation(
-                facts.snapshot(context.change(), successions), Optional.of(context), branch, plan, sources, preview);
+                facts.snapshot(context.change(), successions),
+                facts.context,
+                branch,
+                plan,
+                sources,
+                preview,
+                facts.split,
+                facts.gate);
     }
 
     private static boolean onBase(ChangeContext context, ChangeStatus status) {

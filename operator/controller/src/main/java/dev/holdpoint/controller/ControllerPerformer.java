@@ -1,8 +1,10 @@
 package dev.holdpoint.controller;
 
 import dev.holdpoint.api.ChangeRef;
+import dev.holdpoint.api.ChangeStatus;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.Phase;
+import dev.holdpoint.controller.pullrequest.ChangeSplitter;
 import dev.holdpoint.controller.pullrequest.HeadWait;
 import dev.holdpoint.core.approval.SshSigner;
 import dev.holdpoint.core.digest.Sha256;
@@ -34,6 +36,7 @@ import dev.holdpoint.review.derive.StackSecretValues;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -51,9 +54,16 @@ final class ControllerPerformer {
     private final SshSigner operator;
     private final WarmPoolRefill next;
     private final HeadWait heads;
+    private final ChangeSplitter splitter;
 
     ControllerPerformer(
-            Ports ports, ControllerDependencies parts, MergeOfChange merges, WarmPoolRefill next, HeadWait heads) {
+            Ports ports,
+            ControllerDependencies parts,
+            MergeOfChange merges,
+            WarmPoolRefill next,
+            HeadWait heads,
+            ChangeSplitter splitter) {
+        this.splitter = splitter;
         this.ports = ports;
         this.branches = parts.branches();
         this.reports = parts.reports();
@@ -96,9 +106,29 @@ final class ControllerPerformer {
             case Step.StartApply apply -> missingSecrets(RunKind.APPLY, seen).orElseGet(() -> startApply(seen));
             case Step.Merge merge -> merge(context(seen));
             case Step.CleanUp clean -> cleanUp(context(seen));
-            case Step.End end -> Outcome.status(s -> s.phase = Phases.phase(end.stage()));
+            case Step.End end -> end(end, seen.split());
+            case Step.FollowMembers follow -> Outcome.status(seen.split().report());
+            case Step.Unsplit unsplit -> {
+                splitter.unsplit(seen.split());
+                yield Outcome.status(s -> {
+                    s.members = null;
+                    s.findings = null;
+                });
+            }
+            case Step.AwaitPermission wait -> Outcome.DONE;
+            case Step.AwaitPullRequest wait -> Outcome.DONE;
+            case Step.AwaitGroup wait -> Outcome.DONE;
             case Step.Wait wait -> Outcome.DONE;
         };
+    }
+
+    private Outcome end(Step.End end, ChangeSplitter.Observation split) {
+        Consumer<ChangeStatus> ended = s -> s.phase = Phases.phase(end.stage());
+        if (split.facts().merged().isPresent()) {
+            return Outcome.status(split.report().andThen(ended));
+        }
+        splitter.end(split);
+        return Outcome.status(ended);
     }
 
     /** A missing Secret stalls the change with a message, instead of failing a pod. */

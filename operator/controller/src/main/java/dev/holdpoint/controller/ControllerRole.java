@@ -3,7 +3,6 @@ package dev.holdpoint.controller;
 import dev.holdpoint.api.BranchStatus;
 import dev.holdpoint.api.ChangeStatus;
 import dev.holdpoint.api.InfrastructureChange;
-import dev.holdpoint.controller.pullrequest.ChangeSplitter;
 import dev.holdpoint.core.flow.Actor;
 import dev.holdpoint.core.flow.ApplyRun;
 import dev.holdpoint.core.flow.ControllerSnapshot;
@@ -21,15 +20,12 @@ import dev.holdpoint.reconcile.RequeueIntervals;
 import dev.holdpoint.reconcile.Role;
 import dev.holdpoint.reconcile.StatusOwner;
 import dev.holdpoint.reconcile.StatusWriter;
-import dev.holdpoint.reconcile.context.ChangeBranch;
 import dev.holdpoint.reconcile.context.OnBase;
 import dev.holdpoint.reconcile.runs.RunRoles;
 import dev.holdpoint.review.derive.RoundDerivation;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Optional;
-import java.util.function.Consumer;
 
 /**
  * The controller's reconciler. It creates branches, plans, previews and merges. It cannot approve, take a lock or write
@@ -40,8 +36,6 @@ final class ControllerRole implements Role {
     private final ControllerPerformer performer;
     private final StatusWriter reporter;
     private final Successions successions;
-    private final GroupMerges groups;
-    private final ChangeSplitter splitter;
     private final Clock clock;
 
     ControllerRole(
@@ -49,11 +43,7 @@ final class ControllerRole implements Role {
             ControllerPerformer performer,
             StatusWriter reporter,
             Successions successions,
-            GroupMerges groups,
-            ChangeSplitter splitter,
             Clock clock) {
-        this.splitter = splitter;
-        this.groups = groups;
         this.observer = observer;
         this.performer = performer;
         this.reporter = reporter;
@@ -71,62 +61,16 @@ final class ControllerRole implements Role {
         successions.note(change);
         ControllerObservation seen = observer.observe(change);
         Instant now = clock.instant();
-        FlowDecision<Step> alone = Flow.decide(seen.snapshot(), now);
-        Optional<ChangeSplitter.Replacement> split = seen.context()
-                .flatMap(context -> splitter.instead(
-                        alone,
-                        seen.snapshot(),
-                        context,
-                        seen.branch().standing().map(ChangeBranch.Standing::changeCommit)));
-        FlowDecision<Step> decision =
-                split.map(ChangeSplitter.Replacement::decision).orElse(alone);
-        if (split.isPresent() && seen.snapshot().stage() == FlowPhase.PLANNING) {
-            // Its members wake it.
-            boolean written = report(
-                    change,
-                    seen,
-                    decision,
-                    performer.perform(decision.step(), seen),
-                    split.get().status());
-            return written ? RequeueIntervals.AT_ONCE : RequeueIntervals.IDLE;
-        }
-        Optional<FlowDecision<Step>> waiting = seen.context()
-                .flatMap(context -> PullRequestWait.before(decision, seen.snapshot(), context)
-                        .or(() -> groups.before(decision, context, now)));
-        if (waiting.isPresent()) {
-            // The update of status.pullRequest, or of another change of its group, wakes the change.
-            FlowDecision<Step> wait = waiting.get();
-            report(
-                    change,
-                    seen,
-                    split.isPresent() ? new FlowDecision<>(wait.step(), decision.because(), wait.next()) : wait,
-                    Outcome.DONE,
-                    status -> {});
-            return RequeueIntervals.BEHIND;
-        }
-        Optional<CapabilityGate> gate = decision.step() instanceof Step.StartPlan
-                ? CapabilityGate.of(
-                        seen.context().orElseThrow(), seen.branch().standing().orElseThrow(), now)
-                : Optional.empty();
-        Consumer<ChangeStatus> permission = decision.step() instanceof Step.StartPlan
-                ? status -> status.permission = gate.map(CapabilityGate::status).orElse(null)
-                : status -> {};
-        if (gate.filter(CapabilityGate::isClosed).isPresent()) {
-            // A tag, or the update of status.pullRequest after a comment, wakes the change.
-            report(change, seen, gate.get().waiting(), Outcome.DONE, permission);
-            return RequeueIntervals.IDLE;
-        }
+        FlowDecision<Step> decision = Flow.decide(seen.snapshot(), now);
         Outcome outcome = performer.perform(decision.step(), seen);
-        report(change, seen, decision, outcome, permission);
-        return again(seen.snapshot(), decision.step(), outcome, now);
+        boolean written = report(change, seen, decision, outcome);
+        return written && decision.step() instanceof Step.FollowMembers
+                ? RequeueIntervals.AT_ONCE
+                : again(seen.snapshot(), decision.step(), outcome, now);
     }
 
     private boolean report(
-            InfrastructureChange change,
-            ControllerObservation seen,
-            FlowDecision<Step> decision,
-            Outcome outcome,
-            Consumer<ChangeStatus> also) {
+            InfrastructureChange change, ControllerObservation seen, FlowDecision<Step> decision, Outcome outcome) {
         ControllerSnapshot now = seen.snapshot();
         if (outcome.edit().isEmpty() && StatusOwner.of(now.stage(), now.apply()) != StatusOwner.CONTROLLER) {
             return false;
@@ -136,7 +80,10 @@ final class ControllerRole implements Role {
         return reporter.report(change, next, message, status -> {
             branch(status, change, seen);
             merged(status, seen);
-            also.accept(status);
+            if (decision.step() instanceof Step.StartPlan || decision.step() instanceof Step.AwaitPermission) {
+                status.permission =
+                        seen.gate().get().map(CapabilityGate::status).orElse(null);
+            }
             previousRound(status, change, decision);
             if (isOver(seen.snapshot())) {
                 ChangeConditions.recorded(status, change.getMetadata().getGeneration(), clock.instant());
@@ -188,6 +135,13 @@ final class ControllerRole implements Role {
     static Duration again(ControllerSnapshot seen, Step step, Outcome outcome, Instant now) {
         if (outcome.trouble().isPresent()) {
             return RequeueIntervals.AGAIN;
+        }
+        // A tag, or an update of status.pullRequest or of a related change, ends these waits early.
+        if (step instanceof Step.AwaitPermission || step instanceof Step.FollowMembers) {
+            return RequeueIntervals.IDLE;
+        }
+        if (step instanceof Step.AwaitPullRequest || step instanceof Step.AwaitGroup) {
+            return RequeueIntervals.BEHIND;
         }
         if (!(step instanceof Step.Wait)) {
             return step instanceof Step.StartRender

@@ -4,6 +4,7 @@ import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.controller.drift.DriftDetector;
 import dev.holdpoint.controller.housekeeping.OutputPublisher;
 import dev.holdpoint.controller.housekeeping.StaleRefCollector;
+import dev.holdpoint.controller.pullrequest.ChangeSplitter;
 import dev.holdpoint.controller.pullrequest.HeadWait;
 import dev.holdpoint.controller.pullrequest.PullRequestRole;
 import dev.holdpoint.controller.settings.RecentSettings;
@@ -60,18 +61,21 @@ public final class ControllerWiring {
         RoundReader rounds = new RoundReader(ports, renders);
         ControllerDependencies shared = new ControllerDependencies(
                 branches, rounds, reports, new StackQueue(changes, parts.ports()), successions, operator);
-        ControllerObserver observer = new ControllerObserver(ports, shared);
         WarmPoolRefill next = new WarmPoolRefill(ports.runs(), ports.steady());
         GroupMerges merges = new GroupMerges(new IntakeMerges(new IntakeEdits(), operator, ports.clock()), changes);
-        ControllerPerformer performer =
-                new ControllerPerformer(ports, shared, merges, next, new HeadWait(parts.forges(), ports.steady()));
         EventRecorder eventRecorder = new EventRecorder(parts.client(), ports.clock(), parts.beside());
         StatusWriter reporter = new StatusWriter(parts.client(), ports.clock(), eventRecorder::announce);
         UnappliedChanges unapplied = new UnappliedChanges(parts.client(), parts.ports());
         this.poller = new ForgePoller(this::wakePullRequest, ports.steady());
         PullRequestRole pullRequestRole = new PullRequestRole(parts, ports, operator, poller, unapplied);
+        ChangeSplitter splitter = pullRequestRole.splitter();
         Role role = new ControllerRole(
-                observer, performer, reporter, successions, merges, pullRequestRole.splitter(), ports.clock());
+                new ControllerObserver(ports, shared, changes, splitter::observe),
+                new ControllerPerformer(
+                        ports, shared, merges, next, new HeadWait(parts.forges(), ports.steady()), splitter),
+                reporter,
+                successions,
+                ports.clock());
         this.reconciler = new ChangeReconciler(
                 new GroupWakes(new BudgetedRole(role, rounds.memoryBudget()), changes, this::wake), changes);
         this.drift = new DriftDetector(parts, changes, rounds.memoryBudget());

@@ -2,14 +2,11 @@ package dev.holdpoint.controller;
 
 import dev.holdpoint.api.ChangeStatus;
 import dev.holdpoint.api.InfrastructureChange;
-import dev.holdpoint.core.flow.FlowDecision;
-import dev.holdpoint.core.flow.Step;
 import dev.holdpoint.ports.CommitDraft;
 import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.reconcile.Changes;
 import dev.holdpoint.reconcile.context.ChangeContext;
 import dev.holdpoint.reconcile.context.ChangeGroup;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -22,17 +19,6 @@ import org.slf4j.LoggerFactory;
 record GroupMerges(MergeOfChange single, Changes changes) implements MergeOfChange {
 
     private static final Logger LOG = LoggerFactory.getLogger(GroupMerges.class);
-
-    /** The decision to wait for the applies of the other stacks; empty if the step may be taken. */
-    Optional<FlowDecision<Step>> before(FlowDecision<Step> decision, ChangeContext context, Instant now) {
-        if (!(decision.step() instanceof Step.Merge) || !ChangeGroup.isMember(context.change())) {
-            return Optional.empty();
-        }
-        return ChangeGroup.of(context.change(), changes)
-                .flow(context.history())
-                .beforeMerge(now)
-                .map(hold -> new FlowDecision<>(new Step.Wait(), hold.because(), hold.next()));
-    }
 
     @Override
     public Merging merge(ChangeContext context) {

@@ -2,22 +2,30 @@ package dev.holdpoint.controller;
 
 import dev.holdpoint.api.ChangeStatus;
 import dev.holdpoint.api.InfrastructureChange;
+import dev.holdpoint.api.PullRequestState;
+import dev.holdpoint.api.PullRequestStatus;
+import dev.holdpoint.controller.pullrequest.ChangeSplitter;
 import dev.holdpoint.core.flow.ApplyRun;
 import dev.holdpoint.core.flow.Basis;
 import dev.holdpoint.core.flow.ControllerSnapshot;
 import dev.holdpoint.core.flow.FlowPhase;
+import dev.holdpoint.core.flow.GroupFlow;
 import dev.holdpoint.core.flow.ImportStatus;
 import dev.holdpoint.core.flow.Judgement;
+import dev.holdpoint.core.flow.Lazy;
 import dev.holdpoint.core.flow.QueuePosition;
 import dev.holdpoint.core.flow.Run;
 import dev.holdpoint.core.flow.SettingsStanding;
 import dev.holdpoint.core.flow.SourceStatus;
 import dev.holdpoint.reconcile.Withdrawals;
+import dev.holdpoint.reconcile.context.ChangeBranch;
+import dev.holdpoint.reconcile.context.ChangeContext;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 
-/** Collects the fields of a {@link ControllerSnapshot}. An unset field means that its step has not happened yet. */
+/** Collects the fields of a {@link ControllerObservation}. An unset field means that its step has not happened yet. */
 final class SnapshotBuilder {
     /** What a change without a plan has to come to one: refused edits, or a stack whose settings are never in force. */
     private static final Duration UNPLANNED = Duration.ofDays(30);
@@ -42,6 +50,10 @@ final class SnapshotBuilder {
     boolean recorded;
     boolean rejected;
     boolean unrecordedRefusal;
+    ChangeSplitter.Observation split = ChangeSplitter.Observation.NONE;
+    Lazy<GroupFlow> group = new Lazy<>(() -> new GroupFlow(List.of()));
+    Lazy<Optional<CapabilityGate>> gate = new Lazy<>(Optional::empty);
+    Optional<ChangeContext> context = Optional.empty();
 
     SnapshotBuilder(FlowPhase stage, SettingsStanding settings) {
         this.stage = stage;
@@ -65,8 +77,23 @@ final class SnapshotBuilder {
                 : Optional.of(Instant.parse(status.plan.expires));
     }
 
+    /** The observation of a change that has no round in progress. */
+    ControllerObservation withoutRound(InfrastructureChange change, Successions successions) {
+        return new ControllerObservation(
+                snapshot(change, successions),
+                context,
+                ChangeBranch.Found.only(source),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                split,
+                gate);
+    }
+
     ControllerSnapshot snapshot(InfrastructureChange change, Successions successions) {
         ChangeStatus status = change.getStatus();
+        boolean forge = context.filter(it -> it.settings().hasForge()).isPresent();
+        PullRequestStatus pull = forge ? status.pullRequest : null;
         return new ControllerSnapshot(
                 stage,
                 round(change),
@@ -90,6 +117,11 @@ final class SnapshotBuilder {
                 cleaned,
                 recorded,
                 rejected,
-                unrecordedRefusal);
+                unrecordedRefusal,
+                forge && (pull == null || pull.problem != null),
+                pull != null && pull.state == PullRequestState.Open,
+                split.facts(),
+                group,
+                new Lazy<>(() -> gate.get().filter(CapabilityGate::isClosed).map(CapabilityGate::waiting)));
     }
 }

@@ -2,14 +2,12 @@ package dev.holdpoint.controller.pullrequest;
 
 import dev.holdpoint.api.ChangeSpec;
 import dev.holdpoint.api.ChangeStatus;
+import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.IntentKind;
+import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.StackSpec;
-import dev.holdpoint.core.flow.Actor;
-import dev.holdpoint.core.flow.ControllerSnapshot;
-import dev.holdpoint.core.flow.FlowDecision;
-import dev.holdpoint.core.flow.FlowPhase;
-import dev.holdpoint.core.flow.Run;
-import dev.holdpoint.core.flow.Step;
+import dev.holdpoint.core.flow.Lazy;
+import dev.holdpoint.core.flow.SplitView;
 import dev.holdpoint.reconcile.ChangeConditions;
 import dev.holdpoint.reconcile.commits.PullRequestCommits;
 import dev.holdpoint.reconcile.context.ChangeContext;
@@ -34,53 +32,54 @@ public final class ChangeSplitter {
         this.affected = new AffectedStacks(parts.ports().settings());
     }
 
-    /** A decision in the place of the flow's, and what it writes to the status. */
-    public record Replacement(FlowDecision<Step> decision, Consumer<ChangeStatus> status) {}
+    /** The facts for the flow, the member changes, and their part of the status. */
+    public record Observation(SplitView facts, List<InfrastructureChange> members, Consumer<ChangeStatus> report) {
+        public static final Observation NONE = withoutMembers(Optional.empty());
 
-    /**
-     * Empty if the flow's decision stands.
-     *
-     * @param commit the change commit, if the branch is valid
-     */
-    public Optional<Replacement> instead(
-            FlowDecision<Step> decision, ControllerSnapshot seen, ChangeContext context, Optional<String> commit) {
-        ChangeStatus status = context.change().getStatus();
-        boolean split = ParentChanges.isSplit(context.change());
-        if (seen.stage() == FlowPhase.SUPERSEDED && ChangeConditions.isMergedByMembers(status)) {
-            return Optional.of(new Replacement(
-                    new FlowDecision<>(decision.step(), SplitStatus.merged(status.members), decision.next()),
-                    any -> {}));
+        private static Observation withoutMembers(Optional<String> merged) {
+            return new Observation(new SplitView(false, merged, new Lazy<>(Optional::empty)), List.of(), status -> {});
         }
-        if (seen.stage() != FlowPhase.PLANNING || !(split || maySplit(context))) {
-            return Optional.empty();
+    }
+
+    /** @param unplanned the change commit, if the branch is valid and no plan run has started */
+    public Observation observe(ChangeContext context, Optional<String> unplanned) {
+        ChangeStatus status = context.change().getStatus();
+        if (status.phase == Phase.Superseded && ChangeConditions.isMergedByMembers(status)) {
+            return Observation.withoutMembers(Optional.of(SplitStatus.merged(status.members)));
+        }
+        boolean split = ParentChanges.isSplit(context.change());
+        if (status.phase != Phase.Planning || !(split || maySplit(context))) {
+            return Observation.NONE;
         }
         SplitStatus members = members(context);
-        if (members.isMerged()) {
-            return Optional.of(members.report(context, members.lastStacks()));
-        }
-        if (decision.step() instanceof Step.End) {
-            members.changes().forEach(member -> parts.writer().withdraw(member, SplitPullRequests.PARENT_ENDED));
-            return Optional.empty();
-        }
-        if (members.hasStarted()) {
-            // Some of the edits are on the base branch, or will be. Building the change again would refuse them.
-            return Optional.of(members.report(context, members.lastStacks()));
-        }
-        Optional<StackSelection> selection = commit.filter(
-                        any -> seen.plan() instanceof Run.NotStarted && maySplit(context))
-                .flatMap(it -> select(context, it, Optional.empty(), true));
-        if (selection.isPresent()) {
-            return Optional.of(members.report(context, selection.get().group()));
-        }
-        if (!split || decision.step() instanceof Step.BuildBranch) {
-            return Optional.empty();
-        }
-        members.changes().forEach(member -> parts.writer().withdraw(member, SourcePullRequests.NEW_COMMIT));
-        return Optional.of(new Replacement(
-                new FlowDecision<>(new Step.Wait(), "no longer planned for several stacks", Actor.HOLDPOINT), it -> {
-                    it.members = null;
-                    it.findings = null;
-                }));
+        Lazy<Optional<SplitStatus.Report>> report =
+                new Lazy<>(() -> stacks(context, members, unplanned).map(stacks -> members.report(context, stacks)));
+        Optional<String> merged =
+                members.isMerged() ? report.get().map(it -> SplitStatus.merged(it.entries())) : Optional.empty();
+        return new Observation(
+                new SplitView(split, merged, new Lazy<>(() -> report.get().map(SplitStatus.Report::waiting))),
+                members.changes(),
+                it -> report.get().orElseThrow().write(it));
+    }
+
+    /** After the first apply, some edits are on the base branch, or will be. Building the change again would refuse them. */
+    private Optional<List<String>> stacks(ChangeContext context, SplitStatus members, Optional<String> unplanned) {
+        return members.hasStarted()
+                ? Optional.of(members.lastStacks())
+                : unplanned
+                        .filter(any -> maySplit(context))
+                        .flatMap(commit -> select(context, commit, Optional.empty(), true))
+                        .map(StackSelection::group);
+    }
+
+    /** Withdraws the members of a change that ends before they are merged. */
+    public void end(Observation seen) {
+        seen.members().forEach(member -> parts.writer().withdraw(member, SplitPullRequests.PARENT_ENDED));
+    }
+
+    /** Withdraws the members of a change whose new edits affect one stack. */
+    public void unsplit(Observation seen) {
+        seen.members().forEach(member -> parts.writer().withdraw(member, SourcePullRequests.NEW_COMMIT));
     }
 
     /** Replacements and a decommission concern the named stack alone. */

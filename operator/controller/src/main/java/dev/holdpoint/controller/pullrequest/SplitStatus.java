@@ -1,15 +1,14 @@
 package dev.holdpoint.controller.pullrequest;
 
+import dev.holdpoint.api.ChangeStatus;
 import dev.holdpoint.api.FindingStatus;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.MemberStatus;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.PullRequestState;
 import dev.holdpoint.core.flow.Actor;
-import dev.holdpoint.core.flow.FlowDecision;
-import dev.holdpoint.core.flow.FlowPhase;
 import dev.holdpoint.core.flow.GroupMember;
-import dev.holdpoint.core.flow.Step;
+import dev.holdpoint.core.flow.Hold;
 import dev.holdpoint.reconcile.context.ChangeContext;
 import dev.holdpoint.reconcile.context.ChangeGroup;
 import java.util.List;
@@ -74,8 +73,15 @@ record SplitStatus(List<MemberStatus> reported, List<InfrastructureChange> chang
                 .orElse(entry);
     }
 
-    /** Ends the split change once all is merged. Until then it waits, with the message of the member that most needs somebody. */
-    ChangeSplitter.Replacement report(ChangeContext context, List<String> stacks) {
+    /** The members' part of the status, and the message of the member that most needs somebody. */
+    record Report(List<MemberStatus> entries, List<FindingStatus> findings, Hold waiting) {
+        void write(ChangeStatus status) {
+            status.members = entries;
+            status.findings = findings.isEmpty() ? null : findings;
+        }
+    }
+
+    Report report(ChangeContext context, List<String> stacks) {
         List<MemberStatus> entries = stacks.stream().map(this::entry).toList();
         List<InfrastructureChange> current = stacks.stream()
                 .flatMap(stack -> newest(stack).stream())
@@ -86,14 +92,7 @@ record SplitStatus(List<MemberStatus> reported, List<InfrastructureChange> chang
                 .flatMap(it -> it.getStatus().findings.stream())
                 .limit(MAX_FINDINGS)
                 .toList();
-        return new ChangeSplitter.Replacement(
-                isMerged()
-                        ? new FlowDecision<>(new Step.End(FlowPhase.SUPERSEDED), merged(entries), Actor.NOBODY)
-                        : waiting(entries, current),
-                status -> {
-                    status.members = entries;
-                    status.findings = findings.isEmpty() ? null : findings;
-                });
+        return new Report(entries, findings, waiting(entries, current));
     }
 
     /** A stack that cannot be planned before its upstreams are applied needs nothing from the requester. */
@@ -104,7 +103,7 @@ record SplitStatus(List<MemberStatus> reported, List<InfrastructureChange> chang
                                 .anyMatch(it -> it.stack().equals(ChangeGroup.stack(member)) && it.isDeferred());
     }
 
-    private static FlowDecision<Step> waiting(List<MemberStatus> entries, List<InfrastructureChange> current) {
+    private static Hold waiting(List<MemberStatus> entries, List<InfrastructureChange> current) {
         String overview = "planned for " + entries.size() + " stacks, each in a change of its own: "
                 + entries.stream()
                         .map(it -> it.stack + " (" + Objects.requireNonNullElse(it.phase, Phase.Pending) + ")")
@@ -112,12 +111,10 @@ record SplitStatus(List<MemberStatus> reported, List<InfrastructureChange> chang
         return MOST_URGENT.stream()
                 .flatMap(actor -> current.stream()
                         .filter(it -> actor.word().equals(it.getStatus().nextActor))
-                        .map(it -> new FlowDecision<Step>(
-                                new Step.Wait(),
-                                overview + ". " + ChangeGroup.stack(it) + ": " + it.getStatus().message,
-                                actor)))
+                        .map(it -> new Hold(
+                                overview + ". " + ChangeGroup.stack(it) + ": " + it.getStatus().message, actor)))
                 .findFirst()
-                .orElseGet(() -> new FlowDecision<>(new Step.Wait(), overview, Actor.HOLDPOINT));
+                .orElseGet(() -> new Hold(overview, Actor.HOLDPOINT));
     }
 
     static String merged(List<MemberStatus> members) {

@@ -135,8 +135,13 @@ public final class AttestFlow {
             return waits(why + ", and held back: " + seen.heldBack().get(), Actor.REQUESTER);
         }
         if (order.isEmpty()) {
-            return decision(
-                    new AttestStep.NumberOrder(), why + "; recording the apply order in the ledger", Actor.HOLDPOINT);
+            return seen.groupHold()
+                    .get()
+                    .map(hold -> waits(hold.because(), hold.next()))
+                    .orElseGet(() -> decision(
+                            new AttestStep.NumberOrder(),
+                            why + "; recording the apply order in the ledger",
+                            Actor.HOLDPOINT));
         }
         if (!seen.granted()) {
             return decision(

@@ -24,6 +24,7 @@ import java.util.Optional;
  * @param unrecordedRefusal whether the round was refused and the ledger does not record that yet
  * @param mergedSeen whether the edits are on the base branch, seen in Git
  * @param unmerged whether the stack still waits for this order's merge
+ * @param groupHold why the other stacks that are planned together with this one delay its order
  */
 public record AttestSnapshot(
         FlowPhase stage,
@@ -43,4 +44,5 @@ public record AttestSnapshot(
         boolean endRecorded,
         boolean unrecordedRefusal,
         boolean mergedSeen,
-        boolean unmerged) {}
+        boolean unmerged,
+        Lazy<Optional<Hold>> groupHold) {}

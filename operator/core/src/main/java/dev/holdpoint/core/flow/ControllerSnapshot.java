@@ -31,6 +31,11 @@ import java.util.Optional;
  * @param recorded whether the ledger records the end of this change
  * @param rejected whether the ledger records a rejection of this round, which ends the round
  * @param unrecordedRefusal whether the round was refused and the ledger does not record that yet
+ * @param pullRequestUnread whether the repository has a forge and the pull request is missing or cannot be read
+ * @param pullRequestOpen whether the pull request is open
+ * @param split the member changes, if the edits affect several stacks
+ * @param group the stacks that are planned together with this one; no members if it is planned alone
+ * @param missingPermission why the commit may not be planned yet; empty if it needs no permission or has it
  */
 public record ControllerSnapshot(
         FlowPhase stage,
@@ -55,4 +60,9 @@ public record ControllerSnapshot(
         boolean cleaned,
         boolean recorded,
         boolean rejected,
-        boolean unrecordedRefusal) {}
+        boolean unrecordedRefusal,
+        boolean pullRequestUnread,
+        boolean pullRequestOpen,
+        SplitView split,
+        Lazy<GroupFlow> group,
+        Lazy<Optional<Hold>> missingPermission) {}

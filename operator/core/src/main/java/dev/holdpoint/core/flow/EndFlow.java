@@ -1,46 +1,51 @@
 package dev.holdpoint.core.flow;
 
+import java.time.Instant;
+
 /** The controller's steps once a change has come to its end: merge what was applied, wait for the ledger, clean up. */
 final class EndFlow {
     private EndFlow() {}
 
-    static FlowDecision<Step> applied(ControllerSnapshot seen) {
+    static FlowDecision<Step> applied(ControllerSnapshot seen, Instant now) {
         if (seen.settings() instanceof SettingsStanding.NotInForce not) {
             return new FlowDecision<>(new Step.Wait(), "applied, and cannot be merged: " + not.why(), Actor.PLATFORM);
         }
         if (!seen.merged()) {
-            return new FlowDecision<>(new Step.Merge(), "applied; merging the edits", Actor.HOLDPOINT);
+            return seen.group()
+                    .get()
+                    .beforeMerge(now)
+                    .map(hold -> hold.<Step>decision(new Step.AwaitGroup()))
+                    .orElseGet(() -> Flow.decision(new Step.Merge(), "applied; merging the edits", Actor.HOLDPOINT));
         }
         return ended(seen);
     }
 
     /** Votes and review live on in the ledger, so the branch goes only when the ledger has them. */
     static FlowDecision<Step> ended(ControllerSnapshot seen) {
-        if (seen.stage() == FlowPhase.FAILED) {
-            return failed(seen);
-        }
-        String end = end(seen);
         if (!seen.recorded()) {
-            return new FlowDecision<>(
-                    new Step.Wait(), end + "; waiting for the attestor to record it", Actor.HOLDPOINT);
+            return tidying(seen, new Step.Wait(), "; waiting for the attestor to record it", Actor.HOLDPOINT);
         }
-        if (!seen.cleaned() && seen.apply() instanceof ApplyRun.Started) {
-            return new FlowDecision<>(new Step.Wait(), end + "; waiting for its apply pod to exit", Actor.NOBODY);
+        if (seen.cleaned()) {
+            return tidying(seen, new Step.Wait(), "", Actor.NOBODY);
         }
-        if (!seen.cleaned()) {
-            return new FlowDecision<>(new Step.CleanUp(), end + "; deleting its branch and tags", Actor.NOBODY);
+        if (seen.apply() instanceof ApplyRun.Started) {
+            return tidying(seen, new Step.Wait(), "; waiting for its apply pod to exit", Actor.NOBODY);
         }
-        return new FlowDecision<>(new Step.Wait(), end, Actor.NOBODY);
+        // Deleting the branch closes the pull request, which can then no longer be marked as merged.
+        return seen.pullRequestOpen()
+                ? tidying(seen, new Step.AwaitPullRequest(), "", Actor.HOLDPOINT)
+                : tidying(seen, new Step.CleanUp(), "; deleting its branch and tags", Actor.NOBODY);
     }
 
-    /** What became of the world, and who must look at it, stays the last word whatever is tidied up meanwhile. */
-    private static FlowDecision<Step> failed(ControllerSnapshot seen) {
-        boolean over = seen.recorded() && !seen.cleaned() && !(seen.apply() instanceof ApplyRun.Started);
-        return new FlowDecision<>(over ? new Step.CleanUp() : new Step.Wait(), end(seen), Actor.REQUESTER);
+    /** A failed or split change keeps its outcome as the whole message during the cleanup. */
+    private static FlowDecision<Step> tidying(ControllerSnapshot seen, Step step, String progress, Actor next) {
+        return seen.stage() == FlowPhase.FAILED
+                ? new FlowDecision<>(step, end(seen), Actor.REQUESTER)
+                : new FlowDecision<>(step, seen.split().merged().orElse(end(seen) + progress), next);
     }
 
     /** Why, in the words that stay: whoever looks a week later reads no log. */
-    static String end(ControllerSnapshot seen) {
+    private static String end(ControllerSnapshot seen) {
         return switch (seen.stage()) {
             case WITHDRAWN -> seen.withdrawal().map(why -> "withdrawn: " + why).orElse("withdrawn");
             case SUPERSEDED ->

@@ -3,6 +3,7 @@ package dev.holdpoint.core.flow;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * The controller's whole state machine. Pure: the same snapshot and instant give the same decision. What the attestor
@@ -28,15 +29,19 @@ public final class Flow {
     public static FlowDecision<Step> decide(ControllerSnapshot seen, Instant now) {
         return switch (seen.stage()) {
             case NEW -> decision(new Step.Accept(), "accepted", Actor.HOLDPOINT);
-            case PENDING -> early(seen, now, pending(seen));
-            case OPEN -> early(seen, now, open(seen));
-            case PLANNING -> early(seen, now, PlanningFlow.decide(seen));
-            case REFUSED -> early(seen, now, refused(seen));
-            case AWAITING_APPROVAL -> early(seen, now, awaiting(seen));
-            case REJECTED -> early(seen, now, rejected(seen));
-            case APPROVED -> early(seen, now, approved(seen));
+            case PENDING -> early(seen, now, Flow::pending);
+            case OPEN -> early(seen, now, Flow::open);
+            case PLANNING ->
+                seen.split()
+                        .merged()
+                        .map(outcome -> decision(new Step.End(FlowPhase.SUPERSEDED), outcome, Actor.NOBODY))
+                        .orElseGet(() -> early(seen, now, PlanningFlow::decide));
+            case REFUSED -> early(seen, now, Flow::refused);
+            case AWAITING_APPROVAL -> early(seen, now, Flow::awaiting);
+            case REJECTED -> early(seen, now, Flow::rejected);
+            case APPROVED -> early(seen, now, Flow::approved);
             case APPLYING -> decision(new Step.Wait(), "the apply run holds the lock", Actor.HOLDPOINT);
-            case APPLIED -> EndFlow.applied(seen);
+            case APPLIED -> EndFlow.applied(seen, now);
             case FAILED, WITHDRAWN, SUPERSEDED, EXPIRED -> EndFlow.ended(seen);
         };
     }
@@ -46,7 +51,8 @@ public final class Flow {
      * run has the order. The run of an order stops by itself when it sees a withdrawal before its engine starts; when it
      * is gone and never claimed the order, the change is withdrawn after all.
      */
-    private static FlowDecision<Step> early(ControllerSnapshot seen, Instant now, FlowDecision<Step> otherwise) {
+    private static FlowDecision<Step> early(
+            ControllerSnapshot seen, Instant now, Function<ControllerSnapshot, FlowDecision<Step>> otherwise) {
         boolean started = !(seen.apply() instanceof ApplyRun.NotStarted);
         if (seen.withdrawal().isPresent() && (!started || isGoneUnclaimed(seen.apply()))) {
             return decision(
@@ -55,7 +61,7 @@ public final class Flow {
                     Actor.NOBODY);
         }
         if (started) {
-            return otherwise;
+            return otherwise.apply(seen);
         }
         if (seen.supersededBy().isPresent()) {
             return decision(
@@ -67,7 +73,7 @@ public final class Flow {
             return decision(new Step.End(FlowPhase.EXPIRED), EXPIRED, Actor.NOBODY);
         }
         return switch (seen.settings()) {
-            case SettingsStanding.InForce in -> otherwise;
+            case SettingsStanding.InForce in -> otherwise.apply(seen);
             case SettingsStanding.NotInForce not -> decision(new Step.Wait(), not.why(), not.next());
         };
     }
@@ -192,6 +198,13 @@ public final class Flow {
             return newRound(seen, "", Actor.HOLDPOINT);
         }
         return switch (seen.lane()) {
+            // Somebody may have closed the pull request to stop the apply.
+            case QueuePosition.Clear clear
+            when seen.pullRequestUnread() ->
+                decision(
+                        new Step.AwaitPullRequest(),
+                        "approved; the apply waits until the pull request can be read",
+                        Actor.HOLDPOINT);
             case QueuePosition.Clear clear ->
                 decision(new Step.StartApply(), "approved; starting the apply run", Actor.HOLDPOINT);
             case QueuePosition.Busy busy -> decision(new Step.Wait(), busy.why(), Actor.HOLDPOINT);
@@ -207,10 +220,5 @@ public final class Flow {
 
     static FlowDecision<Step> decision(Step step, String because, Actor next) {
         return new FlowDecision<>(step, because, next);
-    }
-
-    /** How a change that has ended came to its end, in one sentence. */
-    public static String outcome(ControllerSnapshot ended) {
-        return EndFlow.end(ended);
     }
 }

@@ -18,8 +18,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Schedules the applies and the merge of stacks that are planned together. It only delays steps that {@link Flow} and
- * {@link AttestFlow} have decided for one stack, so it cannot permit an apply.
+ * Schedules the applies and the merge of stacks that are planned together. {@link Flow} and {@link AttestFlow}
+ * ask it only whether to wait, so it cannot permit an apply.
  */
 public record GroupFlow(List<GroupMember> members) {
 
@@ -35,9 +35,6 @@ public record GroupFlow(List<GroupMember> members) {
     public GroupFlow {
         members = List.copyOf(members);
     }
-
-    /** Why a step waits, and for whom. */
-    public record Hold(String because, Actor next) {}
 
     /**
      * The stacks of a group that one of them follows, also through stacks outside the group. Stacks that read each other

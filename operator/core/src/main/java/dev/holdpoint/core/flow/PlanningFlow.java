@@ -8,12 +8,31 @@ import static dev.holdpoint.core.flow.Flow.newRound;
 import static dev.holdpoint.core.flow.Flow.refuse;
 
 import java.util.List;
+import java.util.Optional;
 
 /** The part of {@link Flow} for the phase Planning: the plan run, the render run, and publishing the verdict. */
 final class PlanningFlow {
     private PlanningFlow() {}
 
     static FlowDecision<Step> decide(ControllerSnapshot seen) {
+        Optional<Hold> members = seen.split().members().get();
+        if (members.isPresent()) {
+            return members.get().decision(new Step.FollowMembers());
+        }
+        if (seen.split().reported() && !rebuildsBranch(seen)) {
+            return decision(new Step.Unsplit(), "no longer planned for several stacks", Actor.HOLDPOINT);
+        }
+        return alone(seen);
+    }
+
+    /** The affected stacks are unknown until the branch has the current edits. */
+    private static boolean rebuildsBranch(ControllerSnapshot seen) {
+        return !seen.rejected()
+                && (seen.source() instanceof SourceStatus.Unbuilt
+                        || (seen.source() instanceof SourceStatus.Moved && seen.plan() instanceof Run.NotStarted));
+    }
+
+    private static FlowDecision<Step> alone(ControllerSnapshot seen) {
         if (seen.rejected()) {
             return decision(
                     new Step.BeginPlanning(seen.round() + 1),
@@ -25,7 +44,7 @@ final class PlanningFlow {
         }
         if (seen.source() instanceof SourceStatus.Moved moved) {
             // What is being planned are the edits from before: what comes of it would be said of these.
-            return seen.plan() instanceof Run.NotStarted
+            return rebuildsBranch(seen)
                     ? decision(new Step.BuildBranch(), moved.why(), Actor.HOLDPOINT)
                     : newRound(seen, "", Actor.HOLDPOINT);
         }
@@ -58,17 +77,19 @@ final class PlanningFlow {
      * and be refused for that. Nobody could apply that plan anyway.
      */
     private static FlowDecision<Step> behind(ControllerSnapshot seen, FlowDecision<Step> otherwise) {
-        if (!(otherwise.step() instanceof Step.StartPlan)) {
-            return otherwise;
-        }
+
         return seen.lane() instanceof QueuePosition.Busy busy
                 ? decision(new Step.Wait(), "planned as soon as the stack is free: " + busy.why(), Actor.HOLDPOINT)
-                : afterImport(seen.stateImport(), otherwise);
+                : afterImport(seen, otherwise);
     }
 
-    private static FlowDecision<Step> afterImport(ImportStatus status, FlowDecision<Step> plan) {
-        return switch (status) {
-            case ImportStatus.NotNeeded none -> plan;
+    private static FlowDecision<Step> afterImport(ControllerSnapshot seen, FlowDecision<Step> plan) {
+        return switch (seen.stateImport()) {
+            case ImportStatus.NotNeeded none ->
+                seen.missingPermission()
+                        .get()
+                        .map(hold -> hold.<Step>decision(new Step.AwaitPermission()))
+                        .orElse(plan);
             case ImportStatus.Running(var change) ->
                 decision(
                         new Step.Wait(),

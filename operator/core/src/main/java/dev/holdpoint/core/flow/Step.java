@@ -43,6 +43,21 @@ public sealed interface Step {
     /** End it without anything applied. */
     record End(FlowPhase stage) implements Step {}
 
+    /** List the member changes of a split change in its status. */
+    record FollowMembers() implements Step {}
+
+    /** Withdraw the member changes, because the edits no longer affect several stacks. */
+    record Unsplit() implements Step {}
+
+    /** List the capabilities that a person must allow before the plan. */
+    record AwaitPermission() implements Step {}
+
+    /** Wait for an update of the pull request. */
+    record AwaitPullRequest() implements Step {}
+
+    /** Wait for the applies of the group's other stacks. */
+    record AwaitGroup() implements Step {}
+
     /** Nothing to do in this pass but to say what it waits for. */
     record Wait() implements Step {}
 }

@@ -37,7 +37,7 @@ class GroupFlowTest {
     @Test
     void no_stack_gets_an_order_until_all_are_approved() {
         assertThat(group(APPROVED, UNAPPROVED, APPROVED).beforeOrder("network"))
-                .contains(new GroupFlow.Hold(
+                .contains(new Hold(
                         "approved; no stack is applied until all are approved: dns (waiting for approval)",
                         Actor.APPROVERS));
         for (Progress dns : List.of(PLANNING, STOPPED, UNPLANNABLE)) {

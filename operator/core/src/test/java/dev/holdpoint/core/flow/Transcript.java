@@ -10,6 +10,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * A golden transcript: lines of facts ({@code name=value}, kept until changed), each followed by the decision that must
@@ -72,7 +74,15 @@ final class Transcript {
                 f.getOrDefault("cleaned", "no").equals("yes"),
                 f.getOrDefault("recorded", "no").equals("yes"),
                 f.getOrDefault("rejected", "no").equals("yes"),
-                f.getOrDefault("refusal", "recorded").equals("new"));
+                f.getOrDefault("refusal", "recorded").equals("new"),
+                "unread".equals(f.get("pull")),
+                "open".equals(f.get("pull")),
+                new SplitView(
+                        "yes".equals(f.get("split")),
+                        Optional.ofNullable(f.get("outcome")),
+                        new Lazy<>(() -> expensive(f, "members").map(why -> new Hold(why, Actor.APPROVERS)))),
+                new Lazy<>(() -> group(f)),
+                new Lazy<>(() -> expensive(f, "permission").map(why -> new Hold(why, Actor.APPROVERS))));
     }
 
     static AttestSnapshot attestor(Map<String, String> f) {
@@ -94,7 +104,31 @@ final class Transcript {
                 f.getOrDefault("recorded", "no").equals("yes"),
                 f.getOrDefault("refusal", "recorded").equals("new"),
                 f.getOrDefault("merged", "no").equals("yes"),
-                f.getOrDefault("unmerged", "no").equals("yes"));
+                f.getOrDefault("unmerged", "no").equals("yes"),
+                new Lazy<>(() -> group(f).beforeOrder("app")));
+    }
+
+    /** The value {@code unasked} fails a decision that reads the fact. */
+    private static Optional<String> expensive(Map<String, String> f, String name) {
+        if ("unasked".equals(f.get(name))) {
+            throw new AssertionError("the decision read the expensive fact " + name);
+        }
+        return Optional.ofNullable(f.get(name)).filter(value -> !value.equals("no"));
+    }
+
+    /** For example {@code group=app:APPLIED,dns:APPLYING}. The change is for app, and applies end at the default time. */
+    private static GroupFlow group(Map<String, String> f) {
+        return new GroupFlow(expensive(f, "group").stream()
+                .flatMap(all -> Stream.of(all.split(",")))
+                .map(member -> member.split(":"))
+                .map(it -> new GroupMember(
+                        it[0],
+                        GroupMember.Progress.valueOf(it[1]),
+                        Set.of(),
+                        Optional.of(now(Map.of())).filter(any -> it[1].equals("APPLIED")),
+                        false,
+                        Optional.empty()))
+                .toList());
     }
 
     static Instant now(Map<String, String> f) {

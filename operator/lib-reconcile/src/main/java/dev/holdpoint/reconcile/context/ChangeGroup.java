@@ -159,4 +159,11 @@ public record ChangeGroup(List<String> stacks, List<InfrastructureChange> change
                         .map(condition -> Instant.parse(condition.getLastTransitionTime()))
                         .findFirst();
     }
+
+    /** The schedule of the change's group; it has no members if the change is planned alone. */
+    public static GroupFlow flowOf(ChangeContext context, Changes changes) {
+        return isMember(context.change())
+                ? of(context.change(), changes).flow(context.history())
+                : new GroupFlow(List.of());
+    }
 }
