@@ -143,6 +143,19 @@ final class UpgradeScanTest {
     }
 
     @Test
+    void a_call_does_not_make_a_root_module_below_the_called_folder_editable() throws IOException {
+        adopt(MAIN, ROOT, "yard/common.tf", "locals {}\n", "yard/prod/main.tf", ROOT);
+        scan(0, "orchard/b.tf", CALL.formatted("b", "yard"), "yard/common.tf", QUEUE);
+        assertThat(scan(
+                        4,
+                        "yard/prod/deploy.sh",
+                        "true\n",
+                        "orchard/c.tf",
+                        "locals { c = file(\"../yard/prod/deploy.sh\") }\n"))
+                .contains("edit-outside-stack: ../yard/prod/deploy.sh");
+    }
+
+    @Test
     void ignore_rules_may_change_and_attributes_may_not() throws IOException {
         adopt("main.tf", ROOT, ".gitignore", "*.swp\n");
         scan(0, "main.tf", ROOT.replace("5", "20"), ".gitignore", "*.swp\n*.bak\n", ".github/workflows/ci.yml", "");

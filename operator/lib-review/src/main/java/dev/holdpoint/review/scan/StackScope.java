@@ -53,7 +53,7 @@ public final class StackScope {
         Stream<String> modules = Stream.concat(called(stack, before), called(stack, after))
                 .distinct()
                 .filter(folder -> outside.stream().anyMatch(path -> path.isUnder(folder)))
-                .filter(folder -> isNewOrModule(stack, folder, before.apply(folder)));
+                .filter(folder -> isNewOrModule(stack, folder, before.apply(folder), outside));
         return new EditScope(
                 signed.stackPath(),
                 Stream.concat(signed.sharedPaths().stream(), modules).toList());
@@ -81,13 +81,14 @@ public final class StackScope {
     }
 
     /** A call must not make application code editable, or a root module that another tool applies. */
-    private static boolean isNewOrModule(StackSpec stack, String folder, List<TreeEntry> files) {
-        List<TreeEntry> configuration = files.stream()
+    private static boolean isNewOrModule(StackSpec stack, String folder, List<TreeEntry> files, List<RepoPath> edited) {
+        List<TreeEntry> aroundEdits = files.stream()
                 .filter(file -> isConfiguration(file.rawPath())
-                        && parent(file.rawPath()).equals(folder))
+                        && edited.stream().anyMatch(path -> path.isUnder(parent(file.rawPath()))))
                 .toList();
         return files.isEmpty()
-                || (!configuration.isEmpty() && configuration.stream().noneMatch(file -> hasBackend(stack, file)));
+                || (aroundEdits.stream().anyMatch(file -> parent(file.rawPath()).equals(folder))
+                        && aroundEdits.stream().noneMatch(file -> hasBackend(stack, file)));
     }
 
     /** Modules for Terragrunt have an empty backend block, which the unit fills in. */
