@@ -81,10 +81,15 @@ final class LocalFiles {
             return false;
         }
         context.say("Plans will not see " + String.join(", ", files) + ", which Git does not track.");
+        boolean unmerged = context.options().commit != null;
+        if (unmerged) {
+            context.warn(
+                    "The commit's author chooses which of those values the stack takes, and whether they look secret.");
+        }
         return context.value(
                 null,
                 "Give those values to the stack " + stack + ", secrets as a Kubernetes Secret?",
-                Optional.of("yes"),
+                Optional.of(unmerged ? "no" : "yes"),
                 "",
                 answer -> {
                     if (!answer.matches("(?i)y(es)?|no?")) {
