@@ -5,6 +5,7 @@ import dev.holdpoint.core.change.Tree;
 import dev.holdpoint.core.scan.ScanFinding;
 import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.review.derive.RoundDerivation;
+import dev.holdpoint.review.scan.NewProviders;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -44,6 +45,14 @@ public record AppliedInputs(String commit, Tree tree, UnappliedCommits unapplied
         List<ScanFinding> findings = rounds.scan(tree, stack);
         if (!findings.isEmpty()) {
             throw refused(findings.getFirst().place(), findings.getFirst().saw());
+        }
+        // The scan leaves an unlisted provider to a person's permission, and here nobody is asked.
+        Set<String> unlisted = NewProviders.usedBy(
+                NewProviders.forLedger(stack, context.stack(), context.history().proven()), tree);
+        if (!unlisted.isEmpty()) {
+            throw refused(
+                    "spec.providers",
+                    "the provider " + String.join(", ", unlisted) + " is not listed, and nobody has allowed it.");
         }
         return new AppliedInputs(
                 commit, tree, new InputHistory(context.repository(), stack, head).since(last, context.history()));
