@@ -84,6 +84,16 @@ class EncodedDiffRunTest {
     }
 
     @Test
+    void every_part_of_a_document_in_a_secret_is_masked() throws Exception {
+        stack.spec.secrets.planEnv = List.of(
+                stack.secrets.put("WALLET", "{\"main\": {\"login\": \"" + SECRET + "\", \"seed\": \"quince-otter\"}}"));
+        document("{ login = var.phrase }");
+        stack.file("stacks/shop/echo.tf", "resource \"terraform_data\" \"echo\" { input = \"from quince-otter\" }");
+
+        assertThat(review()).contains("from (sensitive)").doesNotContain("quince");
+    }
+
+    @Test
     void a_right_guess_reads_like_a_wrong_one() throws Exception {
         document("{ login = var.phrase, other = var.phrase, guess = \"none\" }");
         apply();

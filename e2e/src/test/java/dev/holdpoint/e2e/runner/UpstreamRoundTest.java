@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdpoint.api.InfrastructureStack;
 import dev.holdpoint.api.Phase;
+import dev.holdpoint.api.StackSecrets;
 import dev.holdpoint.api.StackState;
 import dev.holdpoint.api.UpstreamSpec;
 import dev.holdpoint.ports.RunApi;
@@ -47,6 +48,7 @@ final class UpstreamRoundTest {
 
     private RealEngineShop shop;
     private long serial;
+    private StackSecrets secrets;
 
     @BeforeEach
     void open(@TempDir Path folder) throws IOException {
@@ -147,6 +149,21 @@ final class UpstreamRoundTest {
     }
 
     @Test
+    void a_secret_variable_in_an_unmarked_output_of_an_imported_state_is_masked() {
+        secrets = new StackSecrets();
+        secrets.variables = List.of(shop.world.secrets.put("phrase", "quince-otter"));
+        network(Shop.STACK);
+        applyNetwork("with quince-otter");
+
+        shop.plan();
+
+        assertThat(shop.review()).contains("terraform_data.web").doesNotContain("quince");
+        shop.roles.render(given -> shop.product(RunKind.RENDER, given));
+        approve();
+        assertThat(shop.status().phase).as(shop.status().message).isEqualTo(Phase.Approved);
+    }
+
+    @Test
     void the_failure_of_a_plan_run_does_not_quote_a_sensitive_output() {
         network(Shop.STACK);
         store(NETWORK, "{\"subnet\": {\"value\": \"Pa55word\", \"type\": \"string\", \"sensitive\": true}}");
@@ -220,6 +237,7 @@ final class UpstreamRoundTest {
         shop.world.neighbour(NETWORK);
         InfrastructureStack stack = shop.world.ports().settings().stack(NETWORK).orElseThrow();
         stack.getSpec().path = NETWORK;
+        stack.getSpec().secrets = secrets;
         stack.getSpec().upstreams = Stream.of(sources)
                 .map(source -> {
                     UpstreamSpec upstream = new UpstreamSpec();

@@ -12,12 +12,12 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiPredicate;
+import java.util.function.Consumer;
 
 /** Reads the root module's outputs from a state of format 4. No message quotes the state. */
 public final class StateOutputs {
@@ -32,6 +32,7 @@ public final class StateOutputs {
             .build();
 
     private static final String MASKED = "masked";
+    private static final String FROM_SECRET = "from_secret";
 
     /** A shorter value would occur in other outputs by chance. */
     private static final int SHORTEST_SECRET = 6;
@@ -52,30 +53,59 @@ public final class StateOutputs {
      * field; {@code sensitive} would make them refuse configurations that work today.
      */
     public static String of(byte[] state, Set<String> secrets) {
-        List<String> maskable = secrets.stream()
-                .filter(secret -> secret.length() >= SHORTEST_SECRET)
-                .toList();
         Map<String, JsonNode> outputs = new TreeMap<>();
         read(
                 state,
                 "outputs",
                 json -> JSON.<JsonNode>readTree(json)
                         .properties()
-                        .forEach(output -> outputs.put(output.getKey(), output(output.getValue(), maskable))));
+                        .forEach(output -> outputs.put(output.getKey(), output(output.getValue(), secrets))));
         return JSON.createObjectNode().setAll(outputs).toString();
     }
 
-    private static JsonNode output(JsonNode stored, List<String> secrets) {
+    private static JsonNode output(JsonNode stored, Set<String> secrets) {
         ObjectNode output = JSON.createObjectNode()
                 .put("sensitive", stored.path("sensitive").asBoolean());
         output.set("type", stored.get("type"));
         output.set("value", stored.get("value"));
-        if (!secrets.isEmpty()
-                && scalars(stored.path("value")).stream()
-                        .anyMatch(text -> secrets.stream().anyMatch(text::contains))) {
+        if (contains(stored, secrets)) {
             output.put(MASKED, true);
         }
         return output;
+    }
+
+    private static boolean contains(JsonNode output, Set<String> secrets) {
+        return !secrets.isEmpty()
+                && scalars(output.path("value")).stream()
+                        .anyMatch(text -> secrets.stream()
+                                .anyMatch(secret -> secret.length() >= SHORTEST_SECRET && text.contains(secret)));
+    }
+
+    /** Marks for masking the outputs that contain a value of their stack's Secrets. An imported state has no such marks. */
+    public static String withSecretMarks(String outputs, Set<String> secrets) {
+        return edited(outputs, output -> {
+            if (contains(output, secrets)) {
+                output.put(FROM_SECRET, true);
+            }
+        });
+    }
+
+    /** Removes those marks, for a comparison in a role that cannot read Secrets. */
+    public static String withoutSecretMarks(String outputs) {
+        return edited(outputs, output -> output.remove(FROM_SECRET));
+    }
+
+    private static String edited(String outputs, Consumer<ObjectNode> edit) {
+        try {
+            JsonNode all = JSON.readTree(outputs);
+            all.valueStream()
+                    .filter(JsonNode::isObject)
+                    .map(ObjectNode.class::cast)
+                    .forEach(edit);
+            return all.toString();
+        } catch (IOException e) {
+            throw unreadable();
+        }
     }
 
     /** Of outputs as {@link #of} gives them, the strings and numbers to mask in each, by its name; none in a plain one. */
@@ -88,7 +118,8 @@ public final class StateOutputs {
                             output.getKey(),
                             Optional.of(output.getValue())
                                     .filter(it -> it.path("sensitive").asBoolean()
-                                            || it.path(MASKED).asBoolean())
+                                            || it.path(MASKED).asBoolean()
+                                            || it.has(FROM_SECRET))
                                     .map(it -> scalars(it.path("value")))));
         } catch (IOException e) {
             throw unreadable();

@@ -8,12 +8,15 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import dev.holdpoint.api.CapabilitiesSpec;
 import dev.holdpoint.api.DriftCause;
 import dev.holdpoint.api.DriftResult;
 import dev.holdpoint.api.DriftStatus;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.InfrastructureStack;
+import dev.holdpoint.api.Permission;
 import dev.holdpoint.api.Phase;
+import dev.holdpoint.api.ProviderDownloads;
 import dev.holdpoint.controller.settings.SettingsReporter;
 import dev.holdpoint.ports.Forges;
 import dev.holdpoint.ports.RunApi;
@@ -170,6 +173,38 @@ final class DriftDetectorTest {
         shop.after(ZERO);
         assertThat(shop.condition().getMessage()).contains("its Job was deleted");
         assertThat(shop.status().failures).isEqualTo(3);
+    }
+
+    @Test
+    void a_provider_that_is_neither_listed_nor_allowed_does_not_run() {
+        base.push("ben", "shop/main.tf", "resource \"tls_private_key\" \"a\" {}\n");
+        base.recordApply();
+        shop.sign(spec -> {
+            spec.providerDownloads = new ProviderDownloads();
+            spec.capabilities = new CapabilitiesSpec();
+            spec.capabilities.newProviders = Permission.Ask;
+        });
+
+        assertThat(shop.after(ZERO)).isEmpty();
+        assertThat(shop.condition().getMessage()).contains("hashicorp/tls", "Correct the settings");
+    }
+
+    @Test
+    void an_error_shows_no_part_of_a_secret_document_of_which_the_state_marks_another_part() {
+        base.push("ben", "shop/main.tf", """
+                variable "wallet" {
+                  sensitive = true
+                  default   = "{\\"main\\": {\\"login\\": \\"%s\\", \\"seed\\": \\"quince-otter\\"}}"
+                }
+                """.formatted(SECRET));
+        base.recordApply();
+        world.stored(STATE);
+
+        shop.check(
+                ZERO,
+                (kind, given) -> new Delivery.Unplanned(
+                        List.of(new RunApi.Diagnostic("error", "quince-otter was denied", "", 0))));
+        assertThat(shop.condition().getMessage()).contains("(sensitive) was denied");
     }
 
     @Test

@@ -3,25 +3,31 @@ package dev.holdpoint.reconcile.context;
 import dev.holdpoint.api.ChangeRepository;
 import dev.holdpoint.api.InfrastructurePlan;
 import dev.holdpoint.api.InfrastructureStack;
+import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.flow.Basis;
 import dev.holdpoint.core.ledger.History;
 import dev.holdpoint.ports.PlanBundle;
 import dev.holdpoint.ports.RunApi.Delivery;
 import dev.holdpoint.ports.RunApi.Diagnostic;
+import dev.holdpoint.ports.RunKind;
 import dev.holdpoint.ports.Stalled;
+import dev.holdpoint.ports.StateOutputs;
 import dev.holdpoint.ports.UpstreamStates;
 import dev.holdpoint.reconcile.BoundedCache;
 import dev.holdpoint.reconcile.Ports;
 import dev.holdpoint.review.derive.SettingsInForce;
+import dev.holdpoint.review.derive.StackSecretValues;
 import dev.holdpoint.review.derive.StackUpstreams;
 import dev.holdpoint.review.scan.RemoteStateOverride;
+import dev.holdpoint.review.text.SecretParts;
 import dev.holdpoint.settings.SettingsVerifier;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 
 /** Reads the outputs of a stack's upstreams for a plan run, and compares those in a stored plan with the current ones. */
@@ -50,8 +56,10 @@ public final class UpstreamOutputs {
         Map<String, String> outputs = new HashMap<>();
         long bytes = 0;
         for (String name : StackUpstreams.names(context.settings().stack().getSpec())) {
-            demandConsent(context, name);
-            UpstreamChain.of(ports, name).ifPresent(chain -> outputs.put(name, chain.outputs()));
+            StackSpec upstream = demandConsent(context, name);
+            UpstreamChain.of(ports, name)
+                    .ifPresent(chain -> outputs.put(
+                            name, StateOutputs.withSecretMarks(chain.outputs(), secretVariables(name, upstream))));
             bytes += outputs.getOrDefault(name, "").getBytes(StandardCharsets.UTF_8).length;
             if (bytes > UpstreamStates.MAX_BYTES) {
                 throw stalled(
@@ -62,6 +70,14 @@ public final class UpstreamOutputs {
             }
         }
         return new UpstreamStates(outputs);
+    }
+
+    private Set<String> secretVariables(String name, StackSpec stack) {
+        return stack.secrets == null || stack.secrets.variables == null
+                ? Set.of()
+                : SecretParts.ofGiven(Set.copyOf(StackSecretValues.read(ports.secrets(), name, stack, RunKind.PLAN)
+                        .variables()
+                        .values()));
     }
 
     /** Why no plan run should start; empty if one can. */
@@ -103,7 +119,7 @@ public final class UpstreamOutputs {
     }
 
     /** Anyone with RBAC can edit the upstream's object, so only its signed settings count. */
-    private void demandConsent(ChangeContext context, String name) {
+    private StackSpec demandConsent(ChangeContext context, String name) {
         if (name.equals(context.stack())) {
             throw stalled(context, name, "a stack cannot read itself", "remove it from `upstreams`");
         }
@@ -123,6 +139,7 @@ public final class UpstreamOutputs {
                             name + " does not list it in `outputConsumers`",
                             "add it there and sign " + name + " again");
                 }
+                return settings.stack().getSpec();
             }
         }
     }
@@ -151,7 +168,7 @@ public final class UpstreamOutputs {
     }
 
     private static Sha256 digest(String outputs) {
-        return Sha256.of(outputs.getBytes(StandardCharsets.UTF_8));
+        return Sha256.of(StateOutputs.withoutSecretMarks(outputs).getBytes(StandardCharsets.UTF_8));
     }
 
     private static <V> V cached(BoundedCache<V> cache, String key, Supplier<V> compute) {

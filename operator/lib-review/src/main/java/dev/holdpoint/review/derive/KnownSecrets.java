@@ -1,6 +1,7 @@
 package dev.holdpoint.review.derive;
 
 import dev.holdpoint.core.text.Frozen;
+import dev.holdpoint.review.text.SecretParts;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -15,6 +16,6 @@ import java.util.Set;
 public record KnownSecrets(List<byte[]> states, Optional<byte[]> planJson, Optional<Set<String>> literals) {
     public KnownSecrets {
         states = List.copyOf(states);
-        literals = literals.map(Frozen::set);
+        literals = literals.map(SecretParts::ofGiven).map(Frozen::set);
     }
 }

@@ -26,6 +26,7 @@ import dev.holdpoint.review.text.PlanSummary;
 import dev.holdpoint.review.text.Redactor;
 import dev.holdpoint.review.text.Review;
 import dev.holdpoint.review.text.ReviewModel;
+import dev.holdpoint.review.text.SecretParts;
 import dev.holdpoint.review.text.Subject;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -180,7 +181,7 @@ public final class PlanDerivation implements Derivation {
             seen = seen.after(evidence.quiet().get());
         }
         seen = seen.ruled(own.judge(evidence.settings().policySpecs(), seen));
-        return write(seen, Checks.judge(seen), evidence, place);
+        return write(seen, Checks.judge(seen), evidence, bundle.masked(evidence.state()), place);
     }
 
     /** The same dossier over an empty plan: the finding says that there is none to show. */
@@ -193,12 +194,13 @@ public final class PlanDerivation implements Derivation {
         if (state.isPresent() && state.get() instanceof StateReading.Sound(var known)) {
             seen = seen.on(new StateFacts.At(known, evidence.established()), Optional.empty());
         }
-        return write(seen, judge.apply(seen), evidence, "The plan could not be read. ");
+        return write(seen, judge.apply(seen), evidence, secrets, "The plan could not be read. ");
     }
 
-    private Derived write(CheckInput seen, Verdict raw, Evidence evidence, String place) {
-        Redactor redactor = Redactor.of(seen);
-        redactor.showInPart(EncodedDiffs.of(evidence, seen.plan(), formats, catalog));
+    private Derived write(CheckInput seen, Verdict raw, Evidence evidence, Set<String> given, String place) {
+        Plan masking = BundleEvidence.masking(seen.plan(), SecretParts.ofGiven(given));
+        Redactor redactor = Redactor.of(seen.terms().catalog(), masking, seen.secrets(), seen.known());
+        redactor.showInPart(EncodedDiffs.of(evidence, masking, formats, catalog));
         Verdict verdict = redactor.verdict(raw);
         Quorum quorum = evidence.settings().toApply(verdict.tier());
         ChangeFacts change = evidence.change();

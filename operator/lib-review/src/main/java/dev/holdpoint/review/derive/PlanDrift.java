@@ -14,6 +14,7 @@ import dev.holdpoint.core.verdict.catalog.Catalog;
 import dev.holdpoint.core.verdict.input.Guard;
 import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.review.text.Redactor;
+import dev.holdpoint.review.text.SecretParts;
 import dev.holdpoint.review.text.Sentences;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -86,7 +87,7 @@ public record PlanDrift(byte[] planJson, Optional<byte[]> state, Set<String> sec
     }
 
     private Redactor redactor(Formats formats, Catalog catalog, Plan plan) {
-        Set<String> masked = new HashSet<>(secrets);
+        Set<String> masked = new HashSet<>(SecretParts.ofGiven(secrets));
         Set<String> registered = new HashSet<>();
         if (state.isPresent()) {
             if (!(formats.state(state.get()) instanceof StateReading.Sound(var read))) {

@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Finds the values inside a sensitive JSON or HCL document that are secrets on their own. */
-final class SecretParts {
+public final class SecretParts {
     private static final Pattern VARIABLE_NAME = Pattern.compile("[A-Z]++(_[A-Z0-9]++)*+");
     private static final Pattern JOINT = Pattern.compile("[-_./: ]++");
     private static final Pattern WORD = Pattern.compile("[A-Z]?[a-z]{0,20}|[A-Z]{1,20}|[a-z]{0,3}\\d{1,2}");
@@ -26,6 +26,13 @@ final class SecretParts {
         this.secrets = new Phrases(secrets.stream()
                 .filter(secret -> secret.length() >= Taint.SHORTEST)
                 .collect(Collectors.toSet()));
+    }
+
+    /** Secrets that a run was given, with every value inside them. No expression composed them, so no part is harmless. */
+    public static Set<String> ofGiven(Set<String> given) {
+        Set<String> all = new LinkedHashSet<>(given);
+        given.forEach(secret -> document(secret).map(NestedJson::scalars).ifPresent(all::addAll));
+        return all;
     }
 
     static Optional<Value> document(String secret) {
