@@ -39,7 +39,6 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.openqa.selenium.Keys;
 
 /** Converts the settings' specs into the verdict's types. A missing value gets its strictest meaning. */
 public final class EffectivePolicies {
