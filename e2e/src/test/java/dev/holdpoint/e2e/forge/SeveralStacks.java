@@ -8,16 +8,19 @@ import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.api.StackState;
 import dev.holdpoint.api.StackStateSpec;
 import dev.holdpoint.attestor.AttestorWiring;
+import dev.holdpoint.attestor.RecoveryPointLookups;
 import dev.holdpoint.controller.ControllerWiring;
 import dev.holdpoint.e2e.runner.EnginePods;
 import dev.holdpoint.git.ledger.GitLedger;
 import dev.holdpoint.ports.Forge;
+import dev.holdpoint.ports.Forges;
 import dev.holdpoint.ports.Ledger;
 import dev.holdpoint.ports.RunApi;
 import dev.holdpoint.ports.RunApi.RunPod;
 import dev.holdpoint.ports.RunKind;
 import dev.holdpoint.ports.RunRequest;
 import dev.holdpoint.reconcile.ChangeReconciler;
+import dev.holdpoint.reconcile.Lister;
 import dev.holdpoint.reconcile.OperatorSignatures;
 import dev.holdpoint.reconcile.Ports;
 import dev.holdpoint.reconcile.RequeueIntervals;
@@ -93,7 +96,13 @@ final class SeveralStacks {
     /** Starts operator and attestor anew, with nothing in memory. */
     void restart() {
         RoleDependencies parts = new RoleDependencies(
-                world.kube.client(), ports, OperatorSignatures::good, Duration.ofMinutes(1), Runnable::run);
+                world.kube.client(),
+                ports,
+                OperatorSignatures::good,
+                Duration.ofMinutes(1),
+                Runnable::run,
+                Forges.NONE,
+                Lister.uncached(world.kube.client()));
         Forge ofOperator = hosted.forge("operator");
         Forge ofAttestor = hosted.forge("attestor");
         controller = new ControllerWiring(parts.with(any -> ofOperator), world.shop.key("ada"));
@@ -105,7 +114,9 @@ final class SeveralStacks {
                     ledger.read(Optional.empty());
                     return ledger;
                 },
-                new PendingSettings(new CanonicalSettings(), world.shop.root()));
+                new PendingSettings(new CanonicalSettings(), world.shop.root()),
+                RecoveryPointLookups.none(world.ports().steady()),
+                Optional.empty());
     }
 
     /** Two people sign a new stack, whose folder has its name. */

@@ -201,7 +201,8 @@ final class PlayedStack {
                 shop.changeCommit,
                 state,
                 state.isPresent(),
-                List.of());
+                List.of(),
+                Optional.empty());
     }
 
     /** Plan and apply work below the same absolute folder, each on empty volumes. */

@@ -26,11 +26,13 @@ import dev.holdpoint.git.ledger.GitLedger;
 import dev.holdpoint.kubernetes.storage.KubeStateVersions;
 import dev.holdpoint.kubernetes.storage.KubeStoredStates;
 import dev.holdpoint.ports.Cipher;
+import dev.holdpoint.ports.Forges;
 import dev.holdpoint.ports.RecoveryPoints;
 import dev.holdpoint.ports.RunApi;
 import dev.holdpoint.ports.RunApi.RunPod;
 import dev.holdpoint.ports.RunKind;
 import dev.holdpoint.ports.copies.CopyArchive;
+import dev.holdpoint.reconcile.Lister;
 import dev.holdpoint.reconcile.OperatorSignatures;
 import dev.holdpoint.reconcile.RoleDependencies;
 import dev.holdpoint.reconcile.ShopAtWork;
@@ -175,7 +177,9 @@ class CombinedHoldsTest {
                         world.ports(),
                         OperatorSignatures::good,
                         Duration.ofMinutes(1),
-                        Runnable::run),
+                        Runnable::run,
+                        Forges.NONE,
+                        Lister.uncached(world.kube.client())),
                 any -> ledger,
                 new PendingSettings(new CanonicalSettings(), world.shop.root()),
                 new RecoveryPointLookups(

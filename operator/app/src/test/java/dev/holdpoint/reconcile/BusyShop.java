@@ -11,6 +11,7 @@ import dev.holdpoint.api.FileEditSpec;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.attestor.AttestorWiring;
+import dev.holdpoint.attestor.RecoveryPointLookups;
 import dev.holdpoint.controller.ControllerWiring;
 import dev.holdpoint.git.RecentRefs;
 import dev.holdpoint.git.ledger.GitLedger;
@@ -88,7 +89,9 @@ public final class BusyShop {
                     ledger.read(Optional.empty());
                     return ledger;
                 },
-                new PendingSettings(new CanonicalSettings(), world.shop.root()));
+                new PendingSettings(new CanonicalSettings(), world.shop.root()),
+                RecoveryPointLookups.none(world.ports().steady()),
+                Optional.empty());
         controlling = new WorkQueue(controller.reconciler(), changes, clock);
         displaying = new WorkQueue(controller.pullRequests(), changes, clock);
         attesting = new WorkQueue(attestor.reconciler(), changes, clock);
@@ -111,7 +114,13 @@ public final class BusyShop {
                 clock,
                 shop.admissionHealth());
         return new RoleDependencies(
-                world.kube.client(), ports, OperatorSignatures::good, Duration.ofMinutes(1), Runnable::run);
+                world.kube.client(),
+                ports,
+                OperatorSignatures::good,
+                Duration.ofMinutes(1),
+                Runnable::run,
+                Forges.NONE,
+                Lister.uncached(world.kube.client()));
     }
 
     /** As after a push to the base branch that concerns no stack. */

@@ -52,7 +52,8 @@ public final class DriftShop {
                         OperatorSignatures::good,
                         Duration.ofMinutes(1),
                         Runnable::run,
-                        forges),
+                        forges,
+                        Lister.uncached(world.kube.client())),
                 world.shop.key("ada"));
     }
 

@@ -81,7 +81,8 @@ public final class ShopAtWork {
                 parts(when, world.attestorModules).with(ofAttestor),
                 any -> ledger(),
                 new PendingSettings(new CanonicalSettings(), world.shop.root()),
-                world.recoveryPoints);
+                world.recoveryPoints,
+                Optional.empty());
     }
 
     private RoleDependencies parts(Instant when, Optional<ModuleDownloader> modules) {
@@ -91,7 +92,9 @@ public final class ShopAtWork {
                 modules.map(ports::with).orElse(ports),
                 OperatorSignatures::good,
                 Duration.ofMinutes(1),
-                Runnable::run);
+                Runnable::run,
+                Forges.NONE,
+                Lister.uncached(world.kube.client()));
     }
 
     private Ledger ledger() {

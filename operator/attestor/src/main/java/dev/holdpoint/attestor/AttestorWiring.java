@@ -49,29 +49,11 @@ public final class AttestorWiring {
     private final RunApi desk;
     private final ChangePoller watch;
 
-    /** Without access to a cloud. */
-    public AttestorWiring(
-            RoleDependencies parts, Function<ChangeRepository, Ledger> ledgers, PendingSettings pendingSettings) {
-        this(
-                parts,
-                ledgers,
-                pendingSettings,
-                RecoveryPointLookups.none(parts.ports().steady()));
-    }
-
     /**
      * @param ledgers that can append, with the attestor's key
      * @param pendingSettings says which settings are to be recorded
+     * @param copies without them, a repository that asks for state copies applies nothing, and no state version expires
      */
-    public AttestorWiring(
-            RoleDependencies parts,
-            Function<ChangeRepository, Ledger> ledgers,
-            PendingSettings pendingSettings,
-            RecoveryPointLookups recoveryPoints) {
-        this(parts, ledgers, pendingSettings, recoveryPoints, Optional.empty());
-    }
-
-    /** @param copies without them, a repository that asks for state copies applies nothing, and no state version expires */
     public AttestorWiring(
             RoleDependencies parts,
             Function<ChangeRepository, Ledger> ledgers,

@@ -21,27 +21,6 @@ public record RoleDependencies(
         Forges forges,
         Lister lister) {
 
-    /** Periodic tasks read from the API server. */
-    public RoleDependencies(
-            KubernetesClient client,
-            Ports ports,
-            CommitSignatures signatures,
-            Duration watchInterval,
-            Executor beside,
-            Forges forges) {
-        this(client, ports, signatures, watchInterval, beside, forges, Lister.uncached(client));
-    }
-
-    /** For a process that uses no forge. */
-    public RoleDependencies(
-            KubernetesClient client,
-            Ports ports,
-            CommitSignatures signatures,
-            Duration watchInterval,
-            Executor beside) {
-        this(client, ports, signatures, watchInterval, beside, Forges.NONE);
-    }
-
     /** The same parts with these forges. */
     public RoleDependencies with(Forges others) {
         return new RoleDependencies(client, ports, signatures, watchInterval, beside, others, lister);

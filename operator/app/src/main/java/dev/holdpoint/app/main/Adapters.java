@@ -18,6 +18,7 @@ import dev.holdpoint.kubernetes.storage.KubePlans;
 import dev.holdpoint.kubernetes.storage.KubeStateStore;
 import dev.holdpoint.kubernetes.storage.PlanShare;
 import dev.holdpoint.ports.Cipher;
+import dev.holdpoint.ports.Forges;
 import dev.holdpoint.ports.GitLogin;
 import dev.holdpoint.ports.Ledger;
 import dev.holdpoint.ports.LedgerReader;
@@ -26,6 +27,7 @@ import dev.holdpoint.ports.Runs;
 import dev.holdpoint.ports.ServerTime;
 import dev.holdpoint.ports.SteadyClock;
 import dev.holdpoint.providercache.ModuleCache;
+import dev.holdpoint.reconcile.Lister;
 import dev.holdpoint.reconcile.OperatorSignatures;
 import dev.holdpoint.reconcile.Ports;
 import dev.holdpoint.reconcile.RoleDependencies;
@@ -117,7 +119,8 @@ final class Adapters {
     }
 
     private RoleDependencies parts(Ports ports) {
-        return new RoleDependencies(client, ports, OperatorSignatures::good, WATCH, beside);
+        return new RoleDependencies(
+                client, ports, OperatorSignatures::good, WATCH, beside, Forges.NONE, Lister.uncached(client));
     }
 
     private Ports ports(Runs runs) {

@@ -2,6 +2,8 @@ package dev.holdpoint.app.main;
 
 import dev.holdpoint.controller.notifications.Notifier;
 import dev.holdpoint.forge.HttpNotificationSender;
+import dev.holdpoint.ports.Forges;
+import dev.holdpoint.reconcile.Lister;
 import dev.holdpoint.reconcile.OperatorSignatures;
 import dev.holdpoint.reconcile.RoleDependencies;
 import dev.holdpoint.reconcile.ShopWorld;
@@ -36,7 +38,9 @@ final class NotifiedShop implements AutoCloseable {
                         world.ports(),
                         OperatorSignatures::good,
                         Duration.ofMinutes(1),
-                        Runnable::run),
+                        Runnable::run,
+                        Forges.NONE,
+                        Lister.uncached(world.kube.client())),
                 world.changes(),
                 new MountedNotificationSettings(mounted, SecretDecryption.none()),
                 new HttpNotificationSender(Duration.ofSeconds(10), ShopWorld.CLOCK));

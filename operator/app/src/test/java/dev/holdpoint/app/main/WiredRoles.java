@@ -2,6 +2,7 @@ package dev.holdpoint.app.main;
 
 import dev.holdpoint.api.ChangeRepository;
 import dev.holdpoint.attestor.AttestorWiring;
+import dev.holdpoint.attestor.RecoveryPointLookups;
 import dev.holdpoint.attestor.housekeeping.SettingsRecorder;
 import dev.holdpoint.controller.ControllerWiring;
 import dev.holdpoint.git.ledger.GitLedger;
@@ -11,6 +12,7 @@ import dev.holdpoint.ports.GitLogin;
 import dev.holdpoint.ports.Ledger;
 import dev.holdpoint.ports.RunApi;
 import dev.holdpoint.ports.RunPaths;
+import dev.holdpoint.reconcile.Lister;
 import dev.holdpoint.reconcile.Ports;
 import dev.holdpoint.reconcile.RoleDependencies;
 import dev.holdpoint.reconcile.ShopWorld;
@@ -57,7 +59,8 @@ public final class WiredRoles {
             return ledger;
         };
         PendingSettings pending = new PendingSettings(new CanonicalSettings(), world.shop.root());
-        attestor = new AttestorWiring(parts, ledgers, pending);
+        attestor = new AttestorWiring(
+                parts, ledgers, pending, RecoveryPointLookups.none(world.ports().steady()), Optional.empty());
         recorder =
                 new SettingsRecorder(world.kube.client(), withGit(parts.ports(), Clock.systemUTC()), ledgers, pending);
     }
@@ -85,7 +88,8 @@ public final class WiredRoles {
                 parts.signatures(),
                 parts.watchInterval(),
                 Runnable::run,
-                new RoleForges(credentials));
+                new RoleForges(credentials),
+                Lister.uncached(parts.client()));
     }
 
     private RoleDependencies parts(Adapters.Git git) {

@@ -20,11 +20,6 @@ public record GroupMember(
         boolean readsOutputs,
         Optional<String> skips) {
 
-    /** A stack without a staging stack. */
-    public GroupMember(String stack, Progress progress, Set<String> upstreams, Optional<Instant> applied) {
-        this(stack, progress, upstreams, applied, !upstreams.isEmpty(), Optional.empty());
-    }
-
     public GroupMember {
         upstreams = Set.copyOf(upstreams);
     }

@@ -31,7 +31,12 @@ class GroupFlowTest {
 
     private static GroupMember member(String stack, Progress progress, String... upstreams) {
         return new GroupMember(
-                stack, progress, Set.of(upstreams), Optional.of(NOW).filter(any -> progress == APPLIED));
+                stack,
+                progress,
+                Set.of(upstreams),
+                Optional.of(NOW).filter(any -> progress == APPLIED),
+                !Set.of(upstreams).isEmpty(),
+                Optional.empty());
     }
 
     @Test

@@ -48,6 +48,6 @@ class StagingOrderTest {
     }
 
     private static GroupMember stage(Progress progress) {
-        return new GroupMember("stage", progress, Set.of(), Optional.empty());
+        return new GroupMember("stage", progress, Set.of(), Optional.empty(), false, Optional.empty());
     }
 }

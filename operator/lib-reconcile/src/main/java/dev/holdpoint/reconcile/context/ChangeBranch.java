@@ -15,6 +15,7 @@ import dev.holdpoint.core.verdict.Tier;
 import dev.holdpoint.reconcile.CommitSignatures;
 import dev.holdpoint.reconcile.Ports;
 import dev.holdpoint.reconcile.commits.CommitText;
+import dev.holdpoint.review.derive.RoundSources;
 import dev.holdpoint.settings.AutoApprovalHistory;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -90,6 +91,33 @@ public final class ChangeBranch {
                     SharedEdits.NONE,
                     UnappliedCommits.NONE,
                     new CapabilityBaselines());
+        }
+
+        /** The inputs of a round's derivation. Each component passes the bytes that it has read and verified itself. */
+        public RoundSources sources(
+                ChangeContext context,
+                InfrastructurePlan plan,
+                byte[] planFile,
+                byte[] planJson,
+                Optional<byte[]> state,
+                Optional<byte[]> replaced) {
+            return new RoundSources(
+                    context.change(),
+                    context.settings(),
+                    context.lifts(plan),
+                    rules(context, plan),
+                    remarks(context, plan),
+                    plan,
+                    planFile,
+                    planJson,
+                    tree,
+                    baseTree,
+                    base,
+                    changeCommit,
+                    state,
+                    new StateView(context.state()).established(),
+                    findings(context, plan),
+                    replaced);
         }
 
         /** The remarks of the review: on unapplied commits, on other stacks, on downloaded modules, and on the roster. */

@@ -57,8 +57,7 @@ public final class RoundReader {
         if (length.isEmpty()) {
             return Optional.empty();
         }
-        StateView state = new StateView(context.state());
-        Optional<StateVersion> current = state.current();
+        Optional<StateVersion> current = new StateView(context.state()).current();
         memoryBudget.enter(length.get()
                 + PACKED * Objects.requireNonNullElse(plan.getSpec().size, 0L)
                 + (StateRestores.of(context.change()).isPresent() ? 2 : 1)
@@ -67,22 +66,12 @@ public final class RoundReader {
         if (json.isEmpty()) {
             return Optional.empty();
         }
-        return Optional.of(new RoundSources(
-                context.change(),
-                context.settings(),
-                context.lifts(plan),
-                standing.rules(context, plan),
-                standing.remarks(context, plan),
+        return Optional.of(standing.sources(
+                context,
                 plan,
                 ports.plans().bytes(plan),
                 json.get(),
-                standing.tree(),
-                standing.baseTree(),
-                standing.base(),
-                standing.changeCommit(),
                 StateImports.plannedState(context, ports.stateStore()),
-                state.established(),
-                standing.findings(context, plan),
                 StateRestores.replaced(context, ports.stateStore())));
     }
 

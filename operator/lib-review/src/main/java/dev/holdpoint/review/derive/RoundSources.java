@@ -46,41 +46,4 @@ public record RoundSources(
         Optional<byte[]> state,
         boolean established,
         List<ScanFinding> findings,
-        Optional<byte[]> replaced) {
-
-    /** For a change that restores no state. */
-    public RoundSources(
-            InfrastructureChange change,
-            SettingsInForce settings,
-            GuardLifts lifts,
-            List<SignedAutoApprovalRule> standing,
-            List<String> remarks,
-            InfrastructurePlan plan,
-            byte[] planFile,
-            byte[] planJson,
-            Tree tree,
-            Optional<Tree> baseTree,
-            String base,
-            String changeCommit,
-            Optional<byte[]> state,
-            boolean established,
-            List<ScanFinding> findings) {
-        this(
-                change,
-                settings,
-                lifts,
-                standing,
-                remarks,
-                plan,
-                planFile,
-                planJson,
-                tree,
-                baseTree,
-                base,
-                changeCommit,
-                state,
-                established,
-                findings,
-                Optional.empty());
-    }
-}
+        Optional<byte[]> replaced) {}

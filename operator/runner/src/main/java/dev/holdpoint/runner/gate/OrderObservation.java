@@ -113,23 +113,8 @@ final class OrderObservation {
         if (stale.isPresent() || handed.isPresent()) {
             return Look.stops(stale.or(() -> handed).get());
         }
-        RoundSources sources = new RoundSources(
-                context.change(),
-                context.settings(),
-                context.lifts(plan.get()),
-                standing.get().rules(context, plan.get()),
-                standing.get().remarks(context, plan.get()),
-                plan.get(),
-                file,
-                planJson,
-                standing.get().tree(),
-                standing.get().baseTree(),
-                standing.get().base(),
-                standing.get().changeCommit(),
-                assignment.state(),
-                new StateView(context.state()).established(),
-                standing.get().findings(context, plan.get()),
-                assignment.replaced());
+        RoundSources sources =
+                standing.get().sources(context, plan.get(), file, planJson, assignment.state(), assignment.replaced());
         return judged(context, standing.get(), sources);
     }
 
