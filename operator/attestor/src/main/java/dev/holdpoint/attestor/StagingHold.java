@@ -8,13 +8,13 @@ import dev.holdpoint.core.flow.StagingGate;
 import dev.holdpoint.core.ledger.PlanApproved;
 import dev.holdpoint.core.ledger.StackApply;
 import dev.holdpoint.core.ledger.StagingRecord;
+import dev.holdpoint.ports.ChangeOperation;
 import dev.holdpoint.ports.Unavailable;
 import dev.holdpoint.reconcile.Changes;
 import dev.holdpoint.reconcile.Outcome;
 import dev.holdpoint.reconcile.context.ChangeContext;
 import dev.holdpoint.reconcile.context.PinnedVersions;
 import dev.holdpoint.reconcile.context.StagingInputs;
-import dev.holdpoint.reconcile.context.StateImports;
 import dev.holdpoint.settings.StagingSettings;
 import java.time.Clock;
 import java.time.Duration;
@@ -86,7 +86,7 @@ record StagingHold(Changes changes, Clock clock) implements ApplyHold {
         if (check.flatMap(it -> held(seen, it)).isPresent()) {
             throw new Unavailable("the staging stack changed while the order was being numbered");
         }
-        boolean stateOnly = StateImports.source(context).isPresent();
+        boolean stateOnly = ChangeOperation.of(context.change()).storesState();
         return approved.with(new StagingRecord(
                 stateOnly,
                 PinnedVersions.of(

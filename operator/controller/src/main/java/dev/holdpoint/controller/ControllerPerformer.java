@@ -11,6 +11,7 @@ import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.flow.FlowPhase;
 import dev.holdpoint.core.flow.SourceStatus;
 import dev.holdpoint.core.flow.Step;
+import dev.holdpoint.ports.ChangeOrigin;
 import dev.holdpoint.ports.PushResult;
 import dev.holdpoint.ports.RefMove;
 import dev.holdpoint.ports.RunKind;
@@ -283,7 +284,8 @@ final class ControllerPerformer {
             return new RefMove(context.branchRef(), preview, Optional.of(edits));
         }
         Optional.ofNullable(context.change().getStatus().pullRequest)
-                .filter(pull -> pull.number != null && context.change().getSpec().source.pullRequest == null)
+                .filter(pull ->
+                        pull.number != null && !(ChangeOrigin.of(context.change()) instanceof ChangeOrigin.PullRequest))
                 .ifPresent(pull -> heads.await(context, pull.number, edits));
         return new RefMove(context.baseRef(), context.refs().at(context.baseRef()), Optional.of(merge));
     }

@@ -8,6 +8,7 @@ import dev.holdpoint.api.PlanSpec;
 import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.api.StateVersion;
 import dev.holdpoint.core.digest.Sha256;
+import dev.holdpoint.ports.ChangeOperation;
 import dev.holdpoint.ports.NotYet;
 import dev.holdpoint.ports.RunApi;
 import dev.holdpoint.ports.RunKind;
@@ -221,7 +222,7 @@ final class ControllerRunApi implements RunApi {
                 .flatMap(state -> new StateView(state).current().stream())
                 .map(ports.stateStore()::bytes)
                 .collect(Collectors.toCollection(ArrayList::new));
-        if (change.getSpec().source.state != null) {
+        if (ChangeOperation.of(change).storesState()) {
             states.add(ports.stateStore().uploaded(change.getSpec().stacks.getFirst(), change.getSpec().source.state));
         }
         UnaryOperator<String> scrub =

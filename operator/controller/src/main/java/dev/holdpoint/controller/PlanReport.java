@@ -3,14 +3,15 @@ package dev.holdpoint.controller;
 import dev.holdpoint.api.ChangeStatus;
 import dev.holdpoint.api.Counts;
 import dev.holdpoint.api.FindingStatus;
+import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.PlanStatus;
-import dev.holdpoint.api.StateSource;
 import dev.holdpoint.core.approval.ApprovalStatement;
 import dev.holdpoint.core.approval.Origin;
 import dev.holdpoint.core.approval.Parsed;
 import dev.holdpoint.core.flow.Objection;
 import dev.holdpoint.core.text.Excerpt;
 import dev.holdpoint.core.verdict.Finding;
+import dev.holdpoint.ports.ChangeOperation;
 import dev.holdpoint.reconcile.Phases;
 import dev.holdpoint.reconcile.context.ChangeContext;
 import dev.holdpoint.review.derive.Preview;
@@ -63,7 +64,7 @@ final class PlanReport {
         }
         status.plan = plan;
         status.tier = plan.tier;
-        status.summary = summary(sources.change().getSpec().source.state, template.actions());
+        status.summary = summary(sources.change(), template.actions());
         status.approvals = "0/" + plan.required;
         status.findings = findings(preview.derived().verdict().findings());
     }
@@ -143,11 +144,13 @@ final class PlanReport {
     }
 
     /** {@code +3 ~1 -0}; a replacement counts on both sides, a forgotten thing as gone. */
-    private static String summary(StateSource state, ApprovalStatement.Actions a) {
-        if (state != null) {
-            return state.restore == null ? "state import" : "state restore";
-        }
-        return "+" + (a.create() + a.replace()) + " ~" + a.update() + " -" + (a.delete() + a.replace() + a.forget());
+    private static String summary(InfrastructureChange change, ApprovalStatement.Actions a) {
+        return switch (ChangeOperation.of(change)) {
+            case ChangeOperation.Apply() ->
+                "+" + (a.create() + a.replace()) + " ~" + a.update() + " -" + (a.delete() + a.replace() + a.forget());
+            case ChangeOperation.Import(var state) -> "state import";
+            case ChangeOperation.Restore(var state, var from) -> "state restore";
+        };
     }
 
     static String cut(String text) {

@@ -17,6 +17,7 @@ import dev.holdpoint.core.flow.QueuePosition;
 import dev.holdpoint.core.flow.Run;
 import dev.holdpoint.core.flow.SettingsStanding;
 import dev.holdpoint.core.flow.SourceStatus;
+import dev.holdpoint.ports.ChangeOrigin;
 import dev.holdpoint.reconcile.Withdrawals;
 import dev.holdpoint.reconcile.context.ChangeBranch;
 import dev.holdpoint.reconcile.context.ChangeContext;
@@ -103,7 +104,7 @@ final class SnapshotBuilder {
                 expires(change),
                 settings,
                 source,
-                change.getSpec().source.git == null || change.getSpec().source.git.commit != null,
+                !(ChangeOrigin.of(change) instanceof ChangeOrigin.Branch(var git)) || git.commit != null,
                 basis,
                 plan,
                 render,

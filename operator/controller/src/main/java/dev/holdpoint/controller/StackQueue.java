@@ -9,10 +9,10 @@ import dev.holdpoint.core.flow.Actor;
 import dev.holdpoint.core.flow.ImportStatus;
 import dev.holdpoint.core.flow.QueuePosition;
 import dev.holdpoint.core.ledger.PlanApproved;
+import dev.holdpoint.ports.ChangeOperation;
 import dev.holdpoint.reconcile.Changes;
 import dev.holdpoint.reconcile.Ports;
 import dev.holdpoint.reconcile.context.ChangeContext;
-import dev.holdpoint.reconcile.context.StateImports;
 import dev.holdpoint.reconcile.context.StateView;
 import dev.holdpoint.review.text.ImportCommandLine;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -65,7 +65,7 @@ final class StackQueue {
     ImportStatus stateImport(ChangeContext context) {
         StackSpec stack = context.settings().stack().getSpec();
         if (stack.existingState == null
-                || StateImports.source(context).isPresent()
+                || ChangeOperation.of(context.change()).storesState()
                 || new StateView(context.state()).current().isPresent()) {
             return new ImportStatus.NotNeeded();
         }
@@ -82,7 +82,9 @@ final class StackQueue {
 
     private static Optional<ImportStatus> asImport(InfrastructureChange change, boolean justProposed) {
         ChangeStatus status = Objects.requireNonNullElseGet(change.getStatus(), ChangeStatus::new);
-        if (change.getSpec().source.state == null || status.phase == Phase.Refused || status.phase == Phase.Rejected) {
+        if (!ChangeOperation.of(change).storesState()
+                || status.phase == Phase.Refused
+                || status.phase == Phase.Rejected) {
             return Optional.empty();
         }
         String id =

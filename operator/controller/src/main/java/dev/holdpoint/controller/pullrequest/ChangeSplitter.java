@@ -8,6 +8,7 @@ import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.core.flow.Lazy;
 import dev.holdpoint.core.flow.SplitView;
+import dev.holdpoint.ports.ChangeOrigin;
 import dev.holdpoint.reconcile.ChangeConditions;
 import dev.holdpoint.reconcile.commits.PullRequestCommits;
 import dev.holdpoint.reconcile.context.ChangeContext;
@@ -85,9 +86,10 @@ public final class ChangeSplitter {
     /** Replacements and a decommission concern the named stack alone. */
     private static boolean maySplit(ChangeContext context) {
         ChangeSpec spec = context.change().getSpec();
+        ChangeOrigin origin = ChangeOrigin.of(context.change());
         return context.settings().hasForge()
                 && takesPart(context.settings().stack().getSpec())
-                && (spec.source.git != null || spec.source.files != null)
+                && (origin instanceof ChangeOrigin.Branch || origin instanceof ChangeOrigin.Files)
                 && (spec.replace == null || spec.replace.isEmpty())
                 && (spec.intent == null || spec.intent.kind != IntentKind.Decommission);
     }

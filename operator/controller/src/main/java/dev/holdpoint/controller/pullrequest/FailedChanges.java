@@ -1,10 +1,11 @@
 package dev.holdpoint.controller.pullrequest;
 
 import dev.holdpoint.api.ApprovalStatus;
-import dev.holdpoint.api.ChangeSource;
 import dev.holdpoint.api.ChangeSpec;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.Phase;
+import dev.holdpoint.ports.ChangeOperation;
+import dev.holdpoint.ports.ChangeOrigin;
 import java.util.Optional;
 
 /** After a failed apply, an agent's pull request stays open so that a comment can plan its edits again. */
@@ -13,16 +14,18 @@ final class FailedChanges {
 
     /** Whether the change's own pull request can continue as an ordinary one, where the stack plans those. */
     static boolean canContinue(InfrastructureChange change) {
-        ChangeSource source = change.getSpec().source;
         ApprovalStatus approval = change.getStatus().approval;
         // The ledger names the authors of a pushed branch only with a vote. Without one they could approve the retry.
-        boolean authorsKnown = source.git == null || (approval != null && !approval.approvers.isEmpty());
+        boolean authorsKnown = approval != null && !approval.approvers.isEmpty();
         return change.getStatus().phase == Phase.Failed
-                && authorsKnown
-                && source.pullRequest == null
-                && source.state == null
-                && source.unapplied == null
-                && source.reapply == null;
+                && switch (ChangeOrigin.of(change)) {
+                    case ChangeOrigin.Files(var files) -> true;
+                    case ChangeOrigin.Branch(var git) -> authorsKnown;
+                    case ChangeOrigin.PullRequest(var pull) -> false;
+                    case ChangeOrigin.Unapplied() -> false;
+                    case ChangeOrigin.Base() ->
+                        !ChangeOperation.of(change).storesState() && change.getSpec().source.reapply == null;
+                };
     }
 
     /** The retry keeps the failed change's words, and its declarations unless the command has its own. */

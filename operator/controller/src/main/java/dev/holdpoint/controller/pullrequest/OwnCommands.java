@@ -1,9 +1,9 @@
 package dev.holdpoint.controller.pullrequest;
 
-import dev.holdpoint.api.ChangeSource;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.controller.pullrequest.CommentCommands.Discussion;
 import dev.holdpoint.controller.unapplied.UnappliedChanges;
+import dev.holdpoint.ports.ChangeOrigin;
 import dev.holdpoint.review.text.PullRequestNotices;
 import dev.holdpoint.review.text.PullRequestNotices.Problem;
 import java.util.List;
@@ -22,10 +22,12 @@ record OwnCommands(CommentCommands commands, UnappliedChanges unapplied) {
         if (plan.isEmpty()) {
             return false;
         }
-        ChangeSource source = change.getSpec().source;
-        if (source.unapplied == null) {
+        ChangeOrigin origin = ChangeOrigin.of(change);
+        if (!(origin instanceof ChangeOrigin.Unapplied)) {
             commands.reject(
-                    discussion, plan.get(), source.pullRequest == null ? Problem.AUTOMATIC : Problem.ON_ORIGINAL);
+                    discussion,
+                    plan.get(),
+                    origin instanceof ChangeOrigin.PullRequest ? Problem.ON_ORIGINAL : Problem.AUTOMATIC);
             return false;
         }
         commands.reply(

@@ -5,6 +5,7 @@ import dev.holdpoint.api.FindingStatus;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.PlanStatus;
+import dev.holdpoint.ports.ChangeOrigin;
 import dev.holdpoint.ports.Forge;
 import dev.holdpoint.reconcile.BoundedCache;
 import dev.holdpoint.reconcile.Phases;
@@ -69,14 +70,14 @@ final class PullRequestDisplay {
     static String advice(ChangeContext context) {
         InfrastructureChange change = context.change();
         ChangeStatus status = change.getStatus();
-        boolean ordinary = change.getSpec().source.pullRequest != null;
+        boolean ordinary = ChangeOrigin.of(change) instanceof ChangeOrigin.PullRequest;
         // The list of resources already names the command for these sources.
         boolean named = status.progress != null
-                && (SourcePullRequests.showsPlan(change) || change.getSpec().source.unapplied != null);
+                && (SourcePullRequests.showsPlan(change) || ChangeOrigin.of(change) instanceof ChangeOrigin.Unapplied);
         if (status.phase == Phase.Failed
                 && !named
                 && (ordinary
-                        || change.getSpec().source.unapplied != null
+                        || ChangeOrigin.of(change) instanceof ChangeOrigin.Unapplied
                         || (FailedChanges.canContinue(change)
                                 && PullRequestAuthors.arePlanned(
                                         context.settings().stack().getSpec())))) {

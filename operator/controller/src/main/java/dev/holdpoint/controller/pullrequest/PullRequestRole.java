@@ -10,6 +10,7 @@ import dev.holdpoint.controller.unapplied.UnappliedChanges;
 import dev.holdpoint.core.approval.SshSigner;
 import dev.holdpoint.core.flow.Actor;
 import dev.holdpoint.core.text.Excerpt;
+import dev.holdpoint.ports.ChangeOrigin;
 import dev.holdpoint.ports.Forge;
 import dev.holdpoint.ports.PushResult;
 import dev.holdpoint.ports.RefMove;
@@ -111,7 +112,7 @@ public final class PullRequestRole implements Role {
         }
         poller.watch(change, forge, known.get().number);
         Optional<Forge.PullRequest> pull = forge.get(known.get().number);
-        if (change.getSpec().source.pullRequest != null) {
+        if (ChangeOrigin.of(change) instanceof ChangeOrigin.PullRequest) {
             sources.link(context, forge);
         }
         if (ParentChanges.isSplit(change)
@@ -213,7 +214,7 @@ public final class PullRequestRole implements Role {
             }
         }
         if (status.phase == Phase.Failed
-                && context.change().getSpec().source.unapplied != null
+                && ChangeOrigin.of(context.change()) instanceof ChangeOrigin.Unapplied
                 && pull.state() == PullRequestState.Open
                 && !own.answer(new Discussion(context, forge, pull))) {
             return awaitRetry(context, forge, pull, false);

@@ -10,6 +10,7 @@ import dev.holdpoint.api.IntentKind;
 import dev.holdpoint.api.PullRequestSource;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.text.Excerpt;
+import dev.holdpoint.ports.ChangeOrigin;
 import dev.holdpoint.ports.Forge;
 import dev.holdpoint.reconcile.context.ChangeContext;
 import dev.holdpoint.reconcile.context.ChangeGroup;
@@ -59,7 +60,7 @@ final class SourceChanges {
                 .list()
                 .getItems()
                 .stream()
-                .filter(change -> change.getSpec().source.pullRequest != null)
+                .filter(change -> ChangeOrigin.of(change) instanceof ChangeOrigin.PullRequest)
                 .sorted(Comparator.comparing(change -> change.getSpec().source.pullRequest.sequence))
                 .toList();
     }

@@ -4,6 +4,7 @@ import dev.holdpoint.api.ChangeSpec;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.Withdrawal;
+import dev.holdpoint.ports.ChangeOrigin;
 import dev.holdpoint.ports.Pages;
 import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.ports.Unavailable;
@@ -152,7 +153,7 @@ public final class UnappliedChanges {
                         .withLabelSelector(selector)
                         .list(page),
                 change -> {
-                    if (change.getSpec().source.unapplied != null) {
+                    if (ChangeOrigin.of(change) instanceof ChangeOrigin.Unapplied) {
                         byStack.computeIfAbsent(
                                         change.getSpec().stacks.getFirst(), any -> new StackChanges(new ArrayList<>()))
                                 .all()

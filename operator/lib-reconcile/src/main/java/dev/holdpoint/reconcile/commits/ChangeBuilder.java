@@ -1,6 +1,5 @@
 package dev.holdpoint.reconcile.commits;
 
-import dev.holdpoint.api.ChangeSource;
 import dev.holdpoint.api.ChangeSpec;
 import dev.holdpoint.api.EditOperation;
 import dev.holdpoint.api.FileEditSpec;
@@ -15,6 +14,7 @@ import dev.holdpoint.core.change.ReplaceAddresses;
 import dev.holdpoint.core.change.RepoPath;
 import dev.holdpoint.core.change.TreeEntry;
 import dev.holdpoint.core.intake.Requester;
+import dev.holdpoint.ports.ChangeOrigin;
 import dev.holdpoint.ports.CommitDraft;
 import dev.holdpoint.ports.CommitDraft.FileWrite;
 import dev.holdpoint.ports.Refs;
@@ -78,8 +78,7 @@ public final class ChangeBuilder {
                     "the base branch was rewritten and no longer holds the commit that this change stands on.",
                     "Create the change again."));
         }
-        Edits edits =
-                spec.source.pullRequest == null ? edits(spec.source, target, refs) : ofPullRequest(spec, target, refs);
+        Edits edits = edits(change, target, refs);
         findings.addAll(ReplaceAddresses.findings(spec.replace));
         findings.addAll(edits.findings());
         if (!findings.isEmpty()) {
@@ -99,14 +98,15 @@ public final class ChangeBuilder {
         }
     }
 
-    /** A state import, a reapply, a change for unapplied commits and one that only replaces resources edit no file. */
-    private Edits edits(ChangeSource source, BaseBranch target, Refs refs) {
-        if (source.git == null && source.files == null) {
-            return new Edits(new TreeMap<>(), Optional.empty(), Set.of(), List.of());
-        }
-        return source.git == null
-                ? inline(source.files, withModules(target, intended(source.files)))
-                : pushed(new PushedEdits(repository, refs, target).read(source.git), target);
+    private Edits edits(InfrastructureChange change, BaseBranch target, Refs refs) {
+        Edits none = new Edits(new TreeMap<>(), Optional.empty(), Set.of(), List.of());
+        return switch (ChangeOrigin.of(change)) {
+            case ChangeOrigin.Files(var files) -> inline(files, withModules(target, intended(files)));
+            case ChangeOrigin.Branch(var git) -> pushed(new PushedEdits(repository, refs, target).read(git), target);
+            case ChangeOrigin.PullRequest(var pull) -> ofPullRequest(change.getSpec(), target, refs);
+            case ChangeOrigin.Unapplied() -> none;
+            case ChangeOrigin.Base() -> none;
+        };
     }
 
     /** The retry of a change that only replaces resources edits no file. Nor does the follow-up for a stack whose edits were merged with another stack. */

@@ -2,6 +2,7 @@ package dev.holdpoint.reconcile.commits;
 
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.core.text.ForgeReferences;
+import dev.holdpoint.ports.ChangeOperation;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -49,13 +50,13 @@ public final class ChangeMessage {
     private static String identity(InfrastructureChange change) {
         return "Holdpoint-Change: " + place(change) + "\nHoldpoint-Change-UID: "
                 + change.getMetadata().getUid()
-                + (change.getSpec().source.state == null
-                        ? ""
-                        : "\nHoldpoint-State-SHA256: " + change.getSpec().source.state.digest)
-                + (change.getSpec().source.state == null || change.getSpec().source.state.restore == null
-                        ? ""
-                        : "\nHoldpoint-State-Restore: "
-                                + claim(change.getSpec().source.state.restore.label(), TITLE));
+                + switch (ChangeOperation.of(change)) {
+                    case ChangeOperation.Apply() -> "";
+                    case ChangeOperation.Import(var state) -> "\nHoldpoint-State-SHA256: " + state.digest;
+                    case ChangeOperation.Restore(var state, var from) ->
+                        "\nHoldpoint-State-SHA256: " + state.digest + "\nHoldpoint-State-Restore: "
+                                + claim(from.label(), TITLE);
+                };
     }
 
     /** One printable line; characters that hide or turn text become question marks. */

@@ -4,6 +4,7 @@ import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.core.change.Tree;
 import dev.holdpoint.core.flow.Objection;
 import dev.holdpoint.core.scan.ScanFinding;
+import dev.holdpoint.ports.ChangeOrigin;
 import dev.holdpoint.ports.Repository;
 import dev.holdpoint.ports.Unavailable;
 import dev.holdpoint.reconcile.BoundedCache;
@@ -108,7 +109,7 @@ public final class Baselines {
 
     /** Checks the operator's claim that there are unapplied commits. */
     static List<Objection> objections(ChangeContext context, UnappliedCommits unapplied) {
-        return context.change().getSpec().source.unapplied != null && unapplied.isEmpty()
+        return ChangeOrigin.of(context.change()) instanceof ChangeOrigin.Unapplied && unapplied.isEmpty()
                 ? List.of(new Objection(
                         "source-missing",
                         "source.unapplied",

@@ -10,6 +10,7 @@ import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.ledger.History;
 import dev.holdpoint.core.ledger.PlanApproved;
 import dev.holdpoint.core.ledger.Proven;
+import dev.holdpoint.ports.ChangeOrigin;
 import dev.holdpoint.ports.LedgerReader;
 import dev.holdpoint.ports.Refs;
 import dev.holdpoint.ports.Repository;
@@ -135,7 +136,7 @@ public record ChangeContext(
     }
 
     private List<SignedAutoApprovalRule> standing(List<Proven> entries) {
-        if (change.getSpec().source.pullRequest != null) {
+        if (ChangeOrigin.of(change) instanceof ChangeOrigin.PullRequest) {
             // Holdpoint merges past branch protection, so a person approves every ordinary pull request.
             return List.of();
         }
@@ -166,7 +167,7 @@ public record ChangeContext(
 
     /** Whether the attestor must read the forge before it approves or releases this change. */
     public boolean dependsOnForge() {
-        return settings.countsReviews() || change.getSpec().source.pullRequest != null;
+        return settings.countsReviews() || ChangeOrigin.of(change) instanceof ChangeOrigin.PullRequest;
     }
 
     /** The branch into which changes are merged. */

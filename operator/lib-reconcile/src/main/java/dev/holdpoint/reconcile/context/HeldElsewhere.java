@@ -2,11 +2,11 @@ package dev.holdpoint.reconcile.context;
 
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.StackState;
-import dev.holdpoint.api.StateSource;
 import dev.holdpoint.api.StateVersion;
 import dev.holdpoint.core.flow.Objection;
 import dev.holdpoint.core.plan.Address;
 import dev.holdpoint.core.plan.ResourceIdentity;
+import dev.holdpoint.ports.ChangeOperation;
 import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.ports.StateHead;
 import dev.holdpoint.reconcile.Ports;
@@ -90,19 +90,18 @@ public final class HeldElsewhere {
     }
 
     private static Objection objection(InfrastructureChange change, String address, String stack, String there) {
-        StateSource source = change.getSpec().source.state;
-        if (source == null) {
-            return inImportBlock(address, stack, there);
-        }
-        return source.restore == null
-                ? inUpload(Address.configured(address), stack, there)
-                : new Objection(
+        return switch (ChangeOperation.of(change)) {
+            case ChangeOperation.Apply() -> inImportBlock(address, stack, there);
+            case ChangeOperation.Import(var state) -> inUpload(Address.configured(address), stack, there);
+            case ChangeOperation.Restore(var state, var from) ->
+                new Objection(
                         RestoreFindings.RULE.name(),
                         Address.configured(address),
                         "the restore would track it again, and the stack " + stack + " manages it now, as " + there
                                 + ".",
                         "Restore a later version, or first remove the resource from " + stack
                                 + " with a `removed` block.");
+        };
     }
 
     private static Objection inUpload(String address, String stack, String there) {

@@ -1,6 +1,7 @@
 package dev.holdpoint.reconcile.context;
 
 import dev.holdpoint.core.change.EditScope;
+import dev.holdpoint.ports.ChangeOrigin;
 import dev.holdpoint.reconcile.commits.BaseBranch;
 import dev.holdpoint.reconcile.commits.BuildResult;
 import dev.holdpoint.reconcile.commits.ChangeBuilder;
@@ -32,7 +33,7 @@ public final class IntakeEdits implements EditsOfChange {
     }
 
     private static Set<String> authors(ChangeContext context, Set<String> emails) {
-        if (context.change().getSpec().source.pullRequest == null) {
+        if (!(ChangeOrigin.of(context.change()) instanceof ChangeOrigin.PullRequest)) {
             return emails;
         }
         Set<String> authors = new HashSet<>(emails);

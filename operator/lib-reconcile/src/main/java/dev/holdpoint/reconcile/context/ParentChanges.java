@@ -7,6 +7,7 @@ import dev.holdpoint.api.ParentChange;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.PullRequestSource;
 import dev.holdpoint.api.StackSpec;
+import dev.holdpoint.ports.ChangeOrigin;
 import dev.holdpoint.ports.Repository;
 import dev.holdpoint.reconcile.Changes;
 import dev.holdpoint.reconcile.Withdrawals;
@@ -50,7 +51,7 @@ public final class ParentChanges {
                 .stream()
                 .filter(it -> it.name().equals(ChangeGroup.stack(parent)))
                 .findFirst();
-        if (bases.size() != 1 || stack.isEmpty() || parent.getSpec().source.pullRequest != null) {
+        if (bases.size() != 1 || stack.isEmpty() || ChangeOrigin.of(parent) instanceof ChangeOrigin.PullRequest) {
             return Optional.empty();
         }
         StackSpec spec = stack.get().spec();

@@ -7,6 +7,7 @@ import dev.holdpoint.core.approval.Parsed;
 import dev.holdpoint.core.change.EditRules;
 import dev.holdpoint.core.flow.Objection;
 import dev.holdpoint.core.intake.Requester;
+import dev.holdpoint.ports.ChangeOrigin;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -24,7 +25,8 @@ final class RequesterChecks {
     static List<Objection> mayAsk(ChangeContext context) {
         ChangeSpec spec = context.change().getSpec();
         List<Objection> findings = new ArrayList<>(StateImports.objections(context));
-        if (spec.source.unapplied != null || spec.requester.equals(Requester.OPERATOR)) {
+        if (ChangeOrigin.of(context.change()) instanceof ChangeOrigin.Unapplied
+                || spec.requester.equals(Requester.OPERATOR)) {
             findings.addAll(unapplied(context));
         } else if (!mayEdit(context, context.stack(), context.settings().stack().getSpec())) {
             findings.add(new Objection(
@@ -57,7 +59,7 @@ final class RequesterChecks {
     /** The operator is on no list of requesters. The stack's trigger allows it one source, which nobody else may use. */
     private static List<Objection> unapplied(ChangeContext context) {
         ChangeSpec spec = context.change().getSpec();
-        boolean allowed = spec.source.unapplied != null
+        boolean allowed = ChangeOrigin.of(context.change()) instanceof ChangeOrigin.Unapplied
                 && spec.requester.equals(Requester.OPERATOR)
                 && UnappliedCommits.areTracked(context.settings().stack().getSpec());
         return allowed
@@ -74,9 +76,9 @@ final class RequesterChecks {
     /** Whether the change may edit the inputs of a stack: its own, or one that shares a file with it. */
     static boolean mayEdit(ChangeContext context, String name, StackSpec stack) {
         ChangeSpec spec = context.change().getSpec();
-        return (spec.source.pullRequest == null || spec.source.pullRequest.parent != null)
-                ? OtherStacks.allows(stack, spec.askedBy())
-                : PullRequestAuthors.mayEdit(context, name, stack);
+        return (ChangeOrigin.of(context.change()) instanceof ChangeOrigin.PullRequest(var pull) && pull.parent == null)
+                ? PullRequestAuthors.mayEdit(context, name, stack)
+                : OtherStacks.allows(stack, spec.askedBy());
     }
 
     /** Nobody could be barred from voting for what an unknown author wrote, so such commits are refused. */
@@ -85,7 +87,7 @@ final class RequesterChecks {
             return List.of(new Objection(
                     AUTHOR_UNKNOWN, "", "the pushed commits have more authors than can be looked up.", "Squash them."));
         }
-        if (context.change().getSpec().source.pullRequest != null) {
+        if (ChangeOrigin.of(context.change()) instanceof ChangeOrigin.PullRequest) {
             // Its pushers are known by forge id, whatever addresses their commits have.
             return List.of();
         }

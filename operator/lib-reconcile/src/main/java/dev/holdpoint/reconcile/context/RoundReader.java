@@ -4,6 +4,7 @@ import dev.holdpoint.api.InfrastructurePlan;
 import dev.holdpoint.api.StateVersion;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.flow.Basis;
+import dev.holdpoint.ports.ChangeOperation;
 import dev.holdpoint.reconcile.MemoryBudget;
 import dev.holdpoint.reconcile.Ports;
 import dev.holdpoint.review.derive.Preview;
@@ -60,7 +61,7 @@ public final class RoundReader {
         Optional<StateVersion> current = new StateView(context.state()).current();
         memoryBudget.enter(length.get()
                 + PACKED * Objects.requireNonNullElse(plan.getSpec().size, 0L)
-                + (StateRestores.of(context.change()).isPresent() ? 2 : 1)
+                + (ChangeOperation.of(context.change()) instanceof ChangeOperation.Restore ? 2 : 1)
                         * current.map(version -> version.size).orElse(0L));
         Optional<byte[]> json = renders.find(context.uid(), plan.getSpec().round, plan.getSpec().digest);
         if (json.isEmpty()) {

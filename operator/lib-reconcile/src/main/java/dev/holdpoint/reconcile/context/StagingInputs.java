@@ -6,6 +6,7 @@ import dev.holdpoint.core.flow.InputVersions;
 import dev.holdpoint.core.ledger.InputVersion;
 import dev.holdpoint.core.ledger.Proven;
 import dev.holdpoint.core.ledger.StackApply;
+import dev.holdpoint.ports.ChangeOperation;
 import dev.holdpoint.ports.Repository;
 import dev.holdpoint.reconcile.commits.CommitText;
 import dev.holdpoint.settings.RecordedStack;
@@ -34,7 +35,7 @@ public record StagingInputs(
     /** Whether the change must wait for a staging stack. A change that only stores a state applies no inputs. */
     public static boolean areGated(ChangeContext context) {
         return context.settings().stack().getSpec().staging != null
-                && StateImports.source(context).isEmpty();
+                && !ChangeOperation.of(context.change()).storesState();
     }
 
     /** @param ledger the entries that count; they have the staging stack's settings */

@@ -1,8 +1,8 @@
 package dev.holdpoint.reconcile.context;
 
-import dev.holdpoint.api.RestoreSource;
 import dev.holdpoint.api.StateSource;
 import dev.holdpoint.core.flow.Objection;
+import dev.holdpoint.ports.ChangeOperation;
 import dev.holdpoint.ports.StateStore;
 import dev.holdpoint.review.derive.ImportDerivation;
 import java.util.ArrayList;
@@ -23,12 +23,13 @@ public final class StateImports {
 
     /** The state that the change is planned against: the one that it imports or restores, otherwise the current one. */
     public static Optional<byte[]> plannedState(ChangeContext context, StateStore stateStore) {
-        return source(context)
-                .map(source -> {
-                    byte[] stored = stateStore.uploaded(context.stack(), source);
-                    return source.restore == null ? stored : StateRestores.renumbered(context, stored);
-                })
-                .or(() -> new StateView(context.state()).current().map(stateStore::bytes));
+        return switch (ChangeOperation.of(context.change())) {
+            case ChangeOperation.Apply() ->
+                new StateView(context.state()).current().map(stateStore::bytes);
+            case ChangeOperation.Import(var state) -> Optional.of(stateStore.uploaded(context.stack(), state));
+            case ChangeOperation.Restore(var state, var from) ->
+                Optional.of(StateRestores.renumbered(context, stateStore.uploaded(context.stack(), state)));
+        };
     }
 
     /** The digest of {@link #plannedState}, for a role that cannot read Secrets. A restore has {@link StateRestores#fits}. */
@@ -47,9 +48,8 @@ public final class StateImports {
         String requester = context.change().getSpec().requester;
         boolean byAgent = context.settings().roster().content().agents().stream()
                 .anyMatch(agent -> agent.account().equals(requester));
-        Optional<RestoreSource> restore = StateRestores.of(context.change());
-        if (restore.isPresent()) {
-            return StateRestores.objections(context, restore.get(), byAgent);
+        if (ChangeOperation.of(context.change()) instanceof ChangeOperation.Restore restore) {
+            return StateRestores.objections(context, restore.from(), byAgent);
         }
         if (byAgent) {
             found.add(objection(

@@ -11,6 +11,7 @@ import dev.holdpoint.api.StateVersion;
 import dev.holdpoint.core.apply.ApplyOrder;
 import dev.holdpoint.core.apply.ApplyOutcome;
 import dev.holdpoint.core.apply.ApplyProgress;
+import dev.holdpoint.ports.ChangeOperation;
 import dev.holdpoint.ports.RunApi;
 import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.ports.StateHead;
@@ -255,7 +256,7 @@ final class OrderGate implements ApplyGate {
 
     private Optional<OutcomeStatus> storedByOrder() {
         InfrastructureChange change = observation.change();
-        if (change.getSpec().source.state == null) {
+        if (!ChangeOperation.of(change).storesState()) {
             return Optional.empty();
         }
         held = ports.stateStore().find(subject.stack()).filter(this::isMine).orElse(held);

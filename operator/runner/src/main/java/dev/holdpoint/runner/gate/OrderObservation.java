@@ -7,6 +7,7 @@ import dev.holdpoint.core.approval.Approval;
 import dev.holdpoint.core.approval.Ballot;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.flow.PreviewCheck;
+import dev.holdpoint.ports.ChangeOperation;
 import dev.holdpoint.ports.PlanBundle;
 import dev.holdpoint.ports.RunApi;
 import dev.holdpoint.ports.Stalled;
@@ -85,7 +86,7 @@ final class OrderObservation {
     }
 
     private Look look(ChangeContext context, byte[] planJson) {
-        isImport = StateImports.source(context).isPresent();
+        isImport = ChangeOperation.of(context.change()).storesState();
         // The status may be that of a restored etcd; the ledger is not restored with it.
         if (context.history().ended(subject.uid())) {
             return Look.stops("the ledger says that this change has ended; its status is an older one");
@@ -132,7 +133,7 @@ final class OrderObservation {
     private Optional<String> stateProblem(ChangeContext context) {
         Optional<String> registered = StateImports.plannedDigest(context);
         Optional<String> served = assignment.state().map(Sha256::of).map(Sha256::hex);
-        boolean fits = StateRestores.of(context.change()).isPresent()
+        boolean fits = ChangeOperation.of(context.change()) instanceof ChangeOperation.Restore
                 ? StateRestores.fits(context, assignment.state(), assignment.replaced())
                 : registered.equals(served) && assignment.replaced().isEmpty();
         return fits ? Optional.empty() : Optional.of("the state that came to this pod is not the registered one");

@@ -4,8 +4,8 @@ import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.OutcomeResult;
 import dev.holdpoint.api.OutcomeStatus;
 import dev.holdpoint.api.StackState;
-import dev.holdpoint.api.StateSource;
 import dev.holdpoint.api.StateVersion;
+import dev.holdpoint.ports.ChangeOperation;
 import dev.holdpoint.reconcile.context.StateView;
 import java.util.Objects;
 import java.util.Optional;
@@ -24,18 +24,22 @@ final class StoredByOrder {
      * @param held locked by this pod
      */
     static Optional<OutcomeStatus> outcome(InfrastructureChange change, StackState held) {
-        StateSource source = change.getSpec().source.state;
         Optional<StateVersion> written =
                 new StateView(held).current().filter(current -> current.fence.equals(held.getStatus().lock.fence));
-        if (source.restore == null) {
-            return written.filter(current -> current.digest.equals(source.digest))
-                    .map(current -> applied(0, current.serial, "state imported at serial "));
-        }
-        // Only the gate can write this serial: the engine's backend accepts only serials above the restored one.
-        long before = Objects.requireNonNullElse(change.getStatus().plan.serial, 0L);
-        return written.filter(current -> current.serial == before + 1)
-                .map(current -> applied(
-                        before, current.serial, "state restored from " + source.restore.label() + " as serial "));
+        return switch (ChangeOperation.of(change)) {
+            case ChangeOperation.Apply() -> Optional.empty();
+            case ChangeOperation.Import(var state) ->
+                written.filter(current -> current.digest.equals(state.digest))
+                        .map(current -> applied(0, current.serial, "state imported at serial "));
+            case ChangeOperation.Restore(var state, var from) -> {
+                // Only the gate can write this serial: the engine's backend accepts only serials above the restored
+                // one.
+                long before = Objects.requireNonNullElse(change.getStatus().plan.serial, 0L);
+                yield written.filter(current -> current.serial == before + 1)
+                        .map(current ->
+                                applied(before, current.serial, "state restored from " + from.label() + " as serial "));
+            }
+        };
     }
 
     private static OutcomeStatus applied(long before, long after, String message) {
