@@ -1,7 +1,6 @@
 package dev.holdpoint.attestor;
 
 import dev.holdpoint.api.ApprovalStatus;
-import dev.holdpoint.api.ChangeRef;
 import dev.holdpoint.api.ChangeRepository;
 import dev.holdpoint.api.ChangeStatus;
 import dev.holdpoint.api.OutcomeResult;
@@ -158,14 +157,10 @@ final class AttestPerformer {
 
     private static RunRequest render(int attempt, AttestorObservation seen) {
         ChangeContext context = context(seen);
-        ChangeRef ref = new ChangeRef();
-        ref.namespace = context.change().getMetadata().getNamespace();
-        ref.name = context.change().getMetadata().getName();
-        ref.uid = context.uid();
         return new RunRequest(
                 RunKind.RENDER,
                 RunRoles.ATTESTOR,
-                ref,
+                context.changeRef(),
                 context.stack(),
                 context.settings().stack().getSpec(),
                 context.settings().digest(),

@@ -1,6 +1,5 @@
 package dev.holdpoint.controller;
 
-import dev.holdpoint.api.ChangeRef;
 import dev.holdpoint.api.ChangeStatus;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.Phase;
@@ -241,14 +240,10 @@ final class ControllerPerformer {
         StackLock.of(context.stack(), context.settings().stack().getSpec());
         CloudEnvironment.of(context.stack(), kind, context.settings().stack().getSpec());
         InfrastructureChange change = context.change();
-        ChangeRef ref = new ChangeRef();
-        ref.namespace = change.getMetadata().getNamespace();
-        ref.name = change.getMetadata().getName();
-        ref.uid = change.getMetadata().getUid();
         return new RunRequest(
                 kind,
                 RunRoles.OPERATOR,
-                ref,
+                context.changeRef(),
                 context.stack(),
                 context.settings().stack().getSpec(),
                 context.settings().digest(),

@@ -1,6 +1,5 @@
 package dev.holdpoint.controller;
 
-import dev.holdpoint.api.ChangeRef;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.InfrastructurePlan;
 import dev.holdpoint.api.Phase;
@@ -265,10 +264,7 @@ final class ControllerRunApi implements RunApi {
     private PlanSpec spec(RunPod pod, Given from, Delivery.Plan delivered) {
         ChangeContext context = from.context();
         PlanSpec spec = new PlanSpec();
-        spec.change = new ChangeRef();
-        spec.change.namespace = context.change().getMetadata().getNamespace();
-        spec.change.name = context.change().getMetadata().getName();
-        spec.change.uid = context.uid();
+        spec.change = context.changeRef();
         spec.stack = context.stack();
         spec.round = pod.round();
         spec.lockFile = delivered.lockFile().isEmpty() ? null : delivered.lockFile();

@@ -1,6 +1,5 @@
 package dev.holdpoint.controller.drift;
 
-import dev.holdpoint.api.ChangeRef;
 import dev.holdpoint.api.DriftReport;
 import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.core.digest.Sha256;
@@ -176,16 +175,12 @@ final class DriftCheck implements RunApi {
     }
 
     private RunRequest request(RunKind kind) {
-        ChangeRef ref = new ChangeRef();
-        ref.namespace = context.change().getMetadata().getNamespace();
-        ref.name = context.change().getMetadata().getName();
-        ref.uid = context.uid();
         // The warm pool matches runs by this digest, and its pods are kept for changes.
         Sha256 settings = Sha256.of(("drift " + context.settings().digest()).getBytes(StandardCharsets.UTF_8));
         return new RunRequest(
                 kind,
                 RunRoles.OPERATOR,
-                ref,
+                context.changeRef(),
                 context.stack(),
                 stack,
                 settings,

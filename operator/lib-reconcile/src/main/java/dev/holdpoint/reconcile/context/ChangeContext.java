@@ -1,5 +1,6 @@
 package dev.holdpoint.reconcile.context;
 
+import dev.holdpoint.api.ChangeRef;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.InfrastructurePlan;
 import dev.holdpoint.api.StackState;
@@ -63,6 +64,15 @@ public record ChangeContext(
                 history,
                 state,
                 new ModuleAccess(modules.downloader(), Optional.of(commit)));
+    }
+
+    /** The reference by which runs and plans name the change. */
+    public ChangeRef changeRef() {
+        ChangeRef ref = new ChangeRef();
+        ref.namespace = change.getMetadata().getNamespace();
+        ref.name = change.getMetadata().getName();
+        ref.uid = uid();
+        return ref;
     }
 
     /** The same place, for another change. */
