@@ -91,7 +91,14 @@ class StateCopiesTest {
         StateCopier copier = new StateCopier(
                 Optional.of(parts), world.kube.client(), world.ports().clock());
         archive = parts.archive(world.repository());
-        schedule = new CopySchedule(Lister.uncached(world.kube.client()), world.ports(), copier, Runnable::run);
+        schedule = new CopySchedule(
+                Lister.uncached(world.kube.client()),
+                world.ports().settingsVerifier(),
+                world.ports().ledgers(),
+                world.ports().clock(),
+                world.ports().steady(),
+                copier,
+                Runnable::run);
         hold = new StateCopyHold(
                 copier, Runnable::run, world.ports().clock(), world.ports().steady());
     }

@@ -57,7 +57,10 @@ class EndedChangeTest {
                 world.branches(),
                 new RoundReader(world.ports(), new RenderCache()),
                 new RunReports(),
-                new StackQueue(world.kube.client(), world.ports()),
+                new StackQueue(
+                        world.changes(),
+                        world.ports().stateStore(),
+                        world.ports().clock()),
                 new Successions(new Changes(world.kube.client()), (namespace, name) -> {}),
                 world.shop.key("ada"));
         return new ControllerObserver(

@@ -90,7 +90,11 @@ final class ExistingStateTest {
         InfrastructureChange change = roles.change();
         change.getSpec().source.state = new StateSource();
 
-        assertThat(new StackQueue(world.kube.client(), world.ports()).stateImport(world.context(change)))
+        assertThat(new StackQueue(
+                                world.changes(),
+                                world.ports().stateStore(),
+                                world.ports().clock())
+                        .stateImport(world.context(change)))
                 .isEqualTo(new ImportStatus.NotNeeded());
     }
 }

@@ -74,7 +74,11 @@ class StackQueueTest {
     }
 
     private QueuePosition lane(ChangeContext seen) {
-        return new StackQueue(world.kube.client(), world.ports()).lane(seen);
+        return new StackQueue(
+                        world.changes(),
+                        world.ports().stateStore(),
+                        world.ports().clock())
+                .lane(seen);
     }
 
     private void isBusy(String why) {

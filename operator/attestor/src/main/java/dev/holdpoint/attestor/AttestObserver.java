@@ -59,7 +59,7 @@ final class AttestObserver {
         this.contextLoader = new ChangeContextLoader(ports);
         this.parts = parts;
         this.applies = new ApplyRuns(ports.runs(), ports.clock(), ports.steady());
-        this.elsewhere = new HeldElsewhere(ports);
+        this.elsewhere = new HeldElsewhere(ports.stateStore(), ports.rounds());
     }
 
     AttestorObservation observe(InfrastructureChange change) {

@@ -46,7 +46,7 @@ final class AttestPerformer {
         this.holds = holds;
         this.ports = ports;
         this.ledgers = ledgers;
-        this.others = new SeenByOthers(ports);
+        this.others = new SeenByOthers(ports.settings(), ports.stateStore());
     }
 
     Outcome perform(AttestStep step, AttestorObservation seen) {

@@ -94,16 +94,19 @@ public final class AttestorWiring {
         SettingsTask recording = new SettingsTask(parts.lister(), ports.steady(), recorder::record);
         LateMerges merges = new LateMerges(parts.lister(), ports);
         StaleLockReleaser locks = new StaleLockReleaser(parts.lister(), ports, changes);
-        OrphanedRunCollector orphans = new OrphanedRunCollector(ports, changes, reports);
+        OrphanedRunCollector orphans = new OrphanedRunCollector(
+                ports.grants(), ports.runs(), ports.stateStore(), ports.steady(), changes, reports);
         Confirmations confirmations = new Confirmations(parts.client(), parts.lister(), ports.clock(), ports.steady());
         UnrecordedEnds ends = new UnrecordedEnds(
                 parts.lister(),
-                ports,
+                ports.ledgers(),
+                ports.steady(),
                 () -> reconciler.known().stream().filter(reconciler::isOver).toList(),
                 this::wake);
         Runnable expiry = copies.<Runnable>map(it -> new VersionExpirySchedule(
                         parts.lister(),
-                        ports,
+                        ports.clock(),
+                        ports.steady(),
                         new ExpiredVersionMarker(ports, changes, it.versions(), it::archiveIfConfigured),
                         task -> Thread.ofPlatform().daemon().name("versions").start(task)))
                 .orElse(() -> {});
@@ -115,7 +118,16 @@ public final class AttestorWiring {
                 new Housekeeping.Task("ledgers", recording),
                 new Housekeeping.Task("merges", merges::clear),
                 new Housekeeping.Task("locks", locks::free),
-                new Housekeeping.Task("copies", new CopySchedule(parts.lister(), ports, copier, copying)),
+                new Housekeeping.Task(
+                        "copies",
+                        new CopySchedule(
+                                parts.lister(),
+                                ports.settingsVerifier(),
+                                ports.ledgers(),
+                                ports.clock(),
+                                ports.steady(),
+                                copier,
+                                copying)),
                 new Housekeeping.Task("versions", expiry),
                 new Housekeeping.Task("ends", ends),
                 new Housekeeping.Task("orphans", orphans::runsAndGrants));

@@ -3,8 +3,9 @@ package dev.holdpoint.attestor;
 import dev.holdpoint.api.ChangeRepository;
 import dev.holdpoint.api.StackState;
 import dev.holdpoint.core.digest.Sha256;
+import dev.holdpoint.ports.SettingsSource;
 import dev.holdpoint.ports.Stalled;
-import dev.holdpoint.reconcile.Ports;
+import dev.holdpoint.ports.StateStore;
 import dev.holdpoint.reconcile.context.ChangeContext;
 import dev.holdpoint.reconcile.context.LedgerHeads;
 import java.util.Optional;
@@ -16,15 +17,17 @@ import java.util.Optional;
  * restored.
  */
 final class SeenByOthers {
-    private final Ports ports;
+    private final SettingsSource settings;
+    private final StateStore stateStore;
 
-    SeenByOthers(Ports ports) {
-        this.ports = ports;
+    SeenByOthers(SettingsSource settings, StateStore stateStore) {
+        this.settings = settings;
+        this.stateStore = stateStore;
     }
 
     /** @throws Stalled if the ledger lacks what some stack has seen of it */
     void demand(ChangeContext context) {
-        for (StackState state : ports.stateStore().all()) {
+        for (StackState state : stateStore.all()) {
             Optional<Sha256> head = LedgerHeads.of(state);
             String stack = state.getSpec().stack;
             if (head.isPresent()
@@ -37,9 +40,8 @@ final class SeenByOthers {
 
     /** One URL has one ledger, however many ChangeRepositories name it. */
     private boolean isOf(ChangeRepository repository, String stack) {
-        return ports.settings()
-                .stack(stack)
-                .flatMap(its -> ports.settings().repository(its.getSpec().repository))
+        return settings.stack(stack)
+                .flatMap(its -> settings.repository(its.getSpec().repository))
                 .filter(its -> its.getSpec().url.equals(repository.getSpec().url))
                 .isPresent();
     }

@@ -60,7 +60,13 @@ public final class ControllerWiring {
         Successions successions = new Successions(changes, this::wake);
         RoundReader rounds = new RoundReader(ports, renders);
         ControllerDependencies shared = new ControllerDependencies(
-                branches, rounds, reports, new StackQueue(changes, parts.ports()), successions, operator);
+                branches,
+                rounds,
+                reports,
+                new StackQueue(
+                        changes, parts.ports().stateStore(), parts.ports().clock()),
+                successions,
+                operator);
         WarmPoolRefill next = new WarmPoolRefill(ports.runs(), ports.steady());
         GroupMerges merges = new GroupMerges(new IntakeMerges(new IntakeEdits(), operator, ports.clock()), changes);
         EventRecorder eventRecorder = new EventRecorder(parts.client(), ports.clock(), parts.beside());
@@ -94,7 +100,8 @@ public final class ControllerWiring {
                 parts.lister(),
                 ports.steady(),
                 new SettingsReporter(parts.client(), parts.lister(), parts.ports())::report);
-        OrphanedRunCollector orphans = new OrphanedRunCollector(ports, changes, reports);
+        OrphanedRunCollector orphans = new OrphanedRunCollector(
+                ports.grants(), ports.runs(), ports.stateStore(), ports.steady(), changes, reports);
         StaleRefCollector left =
                 new StaleRefCollector(parts.client(), parts.lister(), parts.ports(), changes, parts.signatures());
         Housekeeping housekeeping = Housekeeping.of(

@@ -10,12 +10,12 @@ import dev.holdpoint.core.flow.ImportStatus;
 import dev.holdpoint.core.flow.QueuePosition;
 import dev.holdpoint.core.ledger.PlanApproved;
 import dev.holdpoint.ports.ChangeOperation;
+import dev.holdpoint.ports.StateStore;
 import dev.holdpoint.reconcile.Changes;
-import dev.holdpoint.reconcile.Ports;
 import dev.holdpoint.reconcile.context.ChangeContext;
 import dev.holdpoint.reconcile.context.StateView;
 import dev.holdpoint.review.text.ImportCommandLine;
-import io.fabric8.kubernetes.client.KubernetesClient;
+import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -35,15 +35,13 @@ final class StackQueue {
     private static final Duration TO_COUNT = Duration.ofSeconds(45);
 
     private final Changes changes;
-    private final Ports ports;
+    private final StateStore stateStore;
+    private final Clock clock;
 
-    StackQueue(KubernetesClient client, Ports ports) {
-        this(new Changes(client), ports);
-    }
-
-    StackQueue(Changes changes, Ports ports) {
+    StackQueue(Changes changes, StateStore stateStore, Clock clock) {
         this.changes = changes;
-        this.ports = ports;
+        this.stateStore = stateStore;
+        this.clock = clock;
     }
 
     /** Orders are applied in the order of their numbers; one that waits for humans has no number and blocks nobody. */
@@ -54,7 +52,7 @@ final class StackQueue {
             return busy.get();
         }
         // One that stood in front when the state was read may have claimed before the others were looked at.
-        return ports.stateStore()
+        return stateStore
                 .find(context.stack())
                 .filter(now -> new StateView(now).lastOrder() == state.lastOrder())
                 .<QueuePosition>map(now -> new QueuePosition.Clear())
@@ -71,7 +69,7 @@ final class StackQueue {
         }
         boolean justProposed = Instant.parse(context.change().getMetadata().getCreationTimestamp())
                 .plus(TO_COUNT)
-                .isAfter(ports.clock().instant());
+                .isAfter(clock.instant());
         List<ImportStatus> imports = new ArrayList<>();
         changes.eachOpen(context.stack(), other -> asImport(other, justProposed).ifPresent(imports::add));
         return imports.stream()
@@ -151,7 +149,7 @@ final class StackQueue {
     /** What keeps the attestor for longer may need people, and whoever waits for people blocks nobody. */
     private boolean isFresh(ChangeContext context, long order) {
         PlanApproved.Place place = new PlanApproved.Place(context.stack(), order);
-        Instant since = ports.clock().instant().minus(TO_MARK);
+        Instant since = clock.instant().minus(TO_MARK);
         return context.history().proven().stream()
                 .filter(entry -> entry.entry().time().isAfter(since))
                 .anyMatch(entry -> entry.fact() instanceof PlanApproved approved

@@ -5,14 +5,15 @@ import dev.holdpoint.api.StateSource;
 import dev.holdpoint.core.flow.Objection;
 import dev.holdpoint.core.flow.SourceStatus;
 import dev.holdpoint.ports.Stalled;
+import dev.holdpoint.ports.StateStore;
 import dev.holdpoint.reconcile.Caches;
-import dev.holdpoint.reconcile.Ports;
 import dev.holdpoint.reconcile.context.ChangeBranch;
 import dev.holdpoint.reconcile.context.ChangeContext;
 import dev.holdpoint.reconcile.context.StateImports;
 import dev.holdpoint.reconcile.context.StateRestores;
 import dev.holdpoint.reconcile.context.StateView;
 import dev.holdpoint.review.derive.ImportDerivation;
+import dev.holdpoint.review.derive.RoundDerivation;
 import java.util.List;
 import java.util.Optional;
 
@@ -20,14 +21,16 @@ import java.util.Optional;
 final class UploadCheck {
     private static final int MAX_CACHED = 1000;
 
-    private final Ports ports;
+    private final StateStore stateStore;
+    private final RoundDerivation rounds;
 
     /** By change UID. Both the spec and the Secrets are immutable, so an upload that was read once need not be read again. */
     private final Cache<String, Optional<String>> problems =
             Caches.ofSize(MAX_CACHED).build();
 
-    UploadCheck(Ports ports) {
-        this.ports = ports;
+    UploadCheck(StateStore stateStore, RoundDerivation rounds) {
+        this.stateStore = stateStore;
+        this.rounds = rounds;
     }
 
     /** Returns {@code branch}, or a refusal in its place. */
@@ -52,12 +55,12 @@ final class UploadCheck {
         }
         byte[] state;
         try {
-            state = StateImports.plannedState(context, ports.stateStore()).orElseThrow();
+            state = StateImports.plannedState(context, stateStore).orElseThrow();
         } catch (Stalled e) {
             return Optional.of(e.getMessage());
         }
         Optional<String> problem;
-        if (ports.rounds().managed(state).isEmpty()) {
+        if (rounds.managed(state).isEmpty()) {
             problem = Optional.of(
                     upload.restore == null
                             ? ImportDerivation.NOT_A_STATE

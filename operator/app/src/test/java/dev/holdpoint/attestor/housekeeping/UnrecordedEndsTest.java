@@ -22,7 +22,11 @@ class UnrecordedEndsTest {
             InfrastructureChange change = world.change(Phase.Withdrawn);
             List<InfrastructureChange> woken = new ArrayList<>();
             Runnable task = new UnrecordedEnds(
-                    Lister.uncached(world.kube.client()), world.ports(), () -> List.of(change), woken::add);
+                    Lister.uncached(world.kube.client()),
+                    world.ports().ledgers(),
+                    world.ports().steady(),
+                    () -> List.of(change),
+                    woken::add);
 
             task.run();
             assertThat(woken).containsExactly(change);

@@ -62,7 +62,8 @@ final class StateRetentionTest {
         archive = new CopyArchive(bucket, world.shop.key("attestor").key()::equals);
         schedule = new VersionExpirySchedule(
                 Lister.uncached(world.kube.client()),
-                world.ports(),
+                world.ports().clock(),
+                world.ports().steady(),
                 new ExpiredVersionMarker(world.ports(), world.changes(), versions, any -> copies),
                 Runnable::run);
         retention = new KubeRetention(world.kube.client(), world.ports().clock(), 200_000_000);

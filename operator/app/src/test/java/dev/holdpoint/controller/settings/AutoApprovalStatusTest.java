@@ -20,17 +20,26 @@ class AutoApprovalStatusTest {
         try (ShopWorld world = new ShopWorld(folder)) {
             ChangePolicy policy = world.shop.standing(2, UNTIL, 1);
             History history = world.git.append(world.shop.settings(policy, "ada", "ben"));
-            assertThat(AutoApprovalStatus.inForce(policy, history, world.ports()))
+            assertThat(AutoApprovalStatus.inForce(
+                            policy,
+                            history,
+                            world.ports().rounds(),
+                            world.ports().clock()))
                     .isEqualTo("in force");
 
             world.now = Instant.parse(UNTIL);
-            assertThat(AutoApprovalStatus.inForce(policy, history, world.ports()))
+            assertThat(AutoApprovalStatus.inForce(
+                            policy,
+                            history,
+                            world.ports().rounds(),
+                            world.ports().clock()))
                     .isEqualTo("in force; the auto-approval rule small-things has ended");
 
             ChangePolicy vain = world.shop.standing(3, "2026-12-01T00:00:00Z", 1);
             vain.getSpec().standing.getFirst().types = List.of("aws_db_instance", "aws_ecs_servise");
             History later = world.git.append(world.shop.settings(vain, "ada", "ben"));
-            assertThat(AutoApprovalStatus.inForce(vain, later, world.ports()))
+            assertThat(AutoApprovalStatus.inForce(
+                            vain, later, world.ports().rounds(), world.ports().clock()))
                     .isEqualTo(
                             "in force; the auto-approval rule small-things never covers aws_db_instance, which holds data;"
                                     + " the auto-approval rule small-things never covers aws_ecs_servise, which is of a type that is"

@@ -51,7 +51,13 @@ class OrphanedRunCollectorTest {
     }
 
     private OrphanedRunCollector orphans() {
-        return new OrphanedRunCollector(world.ports(), world.changes(), reports);
+        return new OrphanedRunCollector(
+                world.ports().grants(),
+                world.ports().runs(),
+                world.ports().stateStore(),
+                world.ports().steady(),
+                world.changes(),
+                reports);
     }
 
     private void claim(String change) {
@@ -145,7 +151,9 @@ class OrphanedRunCollectorTest {
                 ports.clock(),
                 ports.steady(),
                 ports.admissionHealth());
-        new OrphanedRunCollector(denied, world.changes(), reports).runsAndGrants();
+        new OrphanedRunCollector(
+                        denied.grants(), denied.runs(), denied.stateStore(), denied.steady(), world.changes(), reports)
+                .runsAndGrants();
 
         assertThat(ports.grants().changes()).containsExactly("0" + GONE.substring(1));
         assertThat(world.runs.discarded).contains(GONE);

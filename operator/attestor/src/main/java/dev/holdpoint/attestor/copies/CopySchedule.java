@@ -6,17 +6,18 @@ import dev.holdpoint.api.StackState;
 import dev.holdpoint.api.StateVersion;
 import dev.holdpoint.core.ledger.History;
 import dev.holdpoint.ports.CopyHealth;
+import dev.holdpoint.ports.LedgerReader;
 import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.ports.Telemetry;
 import dev.holdpoint.ports.Unavailable;
 import dev.holdpoint.reconcile.Lister;
-import dev.holdpoint.reconcile.Ports;
 import dev.holdpoint.reconcile.context.LedgerHeads;
 import dev.holdpoint.reconcile.housekeeping.Housekeeping;
 import dev.holdpoint.reconcile.settings.ListedSettings;
 import dev.holdpoint.review.derive.SettingsInForce;
 import dev.holdpoint.settings.SettingsVerifier;
 import io.fabric8.kubernetes.api.model.Condition;
+import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -27,6 +28,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
+import java.util.function.Function;
 
 /**
  * The periodic task that copies each new state, renews the copies of idle stacks, and runs the drills. It finds work in the
@@ -39,7 +41,10 @@ public final class CopySchedule implements Runnable {
     private static final Duration DURING_APPLY = Duration.ofMinutes(5);
 
     private final Lister lister;
-    private final Ports ports;
+    private final SettingsVerifier settingsVerifier;
+    private final Function<ChangeRepository, LedgerReader> ledgers;
+    private final Clock clock;
+    private final Clock steady;
     private final StateCopier copier;
     private final Executor background;
 
@@ -75,9 +80,19 @@ public final class CopySchedule implements Runnable {
     }
 
     /** @param background must not run one repository's task behind another's, because a store may hang */
-    public CopySchedule(Lister lister, Ports ports, StateCopier copier, Executor background) {
+    public CopySchedule(
+            Lister lister,
+            SettingsVerifier settingsVerifier,
+            Function<ChangeRepository, LedgerReader> ledgers,
+            Clock clock,
+            Clock steady,
+            StateCopier copier,
+            Executor background) {
         this.lister = lister;
-        this.ports = ports;
+        this.settingsVerifier = settingsVerifier;
+        this.ledgers = ledgers;
+        this.clock = clock;
+        this.steady = steady;
         this.copier = copier;
         this.background = background;
     }
@@ -115,8 +130,8 @@ public final class CopySchedule implements Runnable {
 
     private boolean isDue(Work work) {
         Progress done = work.progress();
-        Instant now = ports.clock().instant();
-        if (ports.steady().instant().isBefore(done.notBefore)) {
+        Instant now = clock.instant();
+        if (steady.instant().isBefore(done.notBefore)) {
             return false;
         }
         if (work.state().getStatus() != null && work.state().getStatus().lock != null) {
@@ -135,7 +150,7 @@ public final class CopySchedule implements Runnable {
     /** After a restart, the schedule continues from the stack's condition, so a failure stays visible. */
     private boolean isDrillDue(Work work) {
         CopyTerms terms = CopyTerms.of(work.repository());
-        Instant now = ports.clock().instant();
+        Instant now = clock.instant();
         Progress done = work.progress();
         if (done.lastDrill.isEmpty()) {
             done.lastDrill = Optional.of(CopyHealth.condition(work.stack(), CopyHealth.DRILL)
@@ -184,17 +199,17 @@ public final class CopySchedule implements Runnable {
                 throw e;
             }
             done.copied = work.subject();
-            done.lastCopy = ports.clock().instant();
+            done.lastCopy = clock.instant();
             if (drill) {
                 // A drill of the replacement would pass, and hide the loss at once.
                 if (!foundLoss(work, before)) {
                     copier.drill(repository, work.name(), work.current().orElseThrow());
                 }
-                done.lastDrill = Optional.of(ports.clock().instant());
+                done.lastDrill = Optional.of(clock.instant());
             }
             finished = true;
         } finally {
-            done.notBefore = finished ? Instant.MIN : ports.steady().instant().plus(RETRY);
+            done.notBefore = finished ? Instant.MIN : steady.instant().plus(RETRY);
         }
     }
 
@@ -207,10 +222,8 @@ public final class CopySchedule implements Runnable {
     /** Unsigned settings must not redirect a copy, and a cluster whose ledger was taken over must write none. */
     private ChangeRepository inForce(Work work) {
         try {
-            History history = ports.ledgers().apply(work.repository()).read(LedgerHeads.of(work.state()));
-            return switch (ports.settingsVerifier()
-                    .over(new ListedSettings(lister))
-                    .settings(work.name(), history::settings)) {
+            History history = ledgers.apply(work.repository()).read(LedgerHeads.of(work.state()));
+            return switch (settingsVerifier.over(new ListedSettings(lister)).settings(work.name(), history::settings)) {
                 case SettingsVerifier.Finding.InForce<SettingsInForce>(var settings)
                 when settings.repository().getSpec().stateCopies != null -> settings.repository();
                 case SettingsVerifier.Finding.InForce<SettingsInForce> edited ->

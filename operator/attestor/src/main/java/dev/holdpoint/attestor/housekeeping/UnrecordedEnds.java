@@ -6,16 +6,18 @@ import dev.holdpoint.api.InfrastructureStack;
 import dev.holdpoint.api.StackState;
 import dev.holdpoint.core.ledger.History;
 import dev.holdpoint.core.ledger.PlanApproved;
+import dev.holdpoint.ports.LedgerReader;
 import dev.holdpoint.reconcile.Lister;
-import dev.holdpoint.reconcile.Ports;
 import dev.holdpoint.reconcile.RepositoryTasks;
 import dev.holdpoint.reconcile.context.StateView;
 import dev.holdpoint.reconcile.housekeeping.Throttle;
+import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
@@ -27,7 +29,7 @@ public final class UnrecordedEnds implements Runnable {
     private static final Duration EVERY = Duration.ofMinutes(10);
 
     private final Lister lister;
-    private final Ports ports;
+    private final Function<ChangeRepository, LedgerReader> ledgers;
     private final Supplier<List<InfrastructureChange>> skipped;
     private final Consumer<InfrastructureChange> wake;
     private final Throttle pace;
@@ -35,15 +37,16 @@ public final class UnrecordedEnds implements Runnable {
 
     public UnrecordedEnds(
             Lister lister,
-            Ports ports,
+            Function<ChangeRepository, LedgerReader> ledgers,
+            Clock steady,
             Supplier<List<InfrastructureChange>> skipped,
             Consumer<InfrastructureChange> wake) {
         this.lister = lister;
-        this.ports = ports;
+        this.ledgers = ledgers;
         this.skipped = skipped;
         this.wake = wake;
-        this.pace = new Throttle(ports.steady(), EVERY);
-        this.tasks = new RepositoryTasks<>("ends", it -> it.getMetadata().getUid(), ports.steady());
+        this.pace = new Throttle(steady, EVERY);
+        this.tasks = new RepositoryTasks<>("ends", it -> it.getMetadata().getUid(), steady);
     }
 
     @Override
@@ -64,7 +67,7 @@ public final class UnrecordedEnds implements Runnable {
                 .filter(change -> stacks.contains(change.getSpec().stacks.getFirst()))
                 .toList();
         if (!changes.isEmpty()) {
-            History history = ports.ledgers().apply(repository).read(Optional.empty());
+            History history = ledgers.apply(repository).read(Optional.empty());
             changes.stream()
                     .filter(change -> !history.ended(change.getMetadata().getUid()) || isAwaited(change, history))
                     .forEach(wake);

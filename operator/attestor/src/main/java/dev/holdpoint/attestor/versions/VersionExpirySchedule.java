@@ -8,11 +8,11 @@ import dev.holdpoint.core.apply.VersionRetention;
 import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.ports.Unavailable;
 import dev.holdpoint.reconcile.Lister;
-import dev.holdpoint.reconcile.Ports;
 import dev.holdpoint.reconcile.housekeeping.Housekeeping;
 import dev.holdpoint.reconcile.housekeeping.Throttle;
 import dev.holdpoint.review.derive.StackUpstreams;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -39,7 +39,7 @@ public final class VersionExpirySchedule implements Runnable {
     private static final int STACKS_AT_ONCE = 20;
 
     private final Lister lister;
-    private final Ports ports;
+    private final Clock clock;
     private final ExpiredVersionMarker marker;
     private final Executor executor;
     private final Throttle pace;
@@ -54,12 +54,13 @@ public final class VersionExpirySchedule implements Runnable {
     private record Due(InfrastructureStack stack, Trigger trigger, Instant lastLook) {}
 
     /** @param executor runs the looks, which wait for Git and the store of copies */
-    public VersionExpirySchedule(Lister lister, Ports ports, ExpiredVersionMarker marker, Executor executor) {
+    public VersionExpirySchedule(
+            Lister lister, Clock clock, Clock steady, ExpiredVersionMarker marker, Executor executor) {
         this.lister = lister;
-        this.ports = ports;
+        this.clock = clock;
         this.marker = marker;
         this.executor = executor;
-        this.pace = new Throttle(ports.steady(), EVERY);
+        this.pace = new Throttle(steady, EVERY);
     }
 
     @Override
@@ -106,7 +107,7 @@ public final class VersionExpirySchedule implements Runnable {
                         .isEmpty()) {
             return Optional.empty();
         }
-        Instant now = ports.clock().instant();
+        Instant now = clock.instant();
         return lister.find(StackState.class, name)
                 .map(StackState::getStatus)
                 .filter(status -> status.current != null && status.lock == null)
@@ -123,7 +124,7 @@ public final class VersionExpirySchedule implements Runnable {
 
     private void look(Due due, List<InfrastructureStack> stacks) {
         String name = due.stack().getMetadata().getName();
-        Instant now = ports.clock().instant();
+        Instant now = clock.instant();
         looks.put(name, new Look(due.trigger(), now, Optional.of(now.plus(AFTER_FAILURE))));
         List<String> readers = stacks.stream()
                 .filter(other -> StackUpstreams.names(other.getSpec()).contains(name))

@@ -57,7 +57,7 @@ public final class DriftDetector {
         this.lister = parts.lister();
         this.changes = changes;
         this.memory = memory;
-        this.queue = new DriftQueue(lister, changes, ports);
+        this.queue = new DriftQueue(lister, changes, ports.clock(), ports.steady());
         this.writer = new DriftStatusWriter(parts.client(), ports.clock());
         DriftIssues issues = new DriftIssues(
                 lister,

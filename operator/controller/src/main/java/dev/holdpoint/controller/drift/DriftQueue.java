@@ -9,8 +9,8 @@ import dev.holdpoint.core.flow.Actor;
 import dev.holdpoint.core.flow.DriftSchedule;
 import dev.holdpoint.reconcile.Changes;
 import dev.holdpoint.reconcile.Lister;
-import dev.holdpoint.reconcile.Ports;
 import dev.holdpoint.reconcile.context.StateView;
+import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
@@ -38,20 +38,22 @@ final class DriftQueue {
 
     private final Lister lister;
     private final Changes changes;
-    private final Ports ports;
+    private final Clock clock;
+    private final Clock steady;
     private final Map<String, Waiting> waiting = new LinkedHashMap<>();
     private Instant pausedUntil = Instant.MIN;
 
     private record Waiting(Instant since, Instant notBefore, int postponements) {}
 
-    DriftQueue(Lister lister, Changes changes, Ports ports) {
+    DriftQueue(Lister lister, Changes changes, Clock clock, Clock steady) {
         this.lister = lister;
         this.changes = changes;
-        this.ports = ports;
+        this.clock = clock;
+        this.steady = steady;
     }
 
     Optional<InfrastructureStack> next() {
-        Instant now = ports.steady().instant();
+        Instant now = steady.instant();
         Map<String, InfrastructureStack> due = new LinkedHashMap<>();
         lister.list(InfrastructureStack.class).stream()
                 .filter(this::isDue)
@@ -79,10 +81,7 @@ final class DriftQueue {
                 || !stack.getMetadata().getGeneration().equals(last.observedGeneration)
                 || (last.result != DriftResult.Clean && last.order != lastOrder(name))
                 || DriftSchedule.of(name, stack.getSpec().drift.interval)
-                        .isDue(
-                                Instant.parse(last.checkedAt),
-                                last.failures,
-                                ports.clock().instant());
+                        .isDue(Instant.parse(last.checkedAt), last.failures, clock.instant());
     }
 
     long lastOrder(String stack) {
@@ -100,7 +99,7 @@ final class DriftQueue {
 
     private boolean mustYield(String stack, Activity activity) {
         boolean overdue = waiting.containsKey(stack)
-                && ports.steady().instant().isAfter(waiting.get(stack).since().plus(LONGEST_YIELD));
+                && steady.instant().isAfter(waiting.get(stack).since().plus(LONGEST_YIELD));
         return activity.inProgress().contains(stack)
                 || state(stack).filter(DriftQueue::isBeingApplied).isPresent()
                 || (!activity.needingPods().isEmpty() && !overdue);
@@ -137,7 +136,7 @@ final class DriftQueue {
 
     /** Tries a stack again shortly. Returns false if that was done too often, and the check has failed. */
     boolean postpone(String stack) {
-        Instant now = ports.steady().instant();
+        Instant now = steady.instant();
         Waiting before = waiting.getOrDefault(stack, new Waiting(now, now, 0));
         waiting.put(stack, new Waiting(before.since(), now.plus(POSTPONEMENT), before.postponements() + 1));
         return before.postponements() < MAX_POSTPONEMENTS;
@@ -150,6 +149,6 @@ final class DriftQueue {
 
     /** Notes that a check's runs have ended. */
     void pause() {
-        pausedUntil = ports.steady().instant().plus(PAUSE);
+        pausedUntil = steady.instant().plus(PAUSE);
     }
 }

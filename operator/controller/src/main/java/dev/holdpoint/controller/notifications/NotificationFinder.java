@@ -4,15 +4,16 @@ import dev.holdpoint.api.ChangeRepository;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.InfrastructureStack;
 import dev.holdpoint.api.PlanStatus;
+import dev.holdpoint.ports.Repository;
 import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.ports.Unavailable;
 import dev.holdpoint.reconcile.Changes;
 import dev.holdpoint.reconcile.Lister;
-import dev.holdpoint.reconcile.Ports;
 import dev.holdpoint.reconcile.context.ChangeGroup;
 import dev.holdpoint.review.derive.RoundDerivation;
 import dev.holdpoint.review.text.NotificationText;
 import java.nio.charset.StandardCharsets;
+import java.time.Clock;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -21,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -30,7 +32,8 @@ final class NotificationFinder {
 
     private final Changes changes;
     private final Lister lister;
-    private final Ports ports;
+    private final Function<ChangeRepository, Repository> repositories;
+    private final Clock clock;
     private final Map<String, Examined> byUid = new HashMap<>();
 
     private record Examined(String resourceVersion, List<PendingNotification> pending) {}
@@ -38,14 +41,16 @@ final class NotificationFinder {
     /** @param planning the stacks that have a change whose plan is being made */
     record Found(List<PendingNotification> pending, Set<String> planning) {}
 
-    NotificationFinder(Changes changes, Lister lister, Ports ports) {
+    NotificationFinder(
+            Changes changes, Lister lister, Function<ChangeRepository, Repository> repositories, Clock clock) {
         this.changes = changes;
         this.lister = lister;
-        this.ports = ports;
+        this.repositories = repositories;
+        this.clock = clock;
     }
 
     Found find() {
-        Instant now = ports.clock().instant();
+        Instant now = clock.instant();
         Set<String> planning = new HashSet<>();
         Set<String> candidates = new HashSet<>();
         List<PendingNotification> pending = new ArrayList<>();
@@ -92,7 +97,7 @@ final class NotificationFinder {
         try {
             return lister.find(InfrastructureStack.class, ChangeGroup.stack(change))
                     .flatMap(stack -> lister.find(ChangeRepository.class, stack.getSpec().repository))
-                    .map(ports.repositories())
+                    .map(repositories)
                     .filter(git -> git.contains(plan.head, plan.head))
                     .flatMap(git -> git.file(plan.head, RoundDerivation.folder(change) + "REVIEW.md"))
                     .filter(review -> NotificationText.showsUnmasked(new String(review, StandardCharsets.UTF_8), title))

@@ -67,7 +67,8 @@ public final class Notifier implements Runnable {
         this.sender = sender;
         this.lister = parts.lister();
         this.steady = parts.ports().steady();
-        this.finder = new NotificationFinder(changes, lister, parts.ports());
+        this.finder = new NotificationFinder(
+                changes, lister, parts.ports().repositories(), parts.ports().clock());
         this.writer = new NotificationStatusWriter(parts.client(), parts.ports().clock());
     }
 

@@ -6,9 +6,10 @@ import dev.holdpoint.core.ledger.History;
 import dev.holdpoint.core.verdict.catalog.Catalog;
 import dev.holdpoint.core.verdict.catalog.TypeFacts;
 import dev.holdpoint.core.verdict.check.AutoApprovalRule;
-import dev.holdpoint.reconcile.Ports;
+import dev.holdpoint.review.derive.RoundDerivation;
 import dev.holdpoint.settings.AutoApprovalHistory;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import java.time.Clock;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,13 +22,13 @@ final class AutoApprovalStatus {
     private AutoApprovalStatus() {}
 
     /** The message of settings that are in force; with each standing rule that has ended, and each type that none ever covers. */
-    static String inForce(HasMetadata object, History history, Ports ports) {
+    static String inForce(HasMetadata object, History history, RoundDerivation rounds, Clock clock) {
         if (!(object instanceof ChangePolicy policy) || policy.getSpec().standing == null) {
             return "in force";
         }
         List<String> words = new ArrayList<>(List.of("in force"));
-        Catalog catalog = ports.rounds().catalog(List.of(policy.getSpec()));
-        Instant now = ports.clock().instant();
+        Catalog catalog = rounds.catalog(List.of(policy.getSpec()));
+        Instant now = clock.instant();
         for (SignedAutoApprovalRule rule :
                 AutoApprovalHistory.of(history.proven(), policy.getMetadata().getName(), policy.getSpec().version)) {
             String name = "the auto-approval rule " + rule.cover().rule();

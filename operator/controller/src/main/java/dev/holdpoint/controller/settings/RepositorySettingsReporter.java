@@ -136,7 +136,7 @@ final class RepositorySettingsReporter {
                 .orElseGet(() -> new Word(
                         true,
                         Optional.of(version(object)),
-                        AutoApprovalStatus.inForce(object, ground.history(), ports),
+                        AutoApprovalStatus.inForce(object, ground.history(), ports.rounds(), ports.clock()),
                         List.of()));
     }
 

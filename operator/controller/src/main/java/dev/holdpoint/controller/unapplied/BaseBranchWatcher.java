@@ -90,7 +90,10 @@ public final class BaseBranchWatcher implements Runnable {
         repositories.clear();
         for (ChangeRepository repository : installed) {
             String name = repository.getMetadata().getName();
-            repositories.put(name, new TrackedRepository(ports, repository, stacks.get(name), before.get(name)));
+            repositories.put(
+                    name,
+                    new TrackedRepository(
+                            ports.repositories(), ports.ledgers(), repository, stacks.get(name), before.get(name)));
         }
         tracked.clear();
         stacks.values()

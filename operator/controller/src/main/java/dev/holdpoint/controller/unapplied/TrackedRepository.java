@@ -4,10 +4,10 @@ import dev.holdpoint.api.ChangeRepository;
 import dev.holdpoint.api.InfrastructureStack;
 import dev.holdpoint.core.ledger.History;
 import dev.holdpoint.core.ledger.LedgerFolder;
+import dev.holdpoint.ports.LedgerReader;
 import dev.holdpoint.ports.Refs;
 import dev.holdpoint.ports.Repository;
 import dev.holdpoint.ports.Stalled;
-import dev.holdpoint.reconcile.Ports;
 import dev.holdpoint.reconcile.context.AppliedCommit;
 import dev.holdpoint.reconcile.context.InputHistory;
 import dev.holdpoint.reconcile.context.UnappliedCommits;
@@ -16,13 +16,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 
 /**
  * The unapplied commits of one repository's stacks. Nothing is read while the base branch and the ledger stand still. After a push, one
  * diff decides which stacks are read again.
  */
 final class TrackedRepository {
-    private final Ports ports;
+    private final Function<ChangeRepository, Repository> repositories;
+    private final Function<ChangeRepository, LedgerReader> ledgers;
     private final ChangeRepository repository;
     private final List<InfrastructureStack> stacks;
     private Map<String, Result> results = Map.of();
@@ -35,8 +37,13 @@ final class TrackedRepository {
 
     /** @param before the same repository under earlier settings, whose results are reused; may be null */
     TrackedRepository(
-            Ports ports, ChangeRepository repository, List<InfrastructureStack> stacks, TrackedRepository before) {
-        this.ports = ports;
+            Function<ChangeRepository, Repository> repositories,
+            Function<ChangeRepository, LedgerReader> ledgers,
+            ChangeRepository repository,
+            List<InfrastructureStack> stacks,
+            TrackedRepository before) {
+        this.repositories = repositories;
+        this.ledgers = ledgers;
         this.repository = repository;
         this.stacks = stacks;
         if (before != null && before.repository.getSpec().version.equals(repository.getSpec().version)) {
@@ -52,7 +59,7 @@ final class TrackedRepository {
 
     /** Returns whether {@link #unapplied} has changed. */
     boolean refresh() {
-        Repository git = ports.repositories().apply(repository);
+        Repository git = repositories.apply(repository);
         Refs refs = git.fetch();
         String branch = repository.getSpec().baseBranch;
         String now = refs.at("refs/heads/" + branch)
@@ -74,7 +81,7 @@ final class TrackedRepository {
 
     /** Leaves out stacks that were never applied. */
     private Map<String, Result> read(Repository git, String now) {
-        History history = ports.ledgers().apply(repository).read(Optional.empty());
+        History history = ledgers.apply(repository).read(Optional.empty());
         Map<String, AppliedCommit> lastApplied = AppliedCommit.byStack(history);
         // After a force-push, no earlier result is valid.
         Optional<Set<String>> touched = head.filter(old -> git.contains(now, old))

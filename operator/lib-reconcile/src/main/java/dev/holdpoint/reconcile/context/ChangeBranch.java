@@ -38,7 +38,7 @@ public final class ChangeBranch {
     public ChangeBranch(EditsOfChange edits, CommitSignatures signatures, Ports ports) {
         this.edits = edits;
         this.signatures = signatures;
-        this.checks = new ChangeChecks(ports);
+        this.checks = new ChangeChecks(ports.settings(), ports.rounds());
     }
 
     /** What was found: how it stands, and the commit when it stands. */

@@ -8,11 +8,12 @@ import dev.holdpoint.core.flow.Objection;
 import dev.holdpoint.core.flow.SourceStatus;
 import dev.holdpoint.core.scan.ScanFinding;
 import dev.holdpoint.ports.Repository;
+import dev.holdpoint.ports.SettingsSource;
 import dev.holdpoint.ports.Stalled;
-import dev.holdpoint.reconcile.Ports;
 import dev.holdpoint.reconcile.context.ChangeBranch.Found;
 import dev.holdpoint.reconcile.context.ChangeBranch.Standing;
 import dev.holdpoint.review.derive.EngineUpgrade;
+import dev.holdpoint.review.derive.RoundDerivation;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -21,15 +22,15 @@ import java.util.Set;
 
 /** Checks a change commit before any of its code runs: its inputs must be current, and its edits and files allowed. */
 final class ChangeChecks {
-    private final Ports ports;
+    private final RoundDerivation rounds;
     private final BaseTrees baseTrees = new BaseTrees();
     private final Baselines baselines = new Baselines();
     private final CapabilityBaselines capabilities = new CapabilityBaselines();
     private final OtherStacks others;
 
-    ChangeChecks(Ports ports) {
-        this.ports = ports;
-        this.others = new OtherStacks(ports.settings());
+    ChangeChecks(SettingsSource settings, RoundDerivation rounds) {
+        this.rounds = rounds;
+        this.others = new OtherStacks(settings);
     }
 
     /** Why a commit on this base may not become a branch; empty if it may. */
@@ -109,7 +110,7 @@ final class ChangeChecks {
 
     private List<Objection> scan(ChangeContext context, ChangeDiff diff, Tree tree, UnappliedCommits unapplied) {
         StackSpec stack = context.settings().stack().getSpec();
-        List<ScanFinding> refused = ports.rounds().scan(tree, stack);
+        List<ScanFinding> refused = rounds.scan(tree, stack);
         if (refused.isEmpty() && EngineUpgrade.isAllowed(stack)) {
             refused = EngineUpgrade.refusal(stack, tree).stream().toList();
         }

@@ -9,10 +9,11 @@ import dev.holdpoint.core.plan.ResourceIdentity;
 import dev.holdpoint.ports.ChangeOperation;
 import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.ports.StateHead;
-import dev.holdpoint.reconcile.Ports;
+import dev.holdpoint.ports.StateStore;
 import dev.holdpoint.review.derive.ImportDerivation;
 import dev.holdpoint.review.derive.Preview;
 import dev.holdpoint.review.derive.RestoreFindings;
+import dev.holdpoint.review.derive.RoundDerivation;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -27,10 +28,12 @@ import java.util.stream.Stream;
 public final class HeldElsewhere {
     private static final String RULE = "adopts";
 
-    private final Ports ports;
+    private final StateStore stateStore;
+    private final RoundDerivation rounds;
 
-    public HeldElsewhere(Ports ports) {
-        this.ports = ports;
+    public HeldElsewhere(StateStore stateStore, RoundDerivation rounds) {
+        this.stateStore = stateStore;
+        this.rounds = rounds;
     }
 
     /**
@@ -44,9 +47,9 @@ public final class HeldElsewhere {
             return List.of();
         }
         Optional<String> lineage = StateImports.source(context)
-                .flatMap(upload -> StateHead.read(ports.stateStore().uploaded(context.stack(), upload)))
+                .flatMap(upload -> StateHead.read(stateStore.uploaded(context.stack(), upload)))
                 .map(StateHead::lineage);
-        return ports.stateStore().all().stream()
+        return stateStore.all().stream()
                 .filter(other -> !other.getSpec().stack.equals(context.stack()))
                 .flatMap(other -> in(context.change(), other, imported, lineage))
                 .toList();
@@ -63,8 +66,7 @@ public final class HeldElsewhere {
             return Stream.empty();
         }
         String stack = other.getSpec().stack;
-        Map<String, ResourceIdentity> theirs = ports.rounds()
-                .resources(ports.stateStore().bytes(version.get()))
+        Map<String, ResourceIdentity> theirs = rounds.resources(stateStore.bytes(version.get()))
                 .orElseThrow(
                         () -> new Stalled(
                                 "the state of the stack " + stack

@@ -1,13 +1,15 @@
 package dev.holdpoint.reconcile.housekeeping;
 
+import dev.holdpoint.ports.Grants;
 import dev.holdpoint.ports.RunKind;
 import dev.holdpoint.ports.Runs;
 import dev.holdpoint.ports.Stalled;
+import dev.holdpoint.ports.StateStore;
 import dev.holdpoint.ports.Unavailable;
 import dev.holdpoint.reconcile.Changes;
-import dev.holdpoint.reconcile.Ports;
 import dev.holdpoint.reconcile.context.StateView;
 import dev.holdpoint.reconcile.runs.RunReports;
+import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -26,16 +28,21 @@ public final class OrphanedRunCollector {
     /** Nobody waits for it but the quota of the namespaces. */
     private static final Duration EVERY = Duration.ofMinutes(1);
 
-    private final Ports ports;
+    private final Grants grants;
+    private final Runs runs;
+    private final StateStore stateStore;
     private final Changes changes;
     private final RunReports reports;
     private final Throttle pace;
 
-    public OrphanedRunCollector(Ports ports, Changes changes, RunReports reports) {
-        this.ports = ports;
+    public OrphanedRunCollector(
+            Grants grants, Runs runs, StateStore stateStore, Clock steady, Changes changes, RunReports reports) {
+        this.grants = grants;
+        this.runs = runs;
+        this.stateStore = stateStore;
         this.changes = changes;
         this.reports = reports;
-        this.pace = new Throttle(ports.steady(), EVERY);
+        this.pace = new Throttle(steady, EVERY);
     }
 
     /** Removes runs, at most once a minute. */
@@ -48,7 +55,7 @@ public final class OrphanedRunCollector {
     /** Removes runs and grants, at most once a minute. */
     public void runsAndGrants() {
         if (pace.isDue()) {
-            for (String uid : changes.absent(ports.grants().changes())) {
+            for (String uid : changes.absent(grants.changes())) {
                 drop(uid);
             }
             removeRuns();
@@ -58,7 +65,7 @@ public final class OrphanedRunCollector {
     /** One that cannot be dropped keeps no other. */
     private void drop(String uid) {
         try {
-            ports.grants().drop(uid);
+            grants.drop(uid);
             LOG.info("orphan={} dropped=grant", uid);
         } catch (Unavailable | Stalled e) {
             LOG.warn("orphan={} kept=grant why={}", uid, e.getMessage());
@@ -66,8 +73,8 @@ public final class OrphanedRunCollector {
     }
 
     private void removeRuns() {
-        ports.runs().discardSpent(reports::isSpent);
-        List<Runs.Left> left = ports.runs().left();
+        runs.discardSpent(reports::isSpent);
+        List<Runs.Left> left = runs.left();
         Set<String> all = new TreeSet<>();
         left.forEach(run -> all.add(run.changeUid()));
         changes.absent(all).forEach(uid -> remove(uid, left));
@@ -75,13 +82,13 @@ public final class OrphanedRunCollector {
 
     private void remove(String uid, List<Runs.Left> left) {
         try {
-            ports.runs().discard(uid);
+            runs.discard(uid);
             List<Runs.Left> applies = left.stream()
                     .filter(run ->
                             run.kind() == RunKind.APPLY && run.changeUid().equals(uid))
                     .toList();
             if (!applies.isEmpty() && applies.stream().noneMatch(this::mayHoldTheLock)) {
-                ports.runs().discardEndedApply(uid);
+                runs.discardEndedApply(uid);
             }
             LOG.info("orphan={} discarded=runs", uid);
         } catch (Unavailable | Stalled e) {
@@ -92,7 +99,7 @@ public final class OrphanedRunCollector {
 
     /** Whoever has to find out what became of a held lock needs all that is left of the run. */
     private boolean mayHoldTheLock(Runs.Left run) {
-        return ports.stateStore()
+        return stateStore
                 .find(run.stack())
                 .flatMap(state -> new StateView(state).lock())
                 .filter(lock -> run.change().equals(lock.change))
