@@ -12,6 +12,7 @@ import dev.holdpoint.encryption.HybridCipher;
 import dev.holdpoint.encryption.PrivateKeys;
 import dev.holdpoint.kubernetes.storage.KubeStateStore;
 import dev.holdpoint.ports.StateStore;
+import dev.holdpoint.reconcile.Lister;
 import dev.holdpoint.reconcile.ShopAtWork;
 import dev.holdpoint.reconcile.ShopWorld;
 import dev.holdpoint.testing.Shop;
@@ -147,7 +148,7 @@ final class EncryptedStateTest {
 
     private void publish() {
         new OutputPublisher(
-                        world.kube.client(),
+                        Lister.uncached(world.kube.client()),
                         new ShopAtWork(world).with(world.ports().plans(), stateStore))
                 .publish();
     }

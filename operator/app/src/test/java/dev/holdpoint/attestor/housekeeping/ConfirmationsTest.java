@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.holdpoint.api.DeletionGuard;
 import dev.holdpoint.api.LockStatus;
 import dev.holdpoint.api.StackState;
+import dev.holdpoint.reconcile.Lister;
 import dev.holdpoint.reconcile.ShopWorld;
 import dev.holdpoint.testing.Shop;
 import io.fabric8.kubernetes.api.model.Event;
@@ -30,7 +31,10 @@ class ConfirmationsTest {
     void world() {
         world = new ShopWorld(folder);
         confirmations = new Confirmations(
-                world.kube.client(), world.ports().clock(), world.ports().steady());
+                world.kube.client(),
+                Lister.uncached(world.kube.client()),
+                world.ports().clock(),
+                world.ports().steady());
         world.install(world.shop.guard(1, "aws_db_instance.main"));
     }
 

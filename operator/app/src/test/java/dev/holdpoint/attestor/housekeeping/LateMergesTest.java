@@ -6,6 +6,7 @@ import dev.holdpoint.api.StateVersion;
 import dev.holdpoint.core.ledger.ChangeEnded;
 import dev.holdpoint.core.ledger.PlanApproved;
 import dev.holdpoint.core.ledger.PodIntended;
+import dev.holdpoint.reconcile.Lister;
 import dev.holdpoint.reconcile.ShopWorld;
 import dev.holdpoint.reconcile.context.StateView;
 import dev.holdpoint.testing.Processes;
@@ -74,7 +75,7 @@ class LateMergesTest {
     }
 
     private Optional<Long> unmerged() {
-        new LateMerges(world.kube.client(), world.ports()).clear();
+        new LateMerges(Lister.uncached(world.kube.client()), world.ports()).clear();
         return new StateView(world.ports().stateStore().find(Shop.STACK).orElseThrow()).unmerged();
     }
 

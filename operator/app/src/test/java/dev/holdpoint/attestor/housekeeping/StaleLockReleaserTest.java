@@ -14,6 +14,7 @@ import dev.holdpoint.core.ledger.PodIntended;
 import dev.holdpoint.ports.RunKind;
 import dev.holdpoint.ports.Runs;
 import dev.holdpoint.ports.Unavailable;
+import dev.holdpoint.reconcile.Lister;
 import dev.holdpoint.reconcile.ShopWorld;
 import dev.holdpoint.testing.Shop;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -52,7 +53,7 @@ class StaleLockReleaserTest {
                 world.shop.approved(1, ORDER, "ada"),
                 new PodIntended(new PlanApproved.Place(Shop.STACK, ORDER), POD));
         hold(ORDER);
-        locks = new StaleLockReleaser(world.kube.client(), world.ports(), world.changes());
+        locks = new StaleLockReleaser(Lister.uncached(world.kube.client()), world.ports(), world.changes());
     }
 
     @AfterEach

@@ -20,6 +20,7 @@ import dev.holdpoint.ports.ForgeAudit.Account;
 import dev.holdpoint.ports.ForgeAudit.Problem;
 import dev.holdpoint.ports.LedgerReader;
 import dev.holdpoint.ports.Stalled;
+import dev.holdpoint.reconcile.Lister;
 import dev.holdpoint.reconcile.Ports;
 import dev.holdpoint.reconcile.ShopWorld;
 import dev.holdpoint.reconcile.settings.ForgeAuditor;
@@ -150,7 +151,11 @@ final class ReadinessTest {
 
     private ForgeAuditor auditor(Ports ports, Supplier<List<Problem>> problems, Account... accounts) {
         return new ForgeAuditor(
-                client, ports, List.of(accounts), (repository, any) -> (account, base) -> problems.get());
+                client,
+                Lister.uncached(client),
+                ports,
+                List.of(accounts),
+                (repository, any) -> (account, base) -> problems.get());
     }
 
     private Ports withLedger(Supplier<History> read) {

@@ -10,6 +10,7 @@ import dev.holdpoint.core.ledger.PodIntended;
 import dev.holdpoint.ports.PushResult;
 import dev.holdpoint.ports.Repository;
 import dev.holdpoint.ports.StateStore;
+import dev.holdpoint.reconcile.Lister;
 import dev.holdpoint.reconcile.OperatorSignatures;
 import dev.holdpoint.reconcile.Ports;
 import dev.holdpoint.reconcile.ShopWorld;
@@ -43,7 +44,12 @@ class StaleRefCollectorTest {
         change = world.change(Phase.AwaitingApproval);
         world.branch(change);
         push(VOTE);
-        task = new StaleRefCollector(world.kube.client(), world.ports(), world.changes(), OperatorSignatures::good);
+        task = new StaleRefCollector(
+                world.kube.client(),
+                Lister.uncached(world.kube.client()),
+                world.ports(),
+                world.changes(),
+                OperatorSignatures::good);
         delete();
     }
 
@@ -144,7 +150,12 @@ class StaleRefCollectorTest {
                 real.clock(),
                 real.steady(),
                 real.admissionHealth());
-        task = new StaleRefCollector(world.kube.client(), ports, world.changes(), OperatorSignatures::good);
+        task = new StaleRefCollector(
+                world.kube.client(),
+                Lister.uncached(world.kube.client()),
+                ports,
+                world.changes(),
+                OperatorSignatures::good);
         assertThat(looks()).isEqualTo(VOTE);
     }
 

@@ -10,6 +10,7 @@ import dev.holdpoint.controller.settings.SettingsReporter;
 import dev.holdpoint.ports.ForgeAudit.Account;
 import dev.holdpoint.ports.ForgeAudit.Problem;
 import dev.holdpoint.ports.Stalled;
+import dev.holdpoint.reconcile.Lister;
 import dev.holdpoint.reconcile.ShopWorld;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -41,7 +42,11 @@ class ForgeAuditorTest {
 
     private ForgeAuditor auditor(Account... accounts) {
         return new ForgeAuditor(
-                world.kube.client(), world.ports(), List.of(accounts), (repository, any) -> (account, base) -> {
+                world.kube.client(),
+                Lister.uncached(world.kube.client()),
+                world.ports(),
+                List.of(accounts),
+                (repository, any) -> (account, base) -> {
                     asked.add(account);
                     return problems.get();
                 });

@@ -42,10 +42,6 @@ public final class Confirmations {
     /** When each was told last. */
     private Map<Confirmation, Instant> told = Map.of();
 
-    public Confirmations(KubernetesClient client, Clock clock, Clock steady) {
-        this(client, Lister.uncached(client), clock, steady);
-    }
-
     public Confirmations(KubernetesClient client, Lister lister, Clock clock, Clock steady) {
         this.lister = lister;
         this.clock = clock;

@@ -19,7 +19,6 @@ import dev.holdpoint.reconcile.context.StateView;
 import dev.holdpoint.reconcile.housekeeping.Throttle;
 import dev.holdpoint.review.derive.SettingsInForce;
 import dev.holdpoint.settings.SettingsVerifier;
-import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -44,10 +43,6 @@ public final class LateMerges {
     private final Ports ports;
     private final Throttle pace;
     private final RepositoryTasks<List<InfrastructureStack>> tasks;
-
-    public LateMerges(KubernetesClient client, Ports ports) {
-        this(Lister.uncached(client), ports);
-    }
 
     public LateMerges(Lister lister, Ports ports) {
         this.lister = lister;

@@ -20,7 +20,6 @@ import dev.holdpoint.reconcile.context.OnBase;
 import dev.holdpoint.reconcile.context.StateView;
 import dev.holdpoint.reconcile.housekeeping.Throttle;
 import dev.holdpoint.reconcile.runs.ApplyRuns;
-import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.time.Duration;
 import java.util.List;
@@ -45,10 +44,6 @@ public final class StaleLockReleaser {
     private final ChangeContextLoader contextLoader;
     private final ApplyRuns applies;
     private final Throttle pace;
-
-    public StaleLockReleaser(KubernetesClient client, Ports ports, Changes changes) {
-        this(Lister.uncached(client), ports, changes);
-    }
 
     public StaleLockReleaser(Lister lister, Ports ports, Changes changes) {
         this.lister = lister;

@@ -15,7 +15,6 @@ import dev.holdpoint.reconcile.context.StateView;
 import dev.holdpoint.reconcile.housekeeping.Throttle;
 import dev.holdpoint.review.derive.SettingsInForce;
 import dev.holdpoint.settings.SettingsVerifier;
-import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -39,10 +38,6 @@ public final class OutputPublisher {
     private final Map<String, Published> published = new ConcurrentHashMap<>();
 
     private record Published(String stateDigest, List<String> readers) {}
-
-    public OutputPublisher(KubernetesClient client, Ports ports) {
-        this(Lister.uncached(client), ports);
-    }
 
     public OutputPublisher(Lister lister, Ports ports) {
         this.lister = lister;

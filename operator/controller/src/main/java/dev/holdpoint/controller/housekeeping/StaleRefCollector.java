@@ -71,10 +71,6 @@ public final class StaleRefCollector {
     /** By the repository's UID: what had no change at the last look, and where it pointed. */
     private final Map<String, SortedMap<String, String>> left = new ConcurrentHashMap<>();
 
-    public StaleRefCollector(KubernetesClient client, Ports ports, Changes changes, CommitSignatures signatures) {
-        this(client, Lister.uncached(client), ports, changes, signatures);
-    }
-
     public StaleRefCollector(
             KubernetesClient client, Lister lister, Ports ports, Changes changes, CommitSignatures signatures) {
         this.client = client;

@@ -78,14 +78,6 @@ public final class ForgeAuditor implements Runnable {
     /** @param audits is asked only for repositories that are in force */
     public ForgeAuditor(
             KubernetesClient client,
-            Ports ports,
-            List<Account> accounts,
-            BiFunction<ChangeRepository, Account, ForgeAudit> audits) {
-        this(client, Lister.uncached(client), ports, accounts, audits);
-    }
-
-    public ForgeAuditor(
-            KubernetesClient client,
             Lister lister,
             Ports ports,
             List<Account> accounts,

@@ -32,8 +32,7 @@ final class StoredByOrder {
                 written.filter(current -> current.digest.equals(state.digest))
                         .map(current -> applied(0, current.serial, "state imported at serial "));
             case ChangeOperation.Restore(var state, var from) -> {
-                // Only the gate can write this serial: the engine's backend accepts only serials above the restored
-                // one.
+                // Only the gate can write this serial: the engine's backend accepts only higher ones.
                 long before = Objects.requireNonNullElse(change.getStatus().plan.serial, 0L);
                 yield written.filter(current -> current.serial == before + 1)
                         .map(current ->
