@@ -4,6 +4,7 @@ import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.PullRequestStatus;
 import dev.holdpoint.kubernetes.storage.StateClient;
+import dev.holdpoint.ports.ChangeOperation;
 import dev.holdpoint.review.derive.RoundDerivation;
 import dev.holdpoint.review.text.ApproverCommand;
 import dev.holdpoint.review.text.Sentences;
@@ -61,7 +62,7 @@ final class ImportProgress {
     }
 
     private static String verb(InfrastructureChange change) {
-        return change.getSpec().source.state.restore == null ? "imported" : "restored";
+        return ChangeOperation.of(change) instanceof ChangeOperation.Import ? "imported" : "restored";
     }
 
     private void awaiting(InfrastructureChange change) {

@@ -4,6 +4,7 @@ import dev.holdpoint.api.ApprovalStatus;
 import dev.holdpoint.api.ChangeStatus;
 import dev.holdpoint.api.PullRequestSource;
 import dev.holdpoint.core.approval.SshSigner;
+import dev.holdpoint.ports.ChangeOrigin;
 import dev.holdpoint.ports.CommitDraft;
 import dev.holdpoint.ports.Repository;
 import dev.holdpoint.ports.Stalled;
@@ -71,7 +72,8 @@ final class IntakeMerges implements MergeOfChange {
 
     /** {@link GroupMerges} decides for a pull request with several stacks. */
     private static boolean isPullRequestAlone(ChangeContext context) {
-        return context.change().getSpec().source.pullRequest != null && !ChangeGroup.isMember(context.change());
+        return ChangeOrigin.of(context.change()) instanceof ChangeOrigin.PullRequest
+                && !ChangeGroup.isMember(context.change());
     }
 
     private static Set<String> edits(ChangeContext context, String changeCommit) {

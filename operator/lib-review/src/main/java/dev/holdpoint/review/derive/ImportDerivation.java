@@ -12,6 +12,7 @@ import dev.holdpoint.core.verdict.Severity;
 import dev.holdpoint.core.verdict.Tier;
 import dev.holdpoint.core.verdict.Verdict;
 import dev.holdpoint.core.verdict.dataloss.RecoveryNeeds;
+import dev.holdpoint.ports.ChangeOperation;
 import dev.holdpoint.ports.PlanBundle;
 import dev.holdpoint.ports.StateHead;
 import dev.holdpoint.review.scan.StaticScan;
@@ -76,7 +77,7 @@ public final class ImportDerivation {
      */
     static Derived of(RoundSources sources, Derived planned, Derivation derivation) {
         InfrastructureChange change = sources.change();
-        if (change.getSpec().source.state == null || isUnreliable(planned.verdict())) {
+        if (!ChangeOperation.of(change).storesState() || isUnreliable(planned.verdict())) {
             return planned;
         }
         // An unreadable state is refused as plan-incomplete above.
@@ -91,7 +92,7 @@ public final class ImportDerivation {
                                         sources.tree(),
                                         sources.settings().stack().getSpec())
                                 .map(plan.secrets()::and))));
-        if (change.getSpec().source.state.restore != null) {
+        if (ChangeOperation.of(change) instanceof ChangeOperation.Restore) {
             return RestoreDerivation.of(sources, planned, derivation, scrub);
         }
         Finding finding = RULE.ask(Tier.HIGH)

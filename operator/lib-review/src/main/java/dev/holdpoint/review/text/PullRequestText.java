@@ -10,6 +10,7 @@ import dev.holdpoint.api.VoteStatus;
 import dev.holdpoint.core.approval.DataConfirmation;
 import dev.holdpoint.core.text.Excerpt;
 import dev.holdpoint.core.text.ForgeReferences;
+import dev.holdpoint.ports.ChangeOrigin;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Objects;
@@ -64,11 +65,11 @@ public final class PullRequestText {
     }
 
     public String description() {
-        if (change.getSpec().source.pullRequest != null) {
+        if (ChangeOrigin.of(change) instanceof ChangeOrigin.PullRequest) {
             return marker() + "Holdpoint cannot push to the branch of #" + change.getSpec().source.pullRequest.number
                     + ", so its plan is here. Review this pull request. Do not merge by hand: Holdpoint applies the approved plan, then merges both.\n";
         }
-        if (change.getSpec().source.unapplied != null) {
+        if (ChangeOrigin.of(change) instanceof ChangeOrigin.Unapplied) {
             return marker() + "The base branch has commits that were never applied to the stack "
                     + MarkdownText.code(change.getSpec().stacks.getFirst())
                     + ". This pull request edits no file; approving it applies them.\n\n"
