@@ -19,6 +19,7 @@ import dev.holdpoint.ports.RunApi;
 import dev.holdpoint.ports.RunApi.RunPod;
 import dev.holdpoint.ports.RunKind;
 import dev.holdpoint.ports.RunRequest;
+import dev.holdpoint.ports.SecretStore;
 import dev.holdpoint.reconcile.ChangeReconciler;
 import dev.holdpoint.reconcile.Lister;
 import dev.holdpoint.reconcile.OperatorSignatures;
@@ -89,7 +90,9 @@ final class SeveralStacks {
                 usual.rounds(),
                 usual.clock(),
                 usual.steady(),
-                usual.admissionHealth());
+                usual.admissionHealth(),
+                SecretStore.NONE,
+                Optional.empty());
         restart();
     }
 

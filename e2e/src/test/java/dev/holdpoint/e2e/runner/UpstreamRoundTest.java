@@ -12,6 +12,7 @@ import dev.holdpoint.ports.RunApi.Delivery;
 import dev.holdpoint.ports.RunApi.Diagnostic;
 import dev.holdpoint.ports.RunKind;
 import dev.holdpoint.ports.StateStore;
+import dev.holdpoint.reconcile.Lister;
 import dev.holdpoint.reconcile.ShopAtWork;
 import dev.holdpoint.reconcile.context.UpstreamOutputs;
 import dev.holdpoint.reconcile.watch.ChangePoller;
@@ -211,7 +212,8 @@ final class UpstreamRoundTest {
     @Test
     void a_new_state_of_the_upstream_wakes_the_changes_of_its_reader() {
         network(Shop.STACK);
-        ChangePoller.Eyes eyes = new PollSources(shop.world.kube.client(), () -> {})
+        ChangePoller.Eyes eyes = new PollSources(
+                        shop.world.kube.client(), Lister.uncached(shop.world.kube.client()), () -> {})
                 .of(shop.world.ports(), shop.roles.controller().reconciler());
         assertThat(eyes.settings().get()).isNotEmpty();
         String before = eyes.states().get().get(Shop.STACK);

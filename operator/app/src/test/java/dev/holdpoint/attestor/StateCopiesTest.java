@@ -198,7 +198,7 @@ class StateCopiesTest {
                         .orElseThrow()
                         .readAllBytes()))
                 .isTrue();
-        new SettingsReporter(world.kube.client(), world.ports()).report();
+        new SettingsReporter(world.kube.client(), Lister.uncached(world.kube.client()), world.ports()).report();
         assertThat(condition(CopyHealth.COPIED).getStatus()).isEqualTo("True");
         assertThat(condition(CopyHealth.DRILL).getStatus()).isEqualTo("True");
     }

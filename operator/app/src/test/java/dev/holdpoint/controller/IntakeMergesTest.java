@@ -13,6 +13,7 @@ import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.reconcile.ShopWorld;
 import dev.holdpoint.reconcile.context.ChangeContext;
 import dev.holdpoint.reconcile.context.IntakeEdits;
+import dev.holdpoint.reconcile.context.ModuleAccess;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -57,7 +58,14 @@ class IntakeMergesTest {
         ChangeContext there = world.context(change);
         try (JGitRepository fresh = world.git.repository()) {
             ChangeContext context = new ChangeContext(
-                    change, there.settings(), fresh, fresh.fetch(), there.ledger(), there.history(), there.state());
+                    change,
+                    there.settings(),
+                    fresh,
+                    fresh.fetch(),
+                    there.ledger(),
+                    there.history(),
+                    there.state(),
+                    ModuleAccess.NONE);
             return new IntakeMerges(new IntakeEdits(), world.shop.key("ada"), ShopWorld.CLOCK).merge(context);
         }
     }

@@ -23,6 +23,7 @@ import dev.holdpoint.ports.RunApi.RunPod;
 import dev.holdpoint.ports.RunKind;
 import dev.holdpoint.ports.RunRequest;
 import dev.holdpoint.ports.Runs;
+import dev.holdpoint.ports.SecretStore;
 import dev.holdpoint.settings.CanonicalSettings;
 import dev.holdpoint.settings.PendingSettings;
 import dev.holdpoint.testing.Shop;
@@ -112,7 +113,9 @@ public final class BusyShop {
                 shop.rounds(),
                 clock,
                 clock,
-                shop.admissionHealth());
+                shop.admissionHealth(),
+                SecretStore.NONE,
+                Optional.empty());
         return new RoleDependencies(
                 world.kube.client(),
                 ports,

@@ -378,7 +378,8 @@ public final class ShopAtWork {
                 clock,
                 clock,
                 ports.admissionHealth(),
-                ports.secrets());
+                ports.secrets(),
+                Optional.empty());
     }
 
     /** The real port, but this happens after each call of one of its methods. */

@@ -151,7 +151,8 @@ public final class ShopWorld implements AutoCloseable {
                 clock,
                 steady,
                 new KubeAdmissionHealth(kube.client(), CLOCK),
-                secrets);
+                secrets,
+                Optional.empty());
         says(new CanaryMessages(List.of(), Optional.empty(), Shop.RELEASE));
     }
 

@@ -23,9 +23,12 @@ import dev.holdpoint.core.ledger.PodIntended;
 import dev.holdpoint.core.ledger.Proven;
 import dev.holdpoint.core.ledger.StagingRecord;
 import dev.holdpoint.core.plan.ProviderLock;
+import dev.holdpoint.reconcile.context.CapabilityBaselines;
 import dev.holdpoint.reconcile.context.ChangeBranch;
 import dev.holdpoint.reconcile.context.ChangeContext;
+import dev.holdpoint.reconcile.context.SharedEdits;
 import dev.holdpoint.reconcile.context.StagingInputs;
+import dev.holdpoint.reconcile.context.UnappliedCommits;
 import dev.holdpoint.settings.StagingSettings;
 import dev.holdpoint.testing.GitShop;
 import dev.holdpoint.testing.Processes;
@@ -188,7 +191,17 @@ class StagingInputsTest {
         Tree empty = ((Tree.Reading.Sound) Tree.read(List.of())).tree();
         return StagingInputs.of(
                 context,
-                new ChangeBranch.Standing(commit, commit, commit, Optional.empty(), empty, Optional.empty(), Set.of()),
+                new ChangeBranch.Standing(
+                        commit,
+                        commit,
+                        commit,
+                        Optional.empty(),
+                        empty,
+                        Optional.empty(),
+                        Set.of(),
+                        SharedEdits.NONE,
+                        UnappliedCommits.NONE,
+                        new CapabilityBaselines()),
                 plan,
                 ledger);
     }

@@ -43,38 +43,6 @@ public record Ports(
         SecretStore secrets,
         Optional<ModuleDownloader> modules) {
 
-    /** Ports that download no modules. */
-    public Ports(
-            SettingsSource settings,
-            SettingsVerifier settingsVerifier,
-            Function<ChangeRepository, Repository> repositories,
-            Function<ChangeRepository, LedgerReader> ledgers,
-            Plans plans,
-            Grants grants,
-            Runs runs,
-            StateStore stateStore,
-            RoundDerivation rounds,
-            Clock clock,
-            Clock steady,
-            AdmissionHealth admissionHealth,
-            SecretStore secrets) {
-        this(
-                settings,
-                settingsVerifier,
-                repositories,
-                ledgers,
-                plans,
-                grants,
-                runs,
-                stateStore,
-                rounds,
-                clock,
-                steady,
-                admissionHealth,
-                secrets,
-                Optional.empty());
-    }
-
     /** The same for a role that downloads modules. */
     public Ports with(ModuleDownloader downloader) {
         return new Ports(
@@ -92,36 +60,6 @@ public record Ports(
                 admissionHealth,
                 secrets,
                 Optional.of(downloader));
-    }
-
-    /** Ports without the Secrets that stacks name. */
-    public Ports(
-            SettingsSource settings,
-            SettingsVerifier settingsVerifier,
-            Function<ChangeRepository, Repository> repositories,
-            Function<ChangeRepository, LedgerReader> ledgers,
-            Plans plans,
-            Grants grants,
-            Runs runs,
-            StateStore stateStore,
-            RoundDerivation rounds,
-            Clock clock,
-            Clock steady,
-            AdmissionHealth admissionHealth) {
-        this(
-                settings,
-                settingsVerifier,
-                repositories,
-                ledgers,
-                plans,
-                grants,
-                runs,
-                stateStore,
-                rounds,
-                clock,
-                steady,
-                admissionHealth,
-                SecretStore.NONE);
     }
 
     /** The same, with settings as they are read elsewhere. */

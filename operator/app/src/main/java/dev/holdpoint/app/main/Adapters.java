@@ -139,7 +139,8 @@ final class Adapters {
                 Clock.systemUTC(),
                 new SteadyClock(),
                 new KubeAdmissionHealth(client, Clock.systemUTC()),
-                new KubeSecrets(client, cipher));
+                new KubeSecrets(client, cipher),
+                Optional.empty());
     }
 
     PendingSettings pendingSettings() {

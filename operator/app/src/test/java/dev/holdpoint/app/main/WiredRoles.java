@@ -12,6 +12,7 @@ import dev.holdpoint.ports.GitLogin;
 import dev.holdpoint.ports.Ledger;
 import dev.holdpoint.ports.RunApi;
 import dev.holdpoint.ports.RunPaths;
+import dev.holdpoint.ports.SecretStore;
 import dev.holdpoint.reconcile.Lister;
 import dev.holdpoint.reconcile.Ports;
 import dev.holdpoint.reconcile.RoleDependencies;
@@ -112,6 +113,8 @@ public final class WiredRoles {
                 ports.rounds(),
                 ports.clock(),
                 steady,
-                ports.admissionHealth());
+                ports.admissionHealth(),
+                SecretStore.NONE,
+                Optional.empty());
     }
 }

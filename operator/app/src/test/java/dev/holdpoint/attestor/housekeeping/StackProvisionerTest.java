@@ -6,6 +6,7 @@ import dev.holdpoint.api.InfrastructureStack;
 import dev.holdpoint.api.StackState;
 import dev.holdpoint.controller.settings.SettingsReporter;
 import dev.holdpoint.git.ledger.GitLedger;
+import dev.holdpoint.reconcile.Lister;
 import dev.holdpoint.reconcile.ShopAtWork;
 import dev.holdpoint.reconcile.ShopWorld;
 import dev.holdpoint.reconcile.context.ChangeContextLoader;
@@ -77,7 +78,7 @@ class StackProvisionerTest {
     }
 
     private Condition ready(String name) {
-        new SettingsReporter(world.kube.client(), world.ports()).report();
+        new SettingsReporter(world.kube.client(), Lister.uncached(world.kube.client()), world.ports()).report();
         return world.ports().settings().stack(name).orElseThrow().getStatus().conditions.stream()
                 .filter(condition -> condition.getType().equals("Ready"))
                 .findFirst()

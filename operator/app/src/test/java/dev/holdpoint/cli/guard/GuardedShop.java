@@ -10,6 +10,7 @@ import dev.holdpoint.cli.adopt.SettingsYaml;
 import dev.holdpoint.cli.install.InstallFolder;
 import dev.holdpoint.controller.settings.SettingsReporter;
 import dev.holdpoint.git.ledger.GitLedger;
+import dev.holdpoint.reconcile.Lister;
 import dev.holdpoint.reconcile.ShopWorld;
 import dev.holdpoint.settings.CanonicalSettings;
 import dev.holdpoint.settings.PendingSettings;
@@ -84,6 +85,6 @@ public record GuardedShop(ShopWorld world, TestUser user) {
                                 world.shop.key("attestor")),
                         new PendingSettings(new CanonicalSettings(), world.shop.root()))
                 .record();
-        new SettingsReporter(world.kube.client(), world.ports()).report();
+        new SettingsReporter(world.kube.client(), Lister.uncached(world.kube.client()), world.ports()).report();
     }
 }

@@ -19,6 +19,7 @@ import dev.holdpoint.kubernetes.Namespaces;
 import dev.holdpoint.ports.ForgeAudit.Account;
 import dev.holdpoint.ports.ForgeAudit.Problem;
 import dev.holdpoint.ports.LedgerReader;
+import dev.holdpoint.ports.SecretStore;
 import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.reconcile.Lister;
 import dev.holdpoint.reconcile.Ports;
@@ -66,7 +67,7 @@ final class ReadinessTest {
     }
 
     private void report() {
-        new SettingsReporter(client, world.ports()).report();
+        new SettingsReporter(client, Lister.uncached(client), world.ports()).report();
     }
 
     private static void assertStops(Optional<Obstacle> obstacle, String why, String remedy) {
@@ -173,7 +174,9 @@ final class ReadinessTest {
                 ports.rounds(),
                 ports.clock(),
                 ports.steady(),
-                ports.admissionHealth());
+                ports.admissionHealth(),
+                SecretStore.NONE,
+                Optional.empty());
     }
 
     @Test
@@ -182,7 +185,7 @@ final class ReadinessTest {
         Ports refused = withLedger(() -> {
             throw new Stalled("HTTP 401");
         });
-        new SettingsReporter(client, refused).report();
+        new SettingsReporter(client, Lister.uncached(client), refused).report();
         auditor(refused, List::of, Account.ATTESTOR).run();
 
         assertStops(ready.accepted(folder()), "HTTP 401", "operator-git");

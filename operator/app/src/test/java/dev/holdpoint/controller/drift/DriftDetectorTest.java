@@ -25,6 +25,7 @@ import dev.holdpoint.ports.RunKind;
 import dev.holdpoint.ports.RunRequest;
 import dev.holdpoint.reconcile.BaseBranchShop;
 import dev.holdpoint.reconcile.DriftShop;
+import dev.holdpoint.reconcile.Lister;
 import dev.holdpoint.reconcile.ShopAtWork;
 import dev.holdpoint.reconcile.ShopWorld;
 import dev.holdpoint.review.text.DriftText;
@@ -82,7 +83,7 @@ final class DriftDetectorTest {
         assertThat(world.runs.discarded)
                 .containsExactly(world.runs.started.getFirst().change().uid);
 
-        new SettingsReporter(world.kube.client(), world.ports()).report();
+        new SettingsReporter(world.kube.client(), Lister.uncached(world.kube.client()), world.ports()).report();
         assertThat(shop.stack().getStatus().conditions)
                 .extracting(Condition::getType)
                 .contains("Ready", "Drifted");

@@ -9,6 +9,7 @@ import dev.holdpoint.core.ledger.PlanApproved;
 import dev.holdpoint.core.ledger.PodIntended;
 import dev.holdpoint.ports.PushResult;
 import dev.holdpoint.ports.Repository;
+import dev.holdpoint.ports.SecretStore;
 import dev.holdpoint.ports.StateStore;
 import dev.holdpoint.reconcile.Lister;
 import dev.holdpoint.reconcile.OperatorSignatures;
@@ -149,7 +150,9 @@ class StaleRefCollectorTest {
                 real.rounds(),
                 real.clock(),
                 real.steady(),
-                real.admissionHealth());
+                real.admissionHealth(),
+                SecretStore.NONE,
+                Optional.empty());
         task = new StaleRefCollector(
                 world.kube.client(),
                 Lister.uncached(world.kube.client()),

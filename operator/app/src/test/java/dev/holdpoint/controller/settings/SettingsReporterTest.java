@@ -19,8 +19,10 @@ import dev.holdpoint.git.JGitRepository;
 import dev.holdpoint.git.ledger.GitLedgerReader;
 import dev.holdpoint.ports.AdmissionHealth;
 import dev.holdpoint.ports.LedgerReader;
+import dev.holdpoint.ports.SecretStore;
 import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.ports.Unavailable;
+import dev.holdpoint.reconcile.Lister;
 import dev.holdpoint.reconcile.Ports;
 import dev.holdpoint.reconcile.ShopWorld;
 import dev.holdpoint.testing.Shop;
@@ -53,7 +55,7 @@ class SettingsReporterTest {
     }
 
     private void report() {
-        new SettingsReporter(world.kube.client(), world.ports()).report();
+        new SettingsReporter(world.kube.client(), Lister.uncached(world.kube.client()), world.ports()).report();
     }
 
     private SettingsStatus stack() {
@@ -235,6 +237,7 @@ class SettingsReporterTest {
         Ports ports = world.ports();
         new SettingsReporter(
                         world.kube.client(),
+                        Lister.uncached(world.kube.client()),
                         new Ports(
                                 ports.settings(),
                                 ports.settingsVerifier(),
@@ -247,7 +250,9 @@ class SettingsReporterTest {
                                 ports.rounds(),
                                 ports.clock(),
                                 ports.steady(),
-                                ports.admissionHealth()))
+                                ports.admissionHealth(),
+                                SecretStore.NONE,
+                                Optional.empty()))
                 .report();
     }
 

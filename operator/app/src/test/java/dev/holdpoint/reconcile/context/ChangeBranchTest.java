@@ -76,7 +76,8 @@ class ChangeBranchTest {
                 context.refs(),
                 context.ledger(),
                 context.history(),
-                context.state());
+                context.state(),
+                ModuleAccess.NONE);
         ChangeBranch branches = world.branches();
 
         ChangeBranch.Standing first = branches.of(watched).standing().orElseThrow();

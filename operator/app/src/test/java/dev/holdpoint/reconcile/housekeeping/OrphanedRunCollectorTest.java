@@ -8,6 +8,7 @@ import dev.holdpoint.ports.Grants;
 import dev.holdpoint.ports.RunApi;
 import dev.holdpoint.ports.RunKind;
 import dev.holdpoint.ports.Runs;
+import dev.holdpoint.ports.SecretStore;
 import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.ports.StateStore;
 import dev.holdpoint.reconcile.Ports;
@@ -17,6 +18,7 @@ import dev.holdpoint.testing.Shop;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -150,7 +152,9 @@ class OrphanedRunCollectorTest {
                 ports.rounds(),
                 ports.clock(),
                 ports.steady(),
-                ports.admissionHealth());
+                ports.admissionHealth(),
+                SecretStore.NONE,
+                Optional.empty());
         new OrphanedRunCollector(
                         denied.grants(), denied.runs(), denied.stateStore(), denied.steady(), world.changes(), reports)
                 .runsAndGrants();

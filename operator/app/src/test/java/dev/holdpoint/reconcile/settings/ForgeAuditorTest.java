@@ -86,7 +86,7 @@ class ForgeAuditorTest {
     void the_three_writers_of_the_status_keep_each_others_parts() {
         nameForge("ada", "ben");
         operator.run();
-        new SettingsReporter(world.kube.client(), world.ports()).report();
+        new SettingsReporter(world.kube.client(), Lister.uncached(world.kube.client()), world.ports()).report();
         ForgeAuditor attestor = auditor(Account.ATTESTOR);
         attestor.run();
         String version = world.repository().getMetadata().getResourceVersion();

@@ -45,10 +45,6 @@ public final class SettingsReporter {
     /** By UID, each ledger as it was last read. */
     private final Map<String, History> ledgers = new ConcurrentHashMap<>();
 
-    public SettingsReporter(KubernetesClient client, Ports ports) {
-        this(client, Lister.uncached(client), ports);
-    }
-
     /** @param lister the source of all settings and StackStates; a status decides nothing, so it may be a cache */
     public SettingsReporter(KubernetesClient client, Lister lister, Ports source) {
         this.lister = lister;

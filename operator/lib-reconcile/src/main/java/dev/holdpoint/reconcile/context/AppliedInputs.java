@@ -65,6 +65,16 @@ public record AppliedInputs(String commit, Tree tree, UnappliedCommits unapplied
 
     /** These inputs as a branch without edits. */
     public ChangeBranch.Standing asBranch() {
-        return new ChangeBranch.Standing(commit, commit, commit, Optional.empty(), tree, Optional.of(tree), Set.of());
+        return new ChangeBranch.Standing(
+                commit,
+                commit,
+                commit,
+                Optional.empty(),
+                tree,
+                Optional.of(tree),
+                Set.of(),
+                SharedEdits.NONE,
+                UnappliedCommits.NONE,
+                new CapabilityBaselines());
     }
 }

@@ -71,27 +71,6 @@ public final class ChangeBranch {
             SharedEdits shared,
             UnappliedCommits unapplied,
             CapabilityBaselines capabilities) {
-        /** For a change that affects its own stack only. */
-        public Standing(
-                String changeCommit,
-                String base,
-                String head,
-                Optional<String> sourceCommit,
-                Tree tree,
-                Optional<Tree> baseTree,
-                Set<String> emails) {
-            this(
-                    changeCommit,
-                    base,
-                    head,
-                    sourceCommit,
-                    tree,
-                    baseTree,
-                    emails,
-                    SharedEdits.NONE,
-                    UnappliedCommits.NONE,
-                    new CapabilityBaselines());
-        }
 
         /** The inputs of a round's derivation. Each component passes the bytes that it has read and verified itself. */
         public RoundSources sources(

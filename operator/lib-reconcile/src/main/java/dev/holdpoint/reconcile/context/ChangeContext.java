@@ -41,18 +41,6 @@ public record ChangeContext(
         StackState state,
         ModuleAccess modules) {
 
-    /** A context in which no module is downloaded. */
-    public ChangeContext(
-            InfrastructureChange change,
-            SettingsInForce settings,
-            Repository repository,
-            Refs refs,
-            LedgerReader ledger,
-            History history,
-            StackState state) {
-        this(change, settings, repository, refs, ledger, history, state, ModuleAccess.NONE);
-    }
-
     /** The same, reading downloaded modules by the pins of this change commit, which the caller has built or verified. */
     ChangeContext pinnedBy(String commit) {
         return new ChangeContext(

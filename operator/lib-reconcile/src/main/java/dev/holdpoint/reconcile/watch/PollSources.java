@@ -33,11 +33,6 @@ public final class PollSources {
     /** The names of each stack's upstreams, as of the last look at the settings. */
     private final Map<String, Set<String>> upstreams = new HashMap<>();
 
-    /** Reads from the API server at each poll. */
-    public PollSources(KubernetesClient client, Runnable moved) {
-        this(client, Lister.uncached(client), moved);
-    }
-
     /** @param moved is run when settings are other ones than at the last look, before anybody is woken for it */
     public PollSources(KubernetesClient client, Lister lister, Runnable moved) {
         this.client = client;

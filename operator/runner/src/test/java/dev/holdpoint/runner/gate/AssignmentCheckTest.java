@@ -14,8 +14,12 @@ import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.ports.RunApi.Assignment;
 import dev.holdpoint.ports.RunInputs;
 import dev.holdpoint.ports.SecretValues;
+import dev.holdpoint.reconcile.context.CapabilityBaselines;
 import dev.holdpoint.reconcile.context.ChangeBranch;
 import dev.holdpoint.reconcile.context.ChangeContext;
+import dev.holdpoint.reconcile.context.ModuleAccess;
+import dev.holdpoint.reconcile.context.SharedEdits;
+import dev.holdpoint.reconcile.context.UnappliedCommits;
 import dev.holdpoint.review.derive.SettingsInForce;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -61,8 +65,18 @@ class AssignmentCheckTest {
                 "OpenTofu", "1.11.14", binary, path, Map.of(), manifest, lock, Optional.empty(), Optional.empty(), 60);
         return AssignmentCheck.problem(
                 given.in(cloud).with(inputs),
-                new ChangeContext(null, settings, null, null, null, null, null),
-                new ChangeBranch.Standing("c", "b", "h", Optional.empty(), TREE, Optional.empty(), Set.of()),
+                new ChangeContext(null, settings, null, null, null, null, null, ModuleAccess.NONE),
+                new ChangeBranch.Standing(
+                        "c",
+                        "b",
+                        "h",
+                        Optional.empty(),
+                        TREE,
+                        Optional.empty(),
+                        Set.of(),
+                        SharedEdits.NONE,
+                        UnappliedCommits.NONE,
+                        new CapabilityBaselines()),
                 plan);
     }
 
