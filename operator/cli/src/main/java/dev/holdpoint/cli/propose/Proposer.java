@@ -6,6 +6,7 @@ import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.InfrastructureStack;
 import dev.holdpoint.cli.ChangeState;
 import dev.holdpoint.cli.Exit;
+import dev.holdpoint.cli.ShellWord;
 import dev.holdpoint.cli.StackCheckout;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.kubernetes.KubeFailure;
@@ -167,7 +168,7 @@ public final class Proposer {
             throw new UserError(
                     Exit.BAD_INPUT,
                     Sentences.visible(String.join(", ", outdated)) + " also changed on " + from
-                            + "; rebase on it or merge it first");
+                            + ". Rebase on it first: git rebase --autostash " + ShellWord.of(from));
         }
         List<String> refusals = request.scan() ? new StackCheckout(tree.root(), stack.getSpec()).refusals() : List.of();
         if (!refusals.isEmpty()) {

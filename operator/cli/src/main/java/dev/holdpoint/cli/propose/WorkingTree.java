@@ -7,6 +7,7 @@ import dev.holdpoint.cli.UserError;
 import dev.holdpoint.review.text.Sentences;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,6 +17,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The edits of a Git checkout, committed or not, since it left the base branch. */
@@ -122,7 +124,23 @@ final class WorkingTree {
         Set<String> outdated = new TreeSet<>(words(git.run(
                 "diff", "--name-only", "--no-renames", "-z", from, tip.output().strip(), "--")));
         outdated.retainAll(operations.keySet());
+        // The edits of an applied change stay in the checkout until the next pull.
+        Set<String> merged = outdated.stream()
+                .filter(path -> isSameIn(tip.output().strip(), path))
+                .collect(Collectors.toSet());
+        operations.keySet().removeAll(merged);
+        outdated.removeAll(merged);
         return new Edits(operations, untracked, outdated);
+    }
+
+    private boolean isSameIn(String commit, String path) {
+        GitWork.Result stored = git.attempt("rev-parse", "--verify", "--quiet", commit + ":" + path);
+        return stored.exit() == 0
+                ? Files.isRegularFile(root.resolve(path), LinkOption.NOFOLLOW_LINKS)
+                        && stored.output()
+                                .strip()
+                                .equals(git.run("hash-object", "--", path).strip())
+                : Files.notExists(root.resolve(path), LinkOption.NOFOLLOW_LINKS);
     }
 
     /** The file as Git would commit it, so that line endings follow the repository's attributes. */

@@ -125,6 +125,22 @@ class ProposalTest {
     }
 
     @Test
+    void edits_that_were_merged_are_left_out_before_a_pull() throws IOException {
+        write("live/prod/main.tf", "# applied\n");
+        write("live/prod/new.tf", "# applied\n");
+        Files.delete(root.resolve("live/prod/old.tf"));
+        commit();
+        git.run("branch", "-f", "main");
+        git.run("reset", "-q", "HEAD~1");
+        write("live/prod/next.tf", "# next\n");
+
+        WorkingTree.Edits edits = tree.since("main");
+
+        assertThat(edits.operations()).containsOnlyKeys("live/prod/next.tf");
+        assertThat(edits.outdated()).isEmpty();
+    }
+
+    @Test
     void the_base_branch_is_fetched_and_a_failure_is_reported(@TempDir Path other) throws IOException {
         new GitWork(other).run("clone", "-q", "-b", "main", root.toString(), ".");
         WorkingTree clone = WorkingTree.around(other);
