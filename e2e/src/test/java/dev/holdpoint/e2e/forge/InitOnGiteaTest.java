@@ -109,6 +109,49 @@ class InitOnGiteaTest {
     }
 
     @Test
+    void local_values_need_consent_and_their_secrets_stay_out_of_the_folder_also_in_a_later_run() throws IOException {
+        String root = "variable \"session_key\" {}\nresource \"terraform_data\" \"web\" {}\n";
+        push(Map.of(
+                ".gitignore",
+                "*.tfvars\n*.tfstate\n",
+                "live/dev/main.tf",
+                root,
+                "live/dev/terraform.tfvars",
+                "session_key = \"first-secret\"\n",
+                "live/dev/terraform.tfstate",
+                "{\"resources\": [{}]}"));
+        String checkout = pc.home.resolve("infra").toString();
+        refused(
+                init(
+                        "--approver",
+                        ada,
+                        "--checkout",
+                        checkout,
+                        "--yes",
+                        "--local-values",
+                        "--secret-variable",
+                        "sesion_key"),
+                "sesion_key",
+                "they get session_key");
+
+        String first = done(init("--approver", ada, "--checkout", checkout, "--yes"));
+
+        assertThat(first).contains("run init with --local-values", "State live/dev/terraform.tfstate");
+        assertThat(pc.secrets().stackSecrets("live-dev")).doesNotExist();
+        assertThat(pc.stack("live-dev").path("existingState").asText()).isEqualTo("local live/dev/terraform.tfstate");
+
+        Files.delete(pc.folder.stacks().resolve("live-dev.yaml"));
+        String later = done(init("--checkout", checkout, "--yes", "--local-values"));
+
+        assertThat(pc.secrets().stackSecrets("live-dev").resolve("session_key"))
+                .content()
+                .isEqualTo("first-secret");
+        assertThat(pc.secrets().statePointer("live-dev")).hasContent(checkout + "/live/dev/terraform.tfstate");
+        assertThat(first + later + InitWorkstation.contents(pc.folder.root())).doesNotContain("first-secret");
+        done(pc.verify());
+    }
+
+    @Test
     void one_person_gets_a_signed_folder_and_the_secrets_stay_outside_it() throws IOException {
         String said = done(init(
                 "--approver",
