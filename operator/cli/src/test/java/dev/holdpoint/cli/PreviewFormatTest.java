@@ -15,7 +15,7 @@ import picocli.CommandLine;
 
 /** Rounds that an older version opened must end at an upgrade that would review them in other words. */
 class PreviewFormatTest {
-    private static final String KNOWN = "format 10 21ab3d5dbfad0df653f48be8b6c2867fad3657f5b7e0ab137951bf8c5436fc77";
+    private static final String KNOWN = "format 11 21ab3d5dbfad0df653f48be8b6c2867fad3657f5b7e0ab137951bf8c5436fc77";
 
     private static ReviewModel judged(String plan) {
         ReviewCommand command = new ReviewCommand();

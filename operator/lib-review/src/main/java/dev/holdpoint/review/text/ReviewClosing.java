@@ -18,7 +18,11 @@ final class ReviewClosing {
         StringBuilder out = new StringBuilder();
         Graph.of(model).ifPresent(graph -> out.append(LimitedPage.details("Dependency graph", "\n" + graph)));
         model.subject().ifPresent(subject -> {
-            String claim = model.redactor().string(subject.title() + "\n\n" + subject.reasoning());
+            String claim = model.redactor()
+                    .string(
+                            subject.title().equals(subject.reasoning())
+                                    ? subject.title()
+                                    : subject.title() + "\n\n" + subject.reasoning());
             out.append(description(subject.requester(), claim));
             if (canBeApproved(model)) {
                 out.append(new HowToApprove(

@@ -61,10 +61,13 @@ final class Drift implements Check {
                     .toList();
             Optional<Finding> lost = lost(seen, one);
             lost.ifPresent(found::add);
-            lowered.forEach(protection -> found.add(RULE.ask(protection.tier())
-                    .at(action)
-                    .saw("changed outside Holdpoint: " + protection.sentence())
-                    .approvers(STEPS)));
+            for (LoweredProtection protection : lowered) {
+                Finding finding = RULE.ask(protection.tier())
+                        .at(action)
+                        .saw(protection.sentence())
+                        .approvers(STEPS);
+                found.add(drifted.mayMirrorAnotherResource(protection) ? sinceTheLastApply(finding) : outside(finding));
+            }
             if (lowered.isEmpty()
                     && lost.isEmpty()
                     && !reached.contains(action.address())

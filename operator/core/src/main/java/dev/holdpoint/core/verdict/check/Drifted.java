@@ -1,11 +1,13 @@
 package dev.holdpoint.core.verdict.check;
 
+import dev.holdpoint.core.plan.Address;
 import dev.holdpoint.core.plan.Canonical;
 import dev.holdpoint.core.plan.Effect;
 import dev.holdpoint.core.plan.Plan;
 import dev.holdpoint.core.plan.PlannedAction;
 import dev.holdpoint.core.plan.Value;
 import dev.holdpoint.core.verdict.Finding;
+import dev.holdpoint.core.verdict.Tier;
 import dev.holdpoint.core.verdict.catalog.Traits;
 import dev.holdpoint.core.verdict.dataloss.LoweredProtection;
 import dev.holdpoint.core.verdict.input.CheckInput;
@@ -13,6 +15,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -122,6 +125,29 @@ final class Drifted {
                                 .lowers(
                                         drifted.before().bare().at(side.getKey()),
                                         action.after().bare().at(side.getKey()))));
+    }
+
+    /**
+     * Whether the configuration leaves the attribute to separate resources, as a route table's {@code route} to {@code aws_route}. The
+     * provider reports their work as drift in the next refresh. A critical protection is never excused.
+     */
+    boolean mayMirrorAnotherResource(LoweredProtection lowered) {
+        Plan plan = seen.plan();
+        String parent = Address.configured(lowered.one().action().address());
+        String attribute = lowered.path().split("\\.", 2)[0];
+        return lowered.tier() != Tier.CRITICAL
+                && !plan.configured().getOrDefault(parent, Map.of()).containsKey(attribute)
+                && plan.actions().stream()
+                        .filter(child -> child.type().endsWith("_" + attribute)
+                                && plan.prior().contains(child.address()))
+                        .anyMatch(
+                                child -> plan
+                                        .configured()
+                                        .getOrDefault(Address.configured(child.address()), Map.of())
+                                        .keySet()
+                                        .stream()
+                                        .anyMatch(argument ->
+                                                plan.refersTo(child, argument).equals(Optional.of(parent))));
     }
 
     private static Map<String, Value> attributes(Value resource) {
