@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.holdpoint.api.FileEditSpec;
 import dev.holdpoint.api.InfrastructureChange;
+import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.core.approval.SignedCommit;
 import dev.holdpoint.core.change.EditFinding;
 import dev.holdpoint.e2e.forge.InPodLane;
@@ -41,7 +42,7 @@ class ChangeBuilderTest {
     void start(@TempDir Path folder) {
         scene = new GitScene(folder);
         repository = scene.repository(GitRole.OPERATOR);
-        builder = new ChangeBuilder(repository, scene.operator.ident());
+        builder = new ChangeBuilder(repository, scene.operator.ident(), new StackSpec());
     }
 
     @AfterEach

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.holdpoint.api.InfrastructureChange;
+import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.core.approval.ApprovalStatement;
 import dev.holdpoint.core.approval.Quorum;
 import dev.holdpoint.core.digest.Sha256;
@@ -66,7 +67,7 @@ class MergeBuilderTest {
         change = ofFiles(replacing("infra/shop/main.tf", "replaced\n"));
         Refs refs = repository.fetch();
         base = refs.at("refs/heads/main").orElseThrow();
-        BuildResult built = new ChangeBuilder(repository, context.operator.ident())
+        BuildResult built = new ChangeBuilder(repository, context.operator.ident(), new StackSpec())
                 .build(change, BaseBranch.head("main", refs, "infra/shop"), refs);
         changeCommit = repository.write(((BuildResult.Ready) built).draft());
     }

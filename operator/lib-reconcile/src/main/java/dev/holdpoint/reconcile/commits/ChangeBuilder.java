@@ -41,12 +41,10 @@ public final class ChangeBuilder {
     private final CommitDraft.Ident committer;
     private final StackSpec stack;
 
-    /** @param committer the operator; the draft is unsigned, so that whoever has no key of it can build it and compare */
-    public ChangeBuilder(Repository repository, CommitDraft.Ident committer) {
-        this(repository, committer, new StackSpec());
-    }
-
-    /** @param stack decides whether an edit may move a Git submodule, or be in a local module outside the signed folders */
+    /**
+     * @param committer the operator; the draft is unsigned, so that whoever has no key of it can build it and compare
+     * @param stack decides whether an edit may move a Git submodule, or be in a local module outside the signed folders
+     */
     public ChangeBuilder(Repository repository, CommitDraft.Ident committer, StackSpec stack) {
         this.stack = stack;
         this.repository = repository;
