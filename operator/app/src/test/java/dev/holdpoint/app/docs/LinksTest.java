@@ -8,10 +8,8 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -25,43 +23,47 @@ class LinksTest {
             .toAbsolutePath()
             .normalize();
     private static final Pattern EXTERNAL = Pattern.compile("[a-z]+:.*");
-    private static final Pattern CITED_PAGE = Pattern.compile("(?<![\\w/.])docs/[\\w/-]+\\.md");
+    private static final Pattern CITED_PAGE = Pattern.compile("docs/(?<![/.]docs/)[\\w/-]+\\.md(#[\\w-]+)?");
 
     @Test
     void every_link_leads_to_a_file_and_every_anchor_to_a_heading() throws IOException {
         Map<Path, MarkdownPage> pages = pages(ROOT);
 
-        assertThat(pages).containsKeys(ROOT.resolve("README.md"), ROOT.resolve("docs/install.md"));
+        assertThat(pages).containsKeys(ROOT.resolve("README.md"), ROOT.resolve("docs/README.md"));
         assertThat(broken(ROOT, pages)).isEmpty();
     }
 
     @Test
-    void every_page_of_the_manual_can_be_reached_from_the_readme() throws IOException {
-        Map<Path, MarkdownPage> pages = pages(ROOT);
-        Set<Path> reached = new HashSet<>();
-        follow(ROOT.resolve("README.md"), pages, reached);
+    void every_page_of_the_manual_is_in_the_index_and_named_as_its_title() throws IOException {
+        Path index = ROOT.resolve("docs/README.md");
+        Map<Path, MarkdownPage> pages = pages(index.getParent());
+        List<Path> listed = internal(pages.remove(index)).map(link -> target(index, link)).toList();
 
-        assertThat(pages.keySet().stream().filter(page -> page.startsWith(ROOT.resolve("docs"))))
-                .isNotEmpty()
-                .isSubsetOf(reached);
+        assertThat(pages.keySet()).isNotEmpty().isSubsetOf(listed);
+        for (Path page : pages.keySet()) {
+            String name = page.getFileName().toString().replace(".md", "");
+            // A title may go on, as the catalog's does with its size.
+            assertThat(Files.readAllLines(page).getFirst().replace(' ', '-')).startsWithIgnoringCase("#-" + name);
+        }
     }
 
-    /** Error messages, manifests and comments send people to pages by their path. */
+    /** Error messages, manifests, workflows and comments send people to pages by their path. */
     @Test
-    void every_page_that_a_source_file_names_exists() throws IOException {
+    void every_page_and_heading_that_a_source_file_cites_exists() throws IOException {
         Map<String, Path> cited = new TreeMap<>();
-        for (String folder : List.of("operator", "e2e", "manifests", "charts", "crds")) {
-            for (Path file : files(ROOT.resolve(folder), ".+\\.(java|yaml)")) {
+        for (Path folder : List.of(ROOT, ROOT.resolve(".github"))) {
+            for (Path file : files(folder, "holdpoint|.+\\.(java|ya?ml|json|xml|txt|tpl|tf|sh|md)")) {
                 CITED_PAGE
                         .matcher(Files.readString(file, ISO_8859_1))
                         .results()
                         .forEach(found -> cited.put(found.group(), ROOT.relativize(file)));
             }
         }
+        Map<Path, MarkdownPage> pages = pages(ROOT.resolve("docs"));
 
-        assertThat(cited).containsKey("docs/keys.md");
-        cited.keySet().removeIf(page -> Files.exists(ROOT.resolve(page)));
-        assertThat(cited).as("missing pages, each with a file that names it").isEmpty();
+        assertThat(cited.values()).anyMatch(file -> file.startsWith(".github"));
+        cited.keySet().removeIf(link -> resolves(ROOT.resolve("README.md"), link, pages));
+        assertThat(cited).as("missing pages and headings, each with a file that cites it").isEmpty();
     }
 
     @Test
@@ -87,24 +89,18 @@ class LinksTest {
     private static List<String> broken(Path root, Map<Path, MarkdownPage> pages) {
         List<String> broken = new ArrayList<>();
         pages.forEach((file, page) -> internal(page).forEach(link -> {
-            Path target = target(file, link);
-            String anchor = URI.create(link).getFragment();
-            boolean found = target.startsWith(root)
-                    && Files.exists(target)
-                    && (anchor == null
-                            || !pages.containsKey(target)
-                            || pages.get(target).anchors().contains(anchor));
-            if (!found) {
+            if (!target(file, link).startsWith(root) || !resolves(file, link, pages)) {
                 broken.add(root.relativize(file) + ": " + link);
             }
         }));
         return broken;
     }
 
-    private static void follow(Path file, Map<Path, MarkdownPage> pages, Set<Path> reached) {
-        if (pages.containsKey(file) && reached.add(file)) {
-            internal(pages.get(file)).forEach(link -> follow(target(file, link), pages, reached));
-        }
+    private static boolean resolves(Path from, String link, Map<Path, MarkdownPage> pages) {
+        Path target = target(from, link);
+        String anchor = URI.create(link).getFragment();
+        return Files.exists(target)
+                && (anchor == null || !pages.containsKey(target) || pages.get(target).anchors().contains(anchor));
     }
 
     private static Stream<String> internal(MarkdownPage page) {
