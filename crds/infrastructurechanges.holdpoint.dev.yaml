@@ -513,7 +513,7 @@ spec:
                       type: array
                       x-kubernetes-list-type: atomic
                     rule:
-                      description: "Rule ID, as listed in docs/rules.md."
+                      description: "Rule ID, as listed in docs/reference/rules.md."
                       maxLength: 64
                       type: string
                     saw:
@@ -674,7 +674,7 @@ spec:
                           type: array
                           x-kubernetes-list-type: atomic
                         rule:
-                          description: "Rule ID, as listed in docs/rules.md."
+                          description: "Rule ID, as listed in docs/reference/rules.md."
                           maxLength: 64
                           type: string
                         saw:

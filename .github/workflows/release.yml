@@ -1,4 +1,4 @@
-# Publishes a release for a tag vVERSION: docs/distribution.md.
+# Publishes a release for a tag vVERSION: docs/develop/release-files.md.
 name: Release
 
 on:

@@ -1,4 +1,4 @@
-# Runs the default tests on each change, and every long suite nightly: docs/testing.md.
+# Runs the default tests on each change, and every long suite nightly: docs/develop/testing.md.
 name: Test
 
 on:

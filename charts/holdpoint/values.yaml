@@ -1,5 +1,5 @@
 # The admission policies name image, formerImages, rosterPin, the lists of users, mutators, keys, statesKey, and the values that are
-# marked below. Changing one without a new image stops applies until two people have acknowledged it: docs/two-people.md.
+# marked below. Changing one without a new image stops applies until two people have acknowledged it: docs/operate/two-person-operations.md.
 # By digest: name@sha256:…
 image: ""
 # What runs started by the former release may still carry; name it here during an upgrade, and leave it out in the next one.
@@ -19,7 +19,7 @@ installers: []
 # User names that count as agents although they are not accounts of holdpoint-agents.
 agents: []
 # Enforce or Audit, for the policies that judge other people's objects: webhooks, certificate requests, tokens of built-in controllers,
-# bootstrap tokens and aws-auth. In Audit they only warn. Going from Enforce to Audit takes two people (docs/admission.md).
+# bootstrap tokens and aws-auth. In Audit they only warn. Going from Enforce to Audit takes two people (docs/security/admission-policies.md).
 hardening: Enforce
 # User names of kube-controller-manager and of the schedulers, where they are not system:kube-controller-manager and
 # system:kube-scheduler. On Gardener: system:serviceaccount:kube-system:kube-controller-manager and
@@ -44,22 +44,22 @@ joiners: []
 # vpa-webhook-config=system:serviceaccount:kube-system:vpa-admission-controller
 mutators: []
 # Where the keys of operator and attestor are. secrets: in Secrets, so whoever can read those holds them. aws-kms: closed by AWS KMS, and
-# with them all states and plans (docs/keys.md); aws-kms:URL for a cloud that answers at one address of its own.
+# with them all states and plans (docs/security/keys.md); aws-kms:URL for a cloud that answers at one address of its own.
 keys: secrets
 # Public half of the key that closes states and plans, in base64; empty for none. Whoever could change it could make states unreadable,
-# so the admission rules name it (docs/keys.md).
+# so the admission rules name it (docs/security/keys.md).
 statesKey: ""
 # api: the admission rules are installed as objects of the API. static: the API server has them from files of its own, which
-# no request can change (docs/static-profile.md).
+# no request can change (docs/security/admission-policies.md#static-profile).
 profile: api
-# A Service and a NetworkPolicy through which a forge's webhooks reach a role (docs/forges.md). No admission rule names these values.
+# A Service and a NetworkPolicy through which a forge's webhooks reach a role (docs/install/forges.md). No admission rule names these values.
 webhooks:
   operator: false
   attestor: false
   # NetworkPolicy peers that may connect, such as your ingress controller's namespace. Empty allows every source.
   from: []
 
-# The read-only web console (docs/console.md). `holdpoint init` enables it. No admission rule names these values.
+# The read-only web console (docs/operate/console.md). `holdpoint init` enables it. No admission rule names these values.
 console:
   enabled: false
   # The address of your ingress for the Service console. Without url and oidc, only `kubectl port-forward` reaches the console.
@@ -74,14 +74,14 @@ replicas: 2
 logLevel: info
 # text or json.
 logFormat: text
-# See docs/monitoring.md. The first two need the Prometheus Operator's CRDs.
+# See docs/operate/monitoring.md. The first two need the Prometheus Operator's CRDs.
 metrics:
   serviceMonitor: {enabled: false, labels: {}, interval: 30s}
   prometheusRule: {enabled: false, labels: {}}
   # A ConfigMap for Grafana's dashboard sidecar.
   dashboard: {enabled: false, labels: {grafana_dashboard: "1"}}
 
-# The values below are described in docs/cluster-settings.md.
+# The values below are described in docs/install/cluster-settings.md.
 # For the four Deployments, in the form of a pod's spec. The affinity is merged with a soft anti-affinity between replicas.
 nodeSelector: {}
 tolerations: []

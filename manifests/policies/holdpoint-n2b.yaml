@@ -37,7 +37,7 @@ spec:
       message: "holdpoint/N2B: what Holdpoint's identities may do is the installer's to say; have it install that, or bind a role of another name"
       reason: Forbidden
     - expression: request.operation != 'DELETE'
-      message: "holdpoint/N2B: permissions that stacks need are not deleted, not by the installer either: an apply at work would lose its own; docs/uninstall.md says what stays of a stack"
+      message: "holdpoint/N2B: permissions that stacks need are not deleted, not by the installer either: an apply at work would lose its own; docs/install/uninstall.md says what stays of a stack"
       reason: Forbidden
 ---
 apiVersion: admissionregistration.k8s.io/v1

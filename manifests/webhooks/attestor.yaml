@@ -1,4 +1,4 @@
-# Optional: lets a forge's webhooks reach the attestor. See docs/forges.md.
+# Optional: lets a forge's webhooks reach the attestor. See docs/install/forges.md.
 apiVersion: v1
 kind: Service
 metadata: {name: attestor-webhooks, namespace: holdpoint-system}

@@ -1,4 +1,4 @@
-# Optional: lets a forge's webhooks reach the operator. See docs/forges.md.
+# Optional: lets a forge's webhooks reach the operator. See docs/install/forges.md.
 apiVersion: v1
 kind: Service
 metadata: {name: operator-webhooks, namespace: holdpoint-system}

@@ -1,4 +1,4 @@
-# Prometheus alert rules. docs/alarms.md says what to do about each.
+# Prometheus alert rules. docs/operate/monitoring.md says what to do about each.
 groups:
 - name: holdpoint
   rules:

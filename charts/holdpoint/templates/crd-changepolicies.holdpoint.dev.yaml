@@ -123,7 +123,7 @@ spec:
                     type: integer
                 type: object
               releases:
-                description: "If set, only these Holdpoint releases may apply changes. See docs/releases.md."
+                description: "If set, only these Holdpoint releases may apply changes. See docs/security/release-pinning.md."
                 items:
                   properties:
                     image:
@@ -193,7 +193,7 @@ spec:
                       type: array
                       x-kubernetes-list-type: atomic
                     when:
-                      description: A CEL expression that is true for resources that violate the rule. See docs/own-rules.md.
+                      description: A CEL expression that is true for resources that violate the rule. See docs/policy/custom-rules.md.
                       maxLength: 4096
                       minLength: 1
                       type: string
@@ -306,7 +306,7 @@ spec:
                   reason: FieldValueForbidden
                 x-kubernetes-list-type: atomic
               stateRetention:
-                description: "Deletes old state versions from the cluster. If no policy of a stack sets it, all are kept. See docs/state-versions.md."
+                description: "Deletes old state versions from the cluster. If no policy of a stack sets it, all are kept. See docs/operate/state-versions.md."
                 properties:
                   keepDays:
                     description: Days for which a final version is kept after a later apply replaced it. One without a copy off the cluster is never deleted.

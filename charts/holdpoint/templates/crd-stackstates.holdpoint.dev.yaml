@@ -198,7 +198,7 @@ spec:
         - message: "holdpoint/L1: taking the lock raises fence by one and order by a million at most in the same write, and needs unmerged to be empty; apply runs take it: open a change"
           rule: "!(has(self.status) && has(self.status.lock)) || (has(oldSelf.status) && has(oldSelf.status.lock)) || ((has(self.status) && has(self.status.fence) ? self.status.fence : 0) == ((has(oldSelf.status) && has(oldSelf.status.fence)) ? oldSelf.status.fence : 0) + 1 && self.status.lock.fence == self.status.fence && (has(self.status) && has(self.status.lastOrder) ? self.status.lastOrder : 0) > ((has(oldSelf.status) && has(oldSelf.status.lastOrder)) ? oldSelf.status.lastOrder : 0) && (has(self.status) && has(self.status.lastOrder) ? self.status.lastOrder : 0) - ((has(oldSelf.status) && has(oldSelf.status.lastOrder)) ? oldSelf.status.lastOrder : 0) <= 1000000 && self.status.lock.order == self.status.lastOrder && !has(self.status.unmerged))"
           reason: FieldValueForbidden
-        - message: "holdpoint/L1: a held lock never changes its holder; wait for its end, or free it by two people (docs/two-people.md)"
+        - message: "holdpoint/L1: a held lock never changes its holder; wait for its end, or free it by two people (docs/operate/two-person-operations.md)"
           rule: '!(has(self.status) && has(self.status.lock)) || !(has(oldSelf.status) && has(oldSelf.status.lock)) || self.status.lock == oldSelf.status.lock'
           reason: FieldValueForbidden
         - message: "holdpoint/L1: fence and order rise only by taking the lock; apply runs take it: open a change"

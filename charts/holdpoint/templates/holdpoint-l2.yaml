@@ -55,7 +55,7 @@ spec:
       message: "holdpoint/L2: the ledger head is raised by the attestor alone; it follows the branch holdpoint-ledger"
       reason: Forbidden
     - expression: variables.attestor || object.?status.?recovery == oldObject.?status.?recovery
-      message: "holdpoint/L2: only the attestor sets status.recovery, from a signed takeover; see docs/recovery.md"
+      message: "holdpoint/L2: only the attestor sets status.recovery, from a signed takeover; see docs/operate/disaster-recovery.md"
       reason: Forbidden
 ---
 apiVersion: admissionregistration.k8s.io/v1

@@ -66,7 +66,7 @@ spec:
       expression: "variables.labels[?'app.kubernetes.io/part-of'].orValue('') == 'holdpoint' && variables.before.all(k, !k.startsWith('pod-security.') || variables.labels[?k] == variables.before[?k])"
   validations:
     - expression: request.operation != 'DELETE'
-      message: "holdpoint/N1: the namespaces of Holdpoint are never deleted: states and settings would go with them; docs/uninstall.md says how Holdpoint is taken away"
+      message: "holdpoint/N1: the namespaces of Holdpoint are never deleted: states and settings would go with them; docs/install/uninstall.md says how Holdpoint is taken away"
       reason: Forbidden
     - expression: "request.operation == 'DELETE' || variables.finalize || variables.labels == variables.before || (variables.tools && (request.operation == 'CREATE' || (variables.limits && (request.userInfo.username in ['{{ join "', '" (required "installers: with none, nobody could ever upgrade" .Values.installers) }}']))))"
       message: "holdpoint/N1: the labels of Holdpoint's namespaces are frozen: they hold the limits of its pods, and webhooks choose by them. The installer may add those of Helm and GitOps tools; label what lies in them, or a namespace of your own"

@@ -243,7 +243,7 @@ spec:
           && size(variables.placed) == size(variables.placement.filter(p, p != 'autopilot'))
           && variables.placed.all(p, p in variables.placement)
           && variables.placement.all(p, p == 'autopilot' || p in variables.placed))
-      message: "holdpoint/R1: a run must have exactly the installed node selector and node affinity, and no spread constraint, claim or extended resource, because its node gets its tokens; name them in the values runs.nodeSelector and runs.affinity, or set autopilot on GKE Autopilot (docs/cluster-settings.md)"
+      message: "holdpoint/R1: a run must have exactly the installed node selector and node affinity, and no spread constraint, claim or extended resource, because its node gets its tokens; name them in the values runs.nodeSelector and runs.affinity, or set autopilot on GKE Autopilot (docs/install/cluster-settings.md)"
       reason: Forbidden
 ---
 apiVersion: admissionregistration.k8s.io/v1

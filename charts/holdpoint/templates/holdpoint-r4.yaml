@@ -97,7 +97,7 @@ spec:
       message: "holdpoint/R4: what runs in holdpoint-system is installed, changed and restarted by the installer alone; have it install what you want changed"
       reason: Forbidden
     - expression: request.operation != 'DELETE'
-      message: "holdpoint/R4: what runs in holdpoint-system is not deleted, not by the installer either; have it scale it to 0 (kubectl scale), or see docs/uninstall.md"
+      message: "holdpoint/R4: what runs in holdpoint-system is not deleted, not by the installer either; have it scale it to 0 (kubectl scale), or see docs/install/uninstall.md"
       reason: Forbidden
     - expression: "variables.kind in ['deployments', 'cronjobs'] || variables.same || variables.made"
       message: "holdpoint/R4: pods in holdpoint-system are made by Kubernetes from what the installer installed, and never change: whoever runs one there is the attestor; run yours in another namespace"

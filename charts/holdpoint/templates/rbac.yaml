@@ -364,7 +364,7 @@ roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: holdpoint-agent
 subjects:
 - {apiGroup: rbac.authorization.k8s.io, kind: Group, name: "system:serviceaccounts:holdpoint-agents"}
 ---
-# Two people of this group together delete what protects and free a lock (rules D2, D3, L2, L3; docs/two-people.md); one of
+# Two people of this group together delete what protects and free a lock (rules D2, D3, L2, L3; docs/operate/two-person-operations.md); one of
 # them alone does neither.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole

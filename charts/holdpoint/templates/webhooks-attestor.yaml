@@ -1,6 +1,6 @@
 {{- if (.Values.webhooks).attestor }}
 {{- /* Generated from manifests/. Edit there, then: mvn -pl e2e -am test -Dtest=ChartTest -Dholdpoint.write */ -}}
-# Optional: lets a forge's webhooks reach the attestor. See docs/forges.md.
+# Optional: lets a forge's webhooks reach the attestor. See docs/install/forges.md.
 apiVersion: v1
 kind: Service
 metadata: {annotations: {helm.sh/resource-policy: keep}, name: attestor-webhooks, namespace: holdpoint-system}

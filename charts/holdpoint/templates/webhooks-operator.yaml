@@ -1,6 +1,6 @@
 {{- if (.Values.webhooks).operator }}
 {{- /* Generated from manifests/. Edit there, then: mvn -pl e2e -am test -Dtest=ChartTest -Dholdpoint.write */ -}}
-# Optional: lets a forge's webhooks reach the operator. See docs/forges.md.
+# Optional: lets a forge's webhooks reach the operator. See docs/install/forges.md.
 apiVersion: v1
 kind: Service
 metadata: {annotations: {helm.sh/resource-policy: keep}, name: operator-webhooks, namespace: holdpoint-system}

@@ -1,4 +1,4 @@
-# One root module with its state. See docs/providers.md for providers, and docs/cloud.md for cloud roles.
+# One root module with its state. See docs/stacks/providers-and-engines.md for providers, and docs/install/cloud-sign-in.md for cloud roles.
 apiVersion: holdpoint.dev/v1alpha1
 kind: InfrastructureStack
 metadata: {name: shop}

@@ -1,4 +1,4 @@
-# What no change destroys, whoever approves it, until two people lift the guard for it: docs/two-people.md.
+# What no change destroys, whoever approves it, until two people lift the guard for it: docs/operate/two-person-operations.md.
 apiVersion: holdpoint.dev/v1alpha1
 kind: DeletionGuard
 metadata: {name: shop-data}

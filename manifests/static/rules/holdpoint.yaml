@@ -172,7 +172,7 @@ spec:
       expression: has(request.subResource) && request.subResource == 'status'
   validations:
     - expression: request.operation != 'DELETE' || (variables.server && !variables.kind)
-      message: "holdpoint/G3: the kinds of Holdpoint are never deleted: all stacks, locks and states would go with them; docs/uninstall.md says how Holdpoint is taken away"
+      message: "holdpoint/G3: the kinds of Holdpoint are never deleted: all stacks, locks and states would go with them; docs/install/uninstall.md says how Holdpoint is taken away"
       reason: Forbidden
     - expression: "request.operation == 'DELETE' || (variables.server && (!variables.kind || variables.status)) || (variables.kind && !variables.status && (request.userInfo.username in ['${installer}'])) || (request.operation == 'UPDATE' && [dyn(object), dyn(oldObject)].all(o, o.all(k, k in ['metadata'] || dyn(object)[?k] == dyn(oldObject)[?k])) && [dyn(object).metadata, dyn(oldObject).metadata].all(o, o.all(k, k in ['managedFields', 'resourceVersion'] || dyn(object).metadata[?k] == dyn(oldObject).metadata[?k])))"
       message: "holdpoint/G3: the kinds of Holdpoint are written by the installer and served by the API server itself, and by nobody else; have the installer install another release"
@@ -401,7 +401,7 @@ spec:
       message: "holdpoint/N2: permissions, quotas, network rules and accounts of Holdpoint's namespaces are the installer's; have it install what you want changed"
       reason: Forbidden
     - expression: "request.operation != 'DELETE' || variables.kind == 'configmaps' || request.namespace == 'holdpoint-release' || (variables.kind == 'serviceaccounts' ? request.namespace == 'holdpoint-agents' || !(request.namespace in ['holdpoint-runs-plan', 'holdpoint-runs-render', 'holdpoint-runs-apply'] || variables.name in ['controller', 'attestor', 'canary', 'retention', 'render', 'approved-plans']) : !variables.name.startsWith('holdpoint-'))"
-      message: "holdpoint/N2: what applies and agents need is not deleted, not by the installer either: an apply at work would lose its lock; docs/uninstall.md says what stays of a stack"
+      message: "holdpoint/N2: what applies and agents need is not deleted, not by the installer either: an apply at work would lose its lock; docs/install/uninstall.md says what stays of a stack"
       reason: Forbidden
     - expression: "!variables.counts || request.userInfo.username == 'system:apiserver' || (request.userInfo.username == 'system:kube-controller-manager' || (request.userInfo.username in ['${controllerManager}'] && (!request.userInfo.username.startsWith('system:serviceaccount:') || request.userInfo.?extra['authentication.kubernetes.io/credential-id'].orValue([]).exists(id, id.startsWith('JTI=')))) || (request.userInfo.username in ['system:serviceaccount:kube-system:resourcequota-controller'] && request.userInfo.?extra['authentication.kubernetes.io/credential-id'].orValue([]).exists(id, id.startsWith('JTI='))))"
       message: "holdpoint/N2: what a quota of Holdpoint's counts is counted by Kubernetes alone: with other numbers the next state would find no place; have the installer change the quota"
@@ -456,7 +456,7 @@ spec:
       message: "holdpoint/N2B: what Holdpoint's identities may do is the installer's to say; have it install that, or bind a role of another name"
       reason: Forbidden
     - expression: request.operation != 'DELETE'
-      message: "holdpoint/N2B: permissions that stacks need are not deleted, not by the installer either: an apply at work would lose its own; docs/uninstall.md says what stays of a stack"
+      message: "holdpoint/N2B: permissions that stacks need are not deleted, not by the installer either: an apply at work would lose its own; docs/install/uninstall.md says what stays of a stack"
       reason: Forbidden
 ---
 apiVersion: admissionregistration.k8s.io/v1
@@ -513,13 +513,13 @@ spec:
       expression: "object == null ? {} : dyn(object).?data.orValue({})"
   validations:
     - expression: request.operation != 'DELETE'
-      message: "holdpoint/N2C: the keys of Holdpoint are never deleted: without them no state can be decrypted; docs/keys.md says how to use another one"
+      message: "holdpoint/N2C: the keys of Holdpoint are never deleted: without them no state can be decrypted; docs/security/keys.md says how to use another one"
       reason: Forbidden
     - expression: "request.operation == 'DELETE' || variables.old.all(name, name.replace('.aws-kms', '') in variables.now || name.replace('.aws-kms', '') + '.aws-kms' in variables.now)"
-      message: "holdpoint/N2C: no key is taken out of this Secret: without it states cannot be decrypted; put a new one beside it, as docs/keys.md says"
+      message: "holdpoint/N2C: no key is taken out of this Secret: without it states cannot be decrypted; put a new one beside it, as docs/security/keys.md says"
       reason: Forbidden
     - expression: "request.operation == 'DELETE' || !('states' in variables.old) || !('states' in variables.now) || size(variables.old['states']) < 4 || variables.now['states'].startsWith(variables.old['states'].substring(0, size(variables.old['states']) - 4))"
-      message: "holdpoint/N2C: each state is encrypted with the key of its time, so add a new key after the old ones in the file states; docs/keys.md says how"
+      message: "holdpoint/N2C: each state is encrypted with the key of its time, so add a new key after the old ones in the file states; docs/security/keys.md says how"
       reason: Forbidden
     - expression: request.operation == 'DELETE' || !dyn(object).?immutable.orValue(false)
       message: "holdpoint/N2C: a Secret that never changes takes no new key, and nobody may delete this one; leave immutable out"
@@ -1447,7 +1447,7 @@ spec:
       message: "holdpoint/L2: the ledger head is raised by the attestor alone; it follows the branch holdpoint-ledger"
       reason: Forbidden
     - expression: variables.attestor || object.?status.?recovery == oldObject.?status.?recovery
-      message: "holdpoint/L2: only the attestor sets status.recovery, from a signed takeover; see docs/recovery.md"
+      message: "holdpoint/L2: only the attestor sets status.recovery, from a signed takeover; see docs/operate/disaster-recovery.md"
       reason: Forbidden
 ---
 apiVersion: admissionregistration.k8s.io/v1
@@ -1834,7 +1834,7 @@ spec:
           && size(variables.placed) == size(variables.placement.filter(p, p != 'autopilot'))
           && variables.placed.all(p, p in variables.placement)
           && variables.placement.all(p, p == 'autopilot' || p in variables.placed))
-      message: "holdpoint/R1: a run must have exactly the installed node selector and node affinity, and no spread constraint, claim or extended resource, because its node gets its tokens; name them in the values runs.nodeSelector and runs.affinity, or set autopilot on GKE Autopilot (docs/cluster-settings.md)"
+      message: "holdpoint/R1: a run must have exactly the installed node selector and node affinity, and no spread constraint, claim or extended resource, because its node gets its tokens; name them in the values runs.nodeSelector and runs.affinity, or set autopilot on GKE Autopilot (docs/install/cluster-settings.md)"
       reason: Forbidden
 ---
 apiVersion: admissionregistration.k8s.io/v1
@@ -2062,7 +2062,7 @@ spec:
           && size(variables.placed) == size(variables.placement.filter(p, p != 'autopilot'))
           && variables.placed.all(p, p in variables.placement)
           && variables.placement.all(p, p == 'autopilot' || p in variables.placed))
-      message: "holdpoint/R2: a run must have exactly the installed node selector and node affinity, and no spread constraint, claim or extended resource, because its node gets its tokens; name them in the values runs.nodeSelector and runs.affinity, or set autopilot on GKE Autopilot (docs/cluster-settings.md)"
+      message: "holdpoint/R2: a run must have exactly the installed node selector and node affinity, and no spread constraint, claim or extended resource, because its node gets its tokens; name them in the values runs.nodeSelector and runs.affinity, or set autopilot on GKE Autopilot (docs/install/cluster-settings.md)"
       reason: Forbidden
 ---
 apiVersion: admissionregistration.k8s.io/v1
@@ -2336,7 +2336,7 @@ spec:
       message: "holdpoint/R4: what runs in holdpoint-system is installed, changed and restarted by the installer alone; have it install what you want changed"
       reason: Forbidden
     - expression: request.operation != 'DELETE'
-      message: "holdpoint/R4: what runs in holdpoint-system is not deleted, not by the installer either; have it scale it to 0 (kubectl scale), or see docs/uninstall.md"
+      message: "holdpoint/R4: what runs in holdpoint-system is not deleted, not by the installer either; have it scale it to 0 (kubectl scale), or see docs/install/uninstall.md"
       reason: Forbidden
     - expression: "variables.kind in ['deployments', 'cronjobs'] || variables.same || variables.made"
       message: "holdpoint/R4: pods in holdpoint-system are made by Kubernetes from what the installer installed, and never change: whoever runs one there is the attestor; run yours in another namespace"
@@ -2983,7 +2983,7 @@ spec:
       expression: "variables.labels[?'app.kubernetes.io/part-of'].orValue('') == 'holdpoint' && variables.before.all(k, !k.startsWith('pod-security.') || variables.labels[?k] == variables.before[?k])"
   validations:
     - expression: request.operation != 'DELETE'
-      message: "holdpoint/N1: the namespaces of Holdpoint are never deleted: states and settings would go with them; docs/uninstall.md says how Holdpoint is taken away"
+      message: "holdpoint/N1: the namespaces of Holdpoint are never deleted: states and settings would go with them; docs/install/uninstall.md says how Holdpoint is taken away"
       reason: Forbidden
     - expression: "request.operation == 'DELETE' || variables.finalize || variables.labels == variables.before || (variables.tools && (request.operation == 'CREATE' || (variables.limits && (request.userInfo.username in ['${installer}']))))"
       message: "holdpoint/N1: the labels of Holdpoint's namespaces are frozen: they hold the limits of its pods, and webhooks choose by them. The installer may add those of Helm and GitOps tools; label what lies in them, or a namespace of your own"

@@ -12,7 +12,7 @@ spec:
     - {tier: Critical, approvals: 2, signedTags: 2, touch: Required}
   massDestroy: {count: 5, percent: 20}
   roundHours: 72
-  # Nothing is applied by another Holdpoint than the one that people signed for: docs/releases.md
+  # Nothing is applied by another Holdpoint than the one that people signed for: docs/security/release-pinning.md
   releases:
     - image: ${image}
       rules: ${rules}

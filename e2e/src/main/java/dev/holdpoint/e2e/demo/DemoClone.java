@@ -63,7 +63,7 @@ public final class DemoClone {
     }
 
     /**
-     * Votes as docs/reviewing.md says: fills in the template, signs a tag on the preview commit, pushes it.
+     * Votes as docs/changes/reviewing.md says: fills in the template, signs a tag on the preview commit, pushes it.
      *
      * @return what the push said
      */

@@ -47,7 +47,7 @@ public final class DemoCommand implements Callable<Integer> {
                             + " has it unpacked), or auto (the first of example, aws and plain that is possible; the default).")
     private Material estate;
 
-    @Option(names = "--record", description = "Writes what is shown to docs/demo.md.")
+    @Option(names = "--record", description = "Writes what is shown to docs/start/demo.md.")
     private boolean record;
 
     private final Cache cache = Cache.ofThisMachine();
@@ -95,7 +95,7 @@ public final class DemoCommand implements Callable<Integer> {
                 .ifPresent(gitea -> out.println("To review a change yourself, log in at " + gitea.url()
                         + " as ben, password " + gitea.password("ben") + "."));
         if (record) {
-            TextFile.write(root.resolve("docs/demo.md"), show.recording());
+            TextFile.write(root.resolve("docs/start/demo.md"), show.recording());
         }
         return failures == 0 ? 0 : BUG;
     }

@@ -70,8 +70,8 @@ public final class Show {
         return failures;
     }
 
-    /** The text of docs/demo.md. */
+    /** The text of docs/start/demo.md. */
     public String recording() {
-        return "# The demo, recorded\n" + transcript;
+        return "# Demo\n" + transcript;
     }
 }

@@ -141,7 +141,7 @@ public final class GiteaServer {
         return new GiteaUser(http, url(), name, "token " + token(name));
     }
 
-    /** The least that docs/forges.md names for each role; people get the operator's. */
+    /** The least that docs/install/forges.md names for each role; people get the operator's. */
     private static List<String> scopes(String name) {
         return switch (name) {
             case "reader" -> List.of("read:repository");
@@ -176,7 +176,7 @@ public final class GiteaServer {
         });
     }
 
-    /** Creates a public repository of an organisation, which these accounts may write to, set up as docs/forges.md says. */
+    /** Creates a public repository of an organisation, which these accounts may write to, set up as docs/install/forges.md says. */
     public void createRepository(String owner, String name, List<String> writers) {
         GiteaUser admin = admin();
         if (admin.attempt("GET", "/orgs/" + owner, null).statusCode() != 200) {

@@ -4,7 +4,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The reader's access and the branch protection that docs/forges.md describes. */
+/** The reader's access and the branch protection that docs/install/forges.md describes. */
 public final class GiteaSetup {
     private GiteaSetup() {}
 
@@ -20,7 +20,7 @@ public final class GiteaSetup {
         admin.post(path + "/branch_protections", onlyPusher("holdpoint-ledger", "attestor"));
     }
 
-    /** Lets the operator's account push the ledger too, for the one bot account of docs/getting-started.md. */
+    /** Lets the operator's account push the ledger too, for the one bot account of docs/start/getting-started.md. */
     public static void shareAccount(GiteaServer gitea, String repository) {
         gitea.admin()
                 .send(

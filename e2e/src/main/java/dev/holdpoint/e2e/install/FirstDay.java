@@ -30,7 +30,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * The starting point of docs/getting-started.md: a cluster without Holdpoint, the example application on Gitea and in a mock AWS, and its
+ * The starting point of docs/start/getting-started.md: a cluster without Holdpoint, the example application on Gitea and in a mock AWS, and its
  * owner's home folder with the CLI archive.
  */
 public final class FirstDay implements ClusterInstallation {
@@ -163,7 +163,7 @@ public final class FirstDay implements ClusterInstallation {
 
                   %s
 
-                Then follow docs/getting-started.md, and add $LOCAL_FLAGS to its init command.
+                Then follow docs/start/getting-started.md, and add $LOCAL_FLAGS to its init command.
                 """.formatted(gitea.url() + "/" + REPOSITORY, gitea.password("ada"), ShellWord.of(shell()));
     }
 

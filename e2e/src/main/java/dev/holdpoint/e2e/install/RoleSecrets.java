@@ -17,7 +17,7 @@ import java.util.Optional;
  *
  * @param people folder with everybody's keys, those of both roles among them
  * @param passwords of the Git server, one file per user
- * @param kms closes what must not be read in the cluster, where the installation has one: docs/keys.md
+ * @param kms closes what must not be read in the cluster, where the installation has one: docs/security/keys.md
  */
 record RoleSecrets(Path people, Path passwords, String gitUrl, Optional<FakeKms> kms) {
     void applyAs(Kubectl admin) {

@@ -15,7 +15,7 @@ record Answer(int code, String text) {
             case "rbac" -> code == HttpURLConnection.HTTP_FORBIDDEN && !text.contains("holdpoint/");
             // Which looks at a pod before any rule does.
             case "pod-security" -> code == HttpURLConnection.HTTP_FORBIDDEN && text.contains("violates PodSecurity");
-            // An authorizer that answers by an error: docs/static-profile.md.
+            // An authorizer that answers by an error: docs/security/admission-policies.md#static-profile.
             case "reads" -> text.contains("holdpoint/reads: ");
             default -> refused() && text.contains("holdpoint/" + rule + ": ");
         });

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(ClusterExtension.class)
 class InstalledObjectsTest {
     private static final String FINALIZER =
-            "its finalizer keeps it in force, and the canary stops applies: docs/two-people.md";
+            "its finalizer keeps it in force, and the canary stops applies: docs/operate/two-person-operations.md";
 
     /** Kinds that one person may delete, and why nothing is lost with them. */
     private static final Map<String, String> HARMLESS = Map.of(

@@ -173,7 +173,7 @@ class StaticProfileTest implements AttackSuite {
                 () -> cluster.admin().namespaces().withName(name).get() == null);
     }
 
-    /** In this profile rule G1 guards the objects of the other profile as well: docs/admission.md. */
+    /** In this profile rule G1 guards the objects of the other profile as well: docs/security/admission-policies.md. */
     @Test
     void rules_of_the_other_profile_beside_them_are_guarded_by_them() {
         try (var text = new ByteArrayInputStream(
@@ -201,7 +201,7 @@ class StaticProfileTest implements AttackSuite {
         assertThat(cluster.installer().resource(sample).dryRun().create()).isNotNull();
     }
 
-    /** A rule about mutating policies is asked in this profile alone: docs/admission.md. */
+    /** A rule about mutating policies is asked in this profile alone: docs/security/admission-policies.md. */
     @Test
     void nobody_rewrites_requests_by_a_policy() {
         Map<String, Object> policy = policy(

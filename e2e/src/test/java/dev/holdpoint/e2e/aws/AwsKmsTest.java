@@ -69,6 +69,6 @@ class AwsKmsTest {
         assertThat(kms.open(closed, "the key")).isEqualTo(KEY);
         assertThatThrownBy(() -> kms.open(KEY, "the key"))
                 .isInstanceOf(Stalled.class)
-                .hasMessageContainingAll("the key", "docs/keys.md");
+                .hasMessageContainingAll("the key", "docs/security/keys.md");
     }
 }

@@ -54,7 +54,7 @@ class WorkflowLintTest {
     }
 
     private static String example() {
-        return DocPage.of(ROOT, "docs/check.md")
+        return DocPage.of(ROOT, "docs/start/check-plans-locally.md")
                 .block("actions/check@")
                 .replace("OWNER/holdpoint/.github/actions/check@VERSION", "./.github/actions/check");
     }

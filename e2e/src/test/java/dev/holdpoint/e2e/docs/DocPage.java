@@ -17,7 +17,7 @@ public record DocPage(String name, String text) {
     private static final Pattern BLOCK = Pattern.compile("(?ms)^ *```[a-z]*\\n(.*?)^ *```$");
     private static final Pattern SPAN = Pattern.compile("`([^`\\n]+)`");
 
-    /** @param name as {@code docs/install.md} */
+    /** @param name as {@code docs/install/install.md} */
     public static DocPage of(Path root, String name) {
         return new DocPage(name, TextFile.readIfThere(root.resolve(name)).orElseThrow());
     }

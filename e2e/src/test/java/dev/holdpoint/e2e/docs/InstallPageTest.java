@@ -41,8 +41,8 @@ import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
 /**
- * {@code docs/manual-install.md} from its first signature to its last command, by three people and an installer, on an API server
- * where nothing was before; then {@code docs/releases.md} and the lifting of a guard, which go on from there.
+ * {@code docs/install/install-by-hand.md} from its first signature to its last command, by three people and an installer, on an API server
+ * where nothing was before; then {@code docs/security/release-pinning.md} and the lifting of a guard, which go on from there.
  */
 class InstallPageTest {
     private static final List<String> PEOPLE = List.of("ada", "ben", "cleo");
@@ -64,7 +64,7 @@ class InstallPageTest {
         ClusterExtension.trouble(false).ifPresent(why -> assumeTrue(false, why));
         bare = BareCluster.start();
         Path helm = new GoTools(bare.root(), bare.cache(), new Progress(System.err, bare.cache())).binary(GoTool.HELM);
-        page = DocPage.of(bare.root(), "docs/manual-install.md");
+        page = DocPage.of(bare.root(), "docs/install/install-by-hand.md");
         terminal = Terminal.in(folder, bare.cluster().kubectl(), helm);
         admin = bare.cluster().adminKubeconfig();
         installer = bare.cluster().kubeconfig(Release.INSTALLER);
@@ -210,12 +210,13 @@ class InstallPageTest {
         TextFile.write(file("change.yaml"), DocPage.of(bare.root(), "README.md").block("kind: InfrastructureChange"));
         assertThat(terminal.type(file("agent"), "kubectl create -f change.yaml"))
                 .contains("created");
-        terminal.type(installer, DocPage.of(bare.root(), "docs/state.md").inSentence("kubectl create quota"));
+        terminal.type(
+                installer, DocPage.of(bare.root(), "docs/operate/state.md").inSentence("kubectl create quota"));
     }
 
-    /** docs/keys.md: what the first key closed opens when there is a second one. */
+    /** docs/security/keys.md: what the first key closed opens when there is a second one. */
     private void keysOfStates() {
-        DocPage keys = DocPage.of(bare.root(), "docs/keys.md");
+        DocPage keys = DocPage.of(bare.root(), "docs/security/keys.md");
         String first = publicHalf(terminal.type(admin, keys.block("> states\n")));
         byte[] closed = HybridCipher.of(states(), first).encrypt(new byte[] {1}, "state");
         String second = publicHalf(terminal.type(admin, keys.block(">> states")));
@@ -239,7 +240,7 @@ class InstallPageTest {
     private void upgrade() {
         terminal.type(
                 installer,
-                DocPage.of(bare.root(), "docs/install.md")
+                DocPage.of(bare.root(), "docs/install/install.md")
                         .block("helm upgrade")
                         .replace("NEW@sha256:…", NEXT)
                         .replace("OLD@sha256:…", FIRST));
@@ -252,7 +253,7 @@ class InstallPageTest {
 
     /** {@code values.yaml} is what the upgrade was made with. */
     private void peopleSignForIt() {
-        DocPage releases = DocPage.of(bare.root(), "docs/releases.md");
+        DocPage releases = DocPage.of(bare.root(), "docs/security/release-pinning.md");
         String shown = releases.block("helm template");
         terminal.type(installer, shown.lines().findFirst().orElseThrow());
         String printed = holdpoint(releases.commands("helm template").getFirst(), "ada");
@@ -272,7 +273,7 @@ class InstallPageTest {
     }
 
     private void peopleLiftAGuard() {
-        DocPage people = DocPage.of(bare.root(), "docs/two-people.md");
+        DocPage people = DocPage.of(bare.root(), "docs/operate/two-person-operations.md");
         String lifts = people.block("  lifts:").replaceFirst("(?s).*(?=  lifts:)", "");
         TextFile.write(
                 file("guard.yaml"),

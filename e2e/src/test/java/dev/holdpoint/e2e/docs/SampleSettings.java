@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Matcher;
 
-/** The settings that docs/manual-install.md tells people to start from, with what they only outline filled in. */
+/** The settings that docs/install/install-by-hand.md tells people to start from, with what they only outline filled in. */
 public final class SampleSettings {
     /** In the order in which they are applied. */
     public static final List<String> FILES =

@@ -60,7 +60,7 @@ class GitHubAppTest extends OnForge {
         repository.server.revoke(hosted.token("ben"));
         assertThatThrownBy(hosted.forge("ben")::listOpen)
                 .isInstanceOf(Stalled.class)
-                .hasMessageContainingAll("Bad credentials", "docs/forges.md#github")
+                .hasMessageContainingAll("Bad credentials", "docs/install/forges.md#github")
                 .hasMessageNotContaining(hosted.token("ben"));
     }
 

@@ -25,7 +25,7 @@ class GitHubAuditTest extends OnForge {
         super(GitHubRepository::withApps);
     }
 
-    /** As docs/forges.md says, for the Apps and for Ada as an operator with a token. */
+    /** As docs/install/forges.md says, for the Apps and for Ada as an operator with a token. */
     @BeforeEach
     void protect() {
         repository = (GitHubRepository) hosted;

@@ -29,7 +29,7 @@ import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-/** A repository on the fake GitHub. The operator and the attestor have exactly the permissions that docs/forges.md lists. */
+/** A repository on the fake GitHub. The operator and the attestor have exactly the permissions that docs/install/forges.md lists. */
 final class GitHubRepository implements HostedRepository {
     private static final Set<String> OPERATOR_APP =
             Set.of("contents:write", "pull_requests:write", "checks:write", "issues:write");

@@ -19,7 +19,7 @@ import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Each test changes the set-up that docs/forges.md recommends. */
+/** Each test changes the set-up that docs/install/forges.md recommends. */
 @InPodLane
 class GitLabAuditTest extends OnGitLab {
     private static final String LEDGER = "holdpoint-ledger";

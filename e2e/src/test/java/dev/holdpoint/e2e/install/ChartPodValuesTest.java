@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What Helm makes of the values in docs/cluster-settings.md. */
+/** What Helm makes of the values in docs/install/cluster-settings.md. */
 class ChartPodValuesTest {
     static final String IMAGE = "localhost/holdpoint@sha256:" + "1".repeat(64);
 

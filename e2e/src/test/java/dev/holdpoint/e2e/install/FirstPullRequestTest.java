@@ -40,7 +40,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The commands of {@code docs/getting-started.md}, by one person, from an empty cluster to a merged pull request. The controller manager
+ * The commands of {@code docs/start/getting-started.md}, by one person, from an empty cluster to a merged pull request. The controller manager
  * and the scheduler run as service accounts, as on Gardener.
  */
 @Tag("slow")
@@ -74,7 +74,7 @@ class FirstPullRequestTest {
         InstalledCluster.trouble()
                 .or(() -> new GoTools(ROOT, cache, progress).unavailable(GoTool.GITEA))
                 .ifPresent(why -> abort(why));
-        DocPage page = DocPage.of(ROOT, "docs/getting-started.md");
+        DocPage page = DocPage.of(ROOT, "docs/start/getting-started.md");
         List<String> commands = Stream.of("init", "install", "agent kubeconfig", "propose")
                 .map(name -> page.block("holdpoint " + name).strip())
                 .toList();

@@ -42,7 +42,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 
-/** What docs/install.md says about Helm, word for word, on an API server where nothing was before. */
+/** What docs/install/install.md says about Helm, word for word, on an API server where nothing was before. */
 class HelmInstallTest {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final int ROLES = 4;
@@ -137,7 +137,7 @@ class HelmInstallTest {
         chart("install", "0", former).run();
         assertThat(policies()).contains("holdpoint-a1");
 
-        // What a former chart had beside its templates becomes part of the release: docs/install.md.
+        // What a former chart had beside its templates becomes part of the release: docs/install/install.md.
         chart(
                         "upgrade",
                         "1",
@@ -163,7 +163,7 @@ class HelmInstallTest {
         nobodyElseReadsSecrets();
     }
 
-    /** docs/releases.md: what `helm template` prints, signed for beforehand, is what the canary finds. */
+    /** docs/security/release-pinning.md: what `helm template` prints, signed for beforehand, is what the canary finds. */
     private void peopleCanSignForIt() throws JsonProcessingException {
         Path rendered = folder("rendered").resolve("all.yaml");
         TextFile.write(
@@ -264,7 +264,7 @@ class HelmInstallTest {
                 .getAllowed();
     }
 
-    /** Helm writes the rules after the Deployments, so the first new pods are refused: docs/install.md. */
+    /** Helm writes the rules after the Deployments, so the first new pods are refused: docs/install/install.md. */
     private void podsArrive(String digest) {
         Wait.until("each role has a pod of the new image, though nobody did anything", Duration.ofMinutes(2), () -> {
             String images = admin.run(
@@ -328,10 +328,10 @@ class HelmInstallTest {
                 .strip();
     }
 
-    /** The commands of docs/uninstall.md. */
+    /** The commands of docs/install/uninstall.md. */
     private void uninstall() {
-        String text =
-                TextFile.readIfThere(bare.root().resolve("docs/uninstall.md")).orElseThrow();
+        String text = TextFile.readIfThere(bare.root().resolve("docs/install/uninstall.md"))
+                .orElseThrow();
         Matcher commands = Pattern.compile("(?m)^kubectl (.+)$").matcher(text);
         int run = 0;
         while (commands.find()) {

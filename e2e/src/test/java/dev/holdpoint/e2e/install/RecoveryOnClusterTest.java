@@ -40,7 +40,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Applies a change, destroys the cluster with its etcd data, and runs the commands of {@code docs/recovery.md} on a new one. */
+/** Applies a change, destroys the cluster with its etcd data, and runs the commands of {@code docs/operate/disaster-recovery.md} on a new one. */
 @Tag("slow")
 @OnlyInFull
 class RecoveryOnClusterTest {
@@ -109,7 +109,7 @@ class RecoveryOnClusterTest {
             String pin = found(
                     "rosterPin: \"?([0-9a-f]{64})", Files.readString(ada.home().resolve("holdpoint/values.yaml")));
             String output = type("ROSTER_PIN=" + pin + "\n"
-                    + DocPage.of(ROOT, "docs/recovery.md").block("--prepare"));
+                    + DocPage.of(ROOT, "docs/operate/disaster-recovery.md").block("--prepare"));
 
             assertThat(output).contains("recovered serial", "takeover", "SOUND");
             assertThat(digest(cluster)).isEqualTo(digest);

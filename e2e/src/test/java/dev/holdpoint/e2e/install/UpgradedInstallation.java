@@ -109,7 +109,7 @@ public final class UpgradedInstallation {
         awaitRollout();
     }
 
-    /** The policy pins releases, so the new one is signed first: docs/releases.md. */
+    /** The policy pins releases, so the new one is signed first: docs/security/release-pinning.md. */
     public void signNewRelease() {
         Path rendered = TextFile.write(
                 folder.resolve("new.yaml"),
@@ -131,13 +131,13 @@ public final class UpgradedInstallation {
         installer.apply(policy);
     }
 
-    /** Types the commands of docs/install.md. */
+    /** Types the commands of docs/install/install.md. */
     public void upgrade() {
         Terminal terminal = Terminal.in(folder, cluster.kubectl(), helm);
         terminal.type(admin.kubeconfig(), "cp -R '%1$s/charts' '%1$s/manifests' .".formatted(site.root()));
         terminal.type(
                 installer.kubeconfig(),
-                DocPage.of(site.root(), "docs/install.md")
+                DocPage.of(site.root(), "docs/install/install.md")
                         .block("helm upgrade")
                         .replace("NEW@sha256:…", newImage)
                         .replace("OLD@sha256:…", oldImage));

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * One person takes {@code examples/webapp} from local state to everyday changes, on pods, with Terraform and the AWS provider. She types only
- * the commands of {@code docs/getting-started.md} and those that Holdpoint prints. The reviews are kept in {@code target/webapp-reviews}.
+ * the commands of {@code docs/start/getting-started.md} and those that Holdpoint prints. The reviews are kept in {@code target/webapp-reviews}.
  */
 @Tag("slow")
 class WebappJourneyTest {
@@ -42,7 +42,7 @@ class WebappJourneyTest {
 
     private final Cache cache = Cache.ofThisMachine();
     private final Progress progress = new Progress(System.err, cache);
-    private final DocPage page = DocPage.of(ROOT, "docs/getting-started.md");
+    private final DocPage page = DocPage.of(ROOT, "docs/start/getting-started.md");
     private final List<String> typed = new ArrayList<>();
     private final StringBuilder published = new StringBuilder();
     private NewUser ada;

@@ -25,7 +25,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** docs/cluster-settings.md: the chart's values reach every run, the policies admit those runs, and Git goes through the proxy. */
+/** docs/install/cluster-settings.md: the chart's values reach every run, the policies admit those runs, and Git goes through the proxy. */
 final class ClusterSettingsOnClusterTest {
     private static final String VALUES = """
             pullPolicy: Never

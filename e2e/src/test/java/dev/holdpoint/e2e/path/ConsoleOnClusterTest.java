@@ -28,7 +28,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The chart's console under the admission policies, reached as docs/console.md says. */
+/** The chart's console under the admission policies, reached as docs/operate/console.md says. */
 class ConsoleOnClusterTest {
     private static final String NAMESPACE = "--namespace=holdpoint-console";
     private static final Pattern FORWARDING = Pattern.compile("Forwarding from (127.0.0.1:\\d+) ");

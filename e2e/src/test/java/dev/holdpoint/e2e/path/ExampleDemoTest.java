@@ -83,7 +83,7 @@ final class ExampleDemoTest {
                             + transcript)
                     .isZero();
             if (Boolean.getBoolean("holdpoint.write")) {
-                TextFile.write(root.resolve("docs/demo.md"), transcript);
+                TextFile.write(root.resolve("docs/start/demo.md"), transcript);
             }
             assertThat(transcript)
                     .contains(

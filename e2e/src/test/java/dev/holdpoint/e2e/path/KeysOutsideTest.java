@@ -26,7 +26,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
-/** docs/keys.md on a cluster that has its keys in Secrets: they move into a KMS, and changes go on. */
+/** docs/security/keys.md on a cluster that has its keys in Secrets: they move into a KMS, and changes go on. */
 @AtThePlace
 @EnabledIfSystemProperty(named = "holdpoint.full", matches = "true", disabledReason = "keys in a KMS: --full")
 final class KeysOutsideTest {

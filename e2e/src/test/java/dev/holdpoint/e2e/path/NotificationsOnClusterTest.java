@@ -25,7 +25,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** docs/notifications.md: the operator's pod posts through its proxy, and the admission policies let it record that. */
+/** docs/operate/notifications.md: the operator's pod posts through its proxy, and the admission policies let it record that. */
 final class NotificationsOnClusterTest {
     private static final String HOST = "hooks.example.test";
     private static final String CHANGE = "fails";

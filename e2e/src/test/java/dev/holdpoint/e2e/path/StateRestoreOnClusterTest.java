@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * A person restores an encrypted state and then undoes that, without the key and with no other permissions than those in
- * docs/state-restore.md.
+ * docs/operate/state-versions.md.
  */
 @OnlyInFull
 @AtThePlace
@@ -81,7 +81,7 @@ final class StateRestoreOnClusterTest {
                 .withConfig(Config.fromKubeconfig(
                         place.cluster().kubeconfig(Release.INSTALLER).toFile()))
                 .build()) {
-            DocPage page = DocPage.of(Path.of(System.getProperty("holdpoint.root")), "docs/state-restore.md");
+            DocPage page = DocPage.of(Path.of(System.getProperty("holdpoint.root")), "docs/operate/state-versions.md");
             installer.resourceList(page.block("name: state-restore")).create();
         }
         ApproverRoster roster =

@@ -161,7 +161,7 @@ class GuardsTest {
         }
     }
 
-    /** Measured on 1.36: docs/admission.md. Whoever reads the promises of the API profile must know this. */
+    /** Measured on 1.36: docs/security/admission-policies.md. Whoever reads the promises of the API profile must know this. */
     @Test
     void in_the_api_profile_the_api_server_asks_no_rule_about_rules() {
         Attempt.of(() -> cast.mallory()

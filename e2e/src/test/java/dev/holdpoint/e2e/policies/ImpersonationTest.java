@@ -19,7 +19,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** No rule sees who speaks in another's name; the search that docs/alarms.md gives for the audit log does. */
+/** No rule sees who speaks in another's name; the search that docs/operate/monitoring.md gives for the audit log does. */
 @ExtendWith(ClusterExtension.class)
 class ImpersonationTest {
     private static final String SEARCH = "grep -E ";
@@ -73,7 +73,7 @@ class ImpersonationTest {
 
     /** Runs the very line of the page. */
     private static List<String> found(TestCluster test) {
-        Path page = test.root().resolve("docs/alarms.md");
+        Path page = test.root().resolve("docs/operate/monitoring.md");
         String line = TextFile.readIfThere(page)
                 .orElseThrow()
                 .lines()

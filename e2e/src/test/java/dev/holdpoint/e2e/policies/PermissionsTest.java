@@ -36,7 +36,7 @@ class PermissionsTest {
     private static final Path TABLE = Path.of(System.getProperty("holdpoint.root", ".."))
             .toAbsolutePath()
             .normalize()
-            .resolve("docs/permissions.md");
+            .resolve("docs/reference/permissions.md");
 
     private static final List<String> PLACES = List.of(
             "holdpoint-system",
@@ -93,12 +93,12 @@ class PermissionsTest {
     @Test
     void each_identity_may_do_what_the_table_says_and_nothing_else(TestCluster test) {
         StringBuilder text = new StringBuilder("""
-                # What each identity may do
+                # Permissions
 
                 <!-- Generated. After a change of manifests/base/rbac.yaml: mvn -pl e2e -am test -Dtest=PermissionsTest -Dholdpoint.write -->
 
                 As the API server of a fresh installation answers when each of them asks (`SelfSubjectRulesReview`). This is the first
-                line; the one that counts are the [admission rules](attack-suite.md), which hold even when all of these are cluster-admin.
+                line; the one that counts are the [admission rules](../develop/attack-suite.md), which hold even when all of these are cluster-admin.
                 """);
         identities(test)
                 .forEach((name, client) -> text.append("\n## ")

@@ -30,7 +30,7 @@ class RuleCostTest {
     private static final Path ROOT =
             Path.of(System.getProperty("holdpoint.root", "..")).toAbsolutePath().normalize();
 
-    private static final Path TABLE = ROOT.resolve("docs/rule-cost.md");
+    private static final Path TABLE = ROOT.resolve("docs/develop/crd-validation-cost.md");
     private static final YAMLMapper YAML = new YAMLMapper();
     private static final String RULES = "x-kubernetes-validations";
     private static final Pattern FACTOR =
@@ -45,7 +45,7 @@ class RuleCostTest {
     @Test
     void no_rule_takes_more_than_half_of_its_budget(TestCluster test) throws IOException {
         StringBuilder text = new StringBuilder("""
-                # What the rules of the kinds cost
+                # CRD validation cost
 
                 <!-- Generated: mvn -pl e2e -am test -Dtest=RuleCostTest -Dholdpoint.write -->
 

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The commands of {@code docs/solo.md}, typed by a cluster administrator. */
+/** The commands of {@code docs/install/work-alone.md}, typed by a cluster administrator. */
 @ExtendWith(ClusterExtension.class)
 class SoloPageTest {
     @Test
@@ -29,8 +29,9 @@ class SoloPageTest {
         test.installer().resource(guard).create();
         Terminal terminal = Terminal.in(folder, test.kubectl());
         Path admin = test.cluster().adminKubeconfig();
-        String typed =
-                DocPage.of(test.root(), "docs/solo.md").block("--as-group").replace("shop-data", name);
+        String typed = DocPage.of(test.root(), "docs/install/work-alone.md")
+                .block("--as-group")
+                .replace("shop-data", name);
 
         assertThat(terminal.attempt(admin, typed.replace("ada-again", "ada")).output())
                 .contains("holdpoint/D2");

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What {@code docs/two-people.md} says, word for word: kubectl, and no permission but the group's own. */
+/** What {@code docs/operate/two-person-operations.md} says, word for word: kubectl, and no permission but the group's own. */
 @ExtendWith(ClusterExtension.class)
 class TwoPeopleTest {
     private static final String GROUP = "holdpoint-breakglass";
@@ -39,7 +39,7 @@ class TwoPeopleTest {
     @BeforeEach
     void people(TestCluster test, @TempDir Path folder) {
         this.test = test;
-        page = DocPage.of(test.root(), "docs/two-people.md");
+        page = DocPage.of(test.root(), "docs/operate/two-person-operations.md");
         terminal = Terminal.in(folder, test.kubectl());
         ada = test.cluster().kubeconfig(ClientIdentity.of("ada@example.com", GROUP));
         ben = test.cluster().kubeconfig(ClientIdentity.of("ben@example.com", GROUP));

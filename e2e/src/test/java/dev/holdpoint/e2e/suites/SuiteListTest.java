@@ -116,7 +116,7 @@ class SuiteListTest {
     @Test
     void every_promise_has_tests_in_the_default_run() throws IOException {
         Pattern named = Pattern.compile("\\w+Test");
-        List<String> cells = Files.readAllLines(SuiteList.ROOT.resolve("docs/promises.md")).stream()
+        List<String> cells = Files.readAllLines(SuiteList.ROOT.resolve("docs/develop/testing.md")).stream()
                 .filter(line -> line.matches("\\| \\d+\\. .*"))
                 .map(line -> line.split("\\|")[2])
                 .toList();

@@ -9,7 +9,7 @@ import java.util.List;
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public final class FindingStatus {
     @Size(max = 64)
-    @JsonPropertyDescription("Rule ID, as listed in docs/rules.md.")
+    @JsonPropertyDescription("Rule ID, as listed in docs/reference/rules.md.")
     public String rule;
 
     @Size(max = 16)

@@ -23,7 +23,7 @@ public final class OwnRule {
     @Required
     @Size(min = 1, max = 4096)
     @JsonPropertyDescription(
-            "A CEL expression that is true for resources that violate the rule. See docs/own-rules.md.")
+            "A CEL expression that is true for resources that violate the rule. See docs/policy/custom-rules.md.")
     public String when;
 
     @Required

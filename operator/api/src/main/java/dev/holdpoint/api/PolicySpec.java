@@ -34,7 +34,8 @@ public final class PolicySpec {
     public List<CatalogAddition> catalog;
 
     @Size(min = 1, max = 4)
-    @JsonPropertyDescription("If set, only these Holdpoint releases may apply changes. See docs/releases.md.")
+    @JsonPropertyDescription(
+            "If set, only these Holdpoint releases may apply changes. See docs/security/release-pinning.md.")
     public List<SignedRelease> releases;
 
     @Size(min = 1, max = 16)
@@ -63,6 +64,6 @@ public final class PolicySpec {
     public Integer roundHours;
 
     @JsonPropertyDescription(
-            "Deletes old state versions from the cluster. If no policy of a stack sets it, all are kept. See docs/state-versions.md.")
+            "Deletes old state versions from the cluster. If no policy of a stack sets it, all are kept. See docs/operate/state-versions.md.")
     public StateRetentionSpec stateRetention;
 }

@@ -37,7 +37,7 @@ import io.fabric8.kubernetes.model.annotation.Version;
 @ValidationRule(
         value = StateRules.NO_STEAL,
         message =
-                "holdpoint/L1: a held lock never changes its holder; wait for its end, or free it by two people (docs/two-people.md)")
+                "holdpoint/L1: a held lock never changes its holder; wait for its end, or free it by two people (docs/operate/two-person-operations.md)")
 @ValidationRule(
         value = StateRules.COUNTERS,
         message = "holdpoint/L1: fence and order rise only by taking the lock; apply runs take it: open a change")

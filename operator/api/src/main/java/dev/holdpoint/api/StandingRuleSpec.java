@@ -10,7 +10,7 @@ import io.fabric8.generator.annotation.Size;
 import io.fabric8.generator.annotation.ValidationRule;
 import java.util.List;
 
-/** Harmless changes for which nobody is asked, until a day and so many times; docs/standing-rules.md says what never is. */
+/** Harmless changes for which nobody is asked, until a day and so many times; docs/policy/auto-approval.md says what never is. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 @ValidationRule(
         value = "self.effects.exists(e, e == 'Update') == has(self.attributes)",

@@ -13,7 +13,7 @@ import java.util.Locale;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code docs/crds.md} lists every field of every CRD; {@code -Dholdpoint.write} regenerates it. */
+/** {@code docs/reference/crd-reference.md} lists every field of every CRD; {@code -Dholdpoint.write} regenerates it. */
 class CrdPageTest {
 
     @TempDir
@@ -23,7 +23,7 @@ class CrdPageTest {
 
     @Test
     void the_page_says_what_the_crds_say() throws IOException {
-        Path page = Path.of(System.getProperty("holdpoint.root", "../.."), "docs", "crds.md");
+        Path page = Path.of(System.getProperty("holdpoint.root", "../.."), "docs/reference/crd-reference.md");
         String text = text(crds());
         if (System.getProperty("holdpoint.write") != null) {
             Files.writeString(page, text);
@@ -46,7 +46,7 @@ class CrdPageTest {
 
                 <!-- Generated: mvn -pl operator/api test -Dtest=CrdPageTest -Dholdpoint.write -->
 
-                All kinds are in `holdpoint.dev/v1alpha1`. [Concepts](concepts.md#custom-resources) explains how they relate.
+                All kinds are in `holdpoint.dev/v1alpha1`. [Concepts](../start/concepts.md#custom-resources) explains how they relate.
                 A nested field that is marked as required is needed only when its parent is present.
 
                 """);

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What docs/alarms.md tells people to watch for: Warnings with the reason {@code Alarm}. */
+/** What docs/operate/monitoring.md tells people to watch for: Warnings with the reason {@code Alarm}. */
 class AlarmsTest {
     @TempDir
     private Path folder;

@@ -42,7 +42,7 @@ public final class PoliciesCommand implements Callable<Integer> {
             paramLabel = "api|static",
             description =
                     "api: objects for kubectl apply (default); static: a file for the API server's own folder of"
-                            + " admission manifests, which no request can change (Kubernetes 1.36 and newer, docs/static-profile.md)")
+                            + " admission manifests, which no request can change (Kubernetes 1.36 and newer,%ndocs/security/admission-policies.md#static-profile)")
     private Profile profile = Profile.API;
 
     @Option(

@@ -42,7 +42,10 @@ public final class StateOpenCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec;
 
-    @Option(names = "--key", paramLabel = "FILE", description = "the private key for encrypted states (docs/keys.md)")
+    @Option(
+            names = "--key",
+            paramLabel = "FILE",
+            description = "the private key for encrypted states (docs/security/keys.md)")
     private Path key;
 
     @Parameters(paramLabel = "SECRETS", description = "JSON of kubectl; - for standard input")

@@ -83,7 +83,7 @@ final class StateReader {
                         Exit.REFUSED,
                         "the state of " + stack
                                 + " is encrypted, and you cannot read the key from the cluster; pass it with"
-                                + " --key FILE (docs/state.md)"));
+                                + " --key FILE (docs/operate/state.md)"));
         return Optional.of(cluster.state(version, HybridCipher.of(pem, "")));
     }
 

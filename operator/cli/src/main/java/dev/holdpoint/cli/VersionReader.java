@@ -106,7 +106,7 @@ final class VersionReader {
         String pem = keys.orElseThrow(() -> new UserError(
                 Exit.REFUSED,
                 "the state of " + stack + " is encrypted, and you cannot read the key from the cluster; pass it with"
-                        + " --key FILE (docs/state.md)"));
+                        + " --key FILE (docs/operate/state.md)"));
         if (!PrivateKeys.hasKeyFor(pem, start)) {
             throw new UserError(
                     Exit.REFUSED,

@@ -219,7 +219,7 @@ class CheckCommandTest {
     /** What stands in the documentation is what people copy. */
     @Test
     void a_standing_rule_is_judged_as_far_as_a_plan_tells_and_never_says_nobody() throws IOException {
-        String page = Files.readString(Path.of(System.getProperty("holdpoint.root"), "docs/standing-rules.md"));
+        String page = Files.readString(Path.of(System.getProperty("holdpoint.root"), "docs/policy/auto-approval.md"));
         String policy = page.substring(page.indexOf("```yaml\n") + 8, page.indexOf("```\n\n"))
                 .replace("2027-", "2999-");
 

@@ -58,7 +58,7 @@ public final class HybridCipher implements Cipher {
                 && keys.stream().noneMatch(key -> key.publicHalf().equals(publicKey))) {
             throw new Stalled("states are encrypted with " + publicKey + ", but this role has only the private keys of "
                     + keys.stream().map(DecryptionKey::publicHalf).toList()
-                    + "; put the right key beside them (docs/keys.md). A state is lost if nobody has its key");
+                    + "; put the right key beside them (docs/security/keys.md). A state is lost if nobody has its key");
         }
         try {
             HybridConfig.register();
@@ -150,7 +150,7 @@ public final class HybridCipher implements Cipher {
             throw new Stalled(
                     "a " + what
                             + " is encrypted, and none of this role's keys decrypts it; put the former key beside them"
-                            + " (docs/keys.md), or restore the bytes from the backup if somebody changed them",
+                            + " (docs/security/keys.md), or restore the bytes from the backup if somebody changed them",
                     e);
         }
     }

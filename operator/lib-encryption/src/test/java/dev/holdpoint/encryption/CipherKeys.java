@@ -1,6 +1,6 @@
 package dev.holdpoint.encryption;
 
-/** A key as {@code openssl genpkey -algorithm X25519} printed it, and its public half as docs/keys.md has it printed. */
+/** A key as {@code openssl genpkey -algorithm X25519} printed it, and its public half as docs/security/keys.md has it printed. */
 public final class CipherKeys {
     public static final String OPENSSL = """
             -----BEGIN PRIVATE KEY-----

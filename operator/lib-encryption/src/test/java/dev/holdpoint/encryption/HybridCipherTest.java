@@ -41,7 +41,7 @@ class HybridCipherTest {
         assertThatThrownBy(() -> run.decrypt(closed, "state")).isInstanceOf(Stalled.class);
         assertThatThrownBy(() -> Cipher.NONE.decrypt(closed, "state"))
                 .isInstanceOf(Stalled.class)
-                .hasMessageContaining("docs/keys.md");
+                .hasMessageContaining("docs/security/keys.md");
     }
 
     @Test

@@ -170,7 +170,7 @@ public final class ForgeDirectory {
         throw new Stalled(address.root()
                 + switch (response.status()) {
                     case 401 -> " does not accept the token" + said + "; check that it is complete and has not expired";
-                    case 403 -> " refuses the token" + said + "; give it the scopes that docs/forges.md lists";
+                    case 403 -> " refuses the token" + said + "; give it the scopes that docs/install/forges.md lists";
                     default -> " redirects the request; give the current URL of the repository, and current logins";
                 });
     }

@@ -46,7 +46,7 @@ final class GitHubApi {
                 () -> credential.get().token(),
                 trust,
                 "check that the role's App or token is valid, has access to " + address.path()
-                        + ", and has the permissions in docs/forges.md#github",
+                        + ", and has the permissions in docs/install/forges.md#github",
                 clock);
     }
 

@@ -11,7 +11,7 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 
-/** Checks a role's permissions on GitHub against docs/forges.md. */
+/** Checks a role's permissions on GitHub against docs/install/forges.md. */
 public final class GitHubAudit implements ForgeAudit {
     private static final String READ = "read";
     private static final String WRITE = "write";
@@ -130,7 +130,7 @@ public final class GitHubAudit implements ForgeAudit {
                     true,
                     "the token lacks the permission " + permission,
                     "Open the account's Settings, Developer settings, Fine-grained tokens, and add the permission as"
-                            + " docs/forges.md#github lists it."));
+                            + " docs/install/forges.md#github lists it."));
         }
     }
 }

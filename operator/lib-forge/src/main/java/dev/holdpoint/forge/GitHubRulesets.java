@@ -43,7 +43,7 @@ final class GitHubRulesets {
             return List.of(new Problem(
                     false,
                     "the repository's rulesets cannot be read; a private repository on GitHub Free has none",
-                    "Protect " + base + " and " + LEDGER + " as docs/forges.md#github says."));
+                    "Protect " + base + " and " + LEDGER + " as docs/install/forges.md#github says."));
         }
         List<Problem> problems = new ArrayList<>();
         if (account == Account.ATTESTOR) {

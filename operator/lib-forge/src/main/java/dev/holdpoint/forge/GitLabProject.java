@@ -39,7 +39,7 @@ final class GitLabProject {
                 address.root() + "/api/v4",
                 new RestClient.Credentials("Authorization", "Bearer ", token),
                 trust,
-                "check that the role's token is valid, has the scopes in docs/forges.md#gitlab, and that its account has at least"
+                "check that the role's token is valid, has the scopes in docs/install/forges.md#gitlab, and that its account has at least"
                         + " the Developer role in " + address.path(),
                 clock);
     }

@@ -37,7 +37,7 @@ public final class GiteaAudit implements ForgeAudit {
                 address.root() + "/api/v1",
                 new RestClient.Credentials("Authorization", "token ", token),
                 trust,
-                "check that the token is valid, has the scopes in docs/forges.md, and that its account is a collaborator of "
+                "check that the token is valid, has the scopes in docs/install/forges.md, and that its account is a collaborator of "
                         + address.path(),
                 clock);
     }

@@ -59,7 +59,7 @@ public final class GiteaForge implements Forge {
                 address.root() + "/api/v1",
                 new RestClient.Credentials("Authorization", "token ", token),
                 trust,
-                "check that the role's token is valid, has the scopes in docs/forges.md, and that its account can"
+                "check that the role's token is valid, has the scopes in docs/install/forges.md, and that its account can"
                         + " write to " + address.path(),
                 clock);
         this.pushers = new GiteaPushers(api, repo);

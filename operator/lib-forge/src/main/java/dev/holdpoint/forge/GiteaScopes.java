@@ -31,7 +31,7 @@ final class GiteaScopes {
         Matcher named = SCOPES.matcher(probe.body().path("message").asText(""));
         if (!named.find()) {
             return List.of(new Problem(
-                    false, "this forge does not show the token's scopes", "compare them with docs/forges.md"));
+                    false, "this forge does not show the token's scopes", "compare them with docs/install/forges.md"));
         }
         List<String> granted = List.of(named.group(1).split(","));
         List<String> missing =

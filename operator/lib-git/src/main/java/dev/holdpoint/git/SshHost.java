@@ -31,7 +31,7 @@ final class SshHost implements ServerKeyDatabase {
                         () -> new Stalled(
                                 "The remote " + remote.shown()
                                         + " is reached by ssh, and the ChangeRepository does not say by which key it is known. Put its"
-                                        + " public host key, a line 'TYPE BASE64', into spec.hostKey (docs/manual-install.md, step 5)."));
+                                        + " public host key, a line 'TYPE BASE64', into spec.hostKey (docs/install/install-by-hand.md, step 5)."));
         try {
             return new SshHost(PublicKeyEntry.parsePublicKeyEntry(line).resolvePublicKey(null, Map.of(), null));
         } catch (IOException | GeneralSecurityException | IllegalArgumentException e) {

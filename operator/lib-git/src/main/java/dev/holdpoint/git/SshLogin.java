@@ -182,7 +182,7 @@ final class SshLogin {
         }
         return new Unavailable(
                 where + " lets nobody in (" + Pushing.words(e.getMessage(), null)
-                        + "). If it never did, see that its port is open to roles and runs: docs/cluster-settings.md, Networks.",
+                        + "). If it never did, see that its port is open to roles and runs: docs/install/cluster-settings.md, Networks.",
                 e);
     }
 

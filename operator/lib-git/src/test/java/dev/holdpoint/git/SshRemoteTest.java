@@ -111,7 +111,7 @@ class SshRemoteTest {
             assertThatThrownBy(() ->
                             open(remote(Optional.ofNullable(none), server.user("operator"), GitRemote.Limits.USUAL)))
                     .isInstanceOf(Stalled.class)
-                    .hasMessageContainingAll("spec.hostKey", "docs/manual-install.md");
+                    .hasMessageContainingAll("spec.hostKey", "docs/install/install-by-hand.md");
         }
     }
 
@@ -196,7 +196,7 @@ class SshRemoteTest {
         server.close();
         assertThatThrownBy(() -> fetch(remote))
                 .isInstanceOf(Unavailable.class)
-                .hasMessageContainingAll(remote.url(), "docs/cluster-settings.md");
+                .hasMessageContainingAll(remote.url(), "docs/install/cluster-settings.md");
     }
 
     @Test

@@ -19,8 +19,9 @@ public interface Cipher {
         @Override
         public byte[] decrypt(byte[] stored, String what) {
             if (isEncrypted(stored)) {
-                throw new Stalled("a " + what + " is encrypted, and this role has no key for it; docs/keys.md says"
-                        + " where it belongs");
+                throw new Stalled(
+                        "a " + what + " is encrypted, and this role has no key for it; docs/security/keys.md says"
+                                + " where it belongs");
             }
             return stored;
         }

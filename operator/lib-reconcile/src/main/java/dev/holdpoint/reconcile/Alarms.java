@@ -7,7 +7,7 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Clock;
 import java.util.Optional;
 
-/** Raises an alarm as a Kubernetes Event, with the reason that docs/alarms.md tells administrators to alert on. */
+/** Raises an alarm as a Kubernetes Event, with the reason that docs/operate/monitoring.md tells administrators to alert on. */
 public final class Alarms {
     private static final String REASON = "Alarm";
 

@@ -33,7 +33,7 @@ public record ApplyPreconditions(Optional<String> trouble, Optional<AdmissionHea
                         + installed
                                 .map(it -> "the installed one (image " + it.image() + ", rules " + it.rules() + ")")
                                 .orElse("one that the canary has not named yet")
-                        + "; docs/releases.md says how to sign for it"));
+                        + "; docs/security/release-pinning.md says how to sign for it"));
     }
 
     private boolean isInstalled(SignedRelease signed) {

@@ -69,6 +69,6 @@ public final class Takeovers {
                         && !last.attestorKey.equals(repository(own).orElseThrow().attestorKey))
                 .map(last -> "another cluster has taken over this repository with version " + last.version
                         + ", so this cluster plans, applies and records nothing for it. Use the new cluster, and remove"
-                        + " Holdpoint from this one (docs/recovery.md)");
+                        + " Holdpoint from this one (docs/operate/disaster-recovery.md)");
     }
 }

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What docs/manual-install.md tells people to start from. */
+/** What docs/install/install-by-hand.md tells people to start from. */
 class SamplesTest {
     private static final Path FOLDER =
             Path.of(System.getProperty("holdpoint.root", "../..")).resolve("manifests/samples/settings");

@@ -102,11 +102,11 @@ final class ModuleHosts {
                                 ? "; check the source, and give the token for "
                                         + login(url).get().prefix() + " access"
                                 : "; check the source, and add a credential if the module is private")
-                        + " (docs/modules.md#private-modules)");
+                        + " (docs/stacks/modules.md#private-modules)");
             case HttpURLConnection.HTTP_NOT_FOUND, HttpURLConnection.HTTP_GONE ->
                 new ModuleRefused(
                         answered + ".",
-                        "Correct the source. A private module needs a credential (docs/modules.md#private-modules).");
+                        "Correct the source. A private module needs a credential (docs/stacks/modules.md#private-modules).");
             default -> new Unavailable(answered);
         };
     }

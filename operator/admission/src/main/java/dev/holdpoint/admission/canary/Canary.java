@@ -150,7 +150,7 @@ public final class Canary {
                 ? new CanaryLease.Baseline(release, now, before.rewriters(), hardening)
                 : before;
         String acknowledge = "; two people acknowledge that by a BreakGlass for " + Acknowledgements.shortly(both)
-                + " (docs/two-people.md)" + acknowledgements.passedOver();
+                + " (docs/operate/two-person-operations.md)" + acknowledgements.passedOver();
         if (!known) {
             String what = loosened
                     ? "cluster hardening went from Enforce to Audit"

@@ -59,7 +59,7 @@ public final class InstalledRules {
                                         rule.getMetadata().getName(),
                                         rule.getKind() + " "
                                                 + rule.getMetadata().getName()
-                                                + " was deleted, and only its finalizer keeps it in force; docs/two-people.md says how to bring it back")));
+                                                + " was deleted, and only its finalizer keeps it in force; docs/operate/two-person-operations.md says how to bring it back")));
         return troubles;
     }
 

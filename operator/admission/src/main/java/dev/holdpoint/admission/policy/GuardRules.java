@@ -110,7 +110,7 @@ final class GuardRules {
                                 new Validation(
                                         "request.operation != 'DELETE' || (variables.server && !variables.kind)",
                                         "holdpoint/G3: the kinds of Holdpoint are never deleted: all stacks, locks and states"
-                                                + " would go with them; docs/uninstall.md says how Holdpoint is taken away"),
+                                                + " would go with them; docs/install/uninstall.md says how Holdpoint is taken away"),
                                 new Validation(
                                         "request.operation == 'DELETE' || (variables.server && (!variables.kind"
                                                 + " || variables.status)) || (variables.kind && !variables.status && "

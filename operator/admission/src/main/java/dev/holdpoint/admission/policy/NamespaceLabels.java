@@ -7,7 +7,7 @@ import java.util.regex.Pattern;
 /**
  * Labels that a namespace of ours may have: its own, and those that tools put on whatever they install. Rule N1 keeps all
  * others away, so that a webhook for namespaces with another label is for none of ours: no rule can look up what a namespace
- * is labelled with (docs/admission.md).
+ * is labelled with (docs/security/admission-policies.md).
  */
 public final class NamespaceLabels {
     static final String NAME = "kubernetes.io/metadata.name";

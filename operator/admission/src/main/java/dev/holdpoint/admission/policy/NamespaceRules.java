@@ -72,7 +72,7 @@ final class NamespaceRules {
                                 new Validation(
                                         "request.operation != 'DELETE'",
                                         "holdpoint/N1: the namespaces of Holdpoint are never deleted: states and settings would"
-                                                + " go with them; docs/uninstall.md says how Holdpoint is taken away"),
+                                                + " go with them; docs/install/uninstall.md says how Holdpoint is taken away"),
                                 new Validation(
                                         "request.operation == 'DELETE' || variables.finalize"
                                                 + " || variables.labels == variables.before || (variables.tools"
@@ -142,7 +142,7 @@ final class NamespaceRules {
                                                 + " || variables.name in " + ACCOUNTS + ")"
                                                 + " : !variables.name.startsWith('holdpoint-'))",
                                         "holdpoint/N2: what applies and agents need is not deleted, not by the installer either: an"
-                                                + " apply at work would lose its lock; docs/uninstall.md says what stays of a stack"),
+                                                + " apply at work would lose its lock; docs/install/uninstall.md says what stays of a stack"),
                                 // The API server itself counts what it admits, and refuses by the limits that stand
                                 // here.
                                 new Validation(
@@ -173,7 +173,7 @@ final class NamespaceRules {
                                 new Validation(
                                         "request.operation != 'DELETE'",
                                         "holdpoint/N2B: permissions that stacks need are not deleted, not by the installer"
-                                                + " either: an apply at work would lose its own; docs/uninstall.md says what"
+                                                + " either: an apply at work would lose its own; docs/install/uninstall.md says what"
                                                 + " stays of a stack")))
                 .when(
                         "ours",
@@ -197,14 +197,14 @@ final class NamespaceRules {
                                 new Validation(
                                         "request.operation != 'DELETE'",
                                         "holdpoint/N2C: the keys of Holdpoint are never deleted: without them no state can be"
-                                                + " decrypted; docs/keys.md says how to use another one"),
+                                                + " decrypted; docs/security/keys.md says how to use another one"),
                                 new Validation(
                                         // A file may come closed by a KMS, as key.aws-kms, and go back.
                                         "request.operation == 'DELETE' || variables.old.all(name,"
                                                 + " name.replace('.aws-kms', '') in variables.now"
                                                 + " || name.replace('.aws-kms', '') + '.aws-kms' in variables.now)",
                                         "holdpoint/N2C: no key is taken out of this Secret: without it states cannot be decrypted;"
-                                                + " put a new one beside it, as docs/keys.md says"),
+                                                + " put a new one beside it, as docs/security/keys.md says"),
                                 new Validation(
                                         // In base64 the last four characters may change when something follows.
                                         "request.operation == 'DELETE' || !('states' in variables.old)"
@@ -212,7 +212,7 @@ final class NamespaceRules {
                                                 + " || variables.now['states'].startsWith(variables.old['states'].substring(0,"
                                                 + " size(variables.old['states']) - 4))",
                                         "holdpoint/N2C: each state is encrypted with the key of its time, so add a new key after"
-                                                + " the old ones in the file states; docs/keys.md says how"),
+                                                + " the old ones in the file states; docs/security/keys.md says how"),
                                 new Validation(
                                         "request.operation == 'DELETE' || !dyn(object).?immutable.orValue(false)",
                                         "holdpoint/N2C: a Secret that never changes takes no new key, and nobody may delete this"

@@ -5,7 +5,7 @@ import java.util.List;
 /**
  * The requests that the canary tries every minute. A few policies represent all, because the same part of the API
  * server evaluates them and {@link RuleText} compares the text of each. Static policy files cannot be read, so in that
- * profile a missing policy without a probe goes unnoticed (docs/admission.md). The canary's permissions in
+ * profile a missing policy without a probe goes unnoticed (docs/security/admission-policies.md). The canary's permissions in
  * {@code manifests/base} are exactly these requests.
  */
 public final class Probes {

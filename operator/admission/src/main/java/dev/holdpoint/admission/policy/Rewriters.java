@@ -6,7 +6,7 @@ import java.util.List;
 
 /**
  * Decides which MutatingAdmissionPolicies could rewrite Holdpoint's requests before validation. Policy G2 checks
- * webhooks for the same, but a policy that is an API object cannot validate other policies (docs/admission.md), so the
+ * webhooks for the same, but a policy that is an API object cannot validate other policies (docs/security/admission-policies.md), so the
  * canary watches these.
  */
 public final class Rewriters {

@@ -65,6 +65,6 @@ final class RunPlacement {
                 "holdpoint/" + id
                         + ": a run must have exactly the installed node selector and node affinity, and no spread constraint, claim or extended resource, because its"
                         + " node gets its tokens; name them in the values runs.nodeSelector and runs.affinity, or set"
-                        + " autopilot on GKE Autopilot (docs/cluster-settings.md)");
+                        + " autopilot on GKE Autopilot (docs/install/cluster-settings.md)");
     }
 }

@@ -91,7 +91,7 @@ final class StateLockRules {
                                 "holdpoint/L2: the ledger head is raised by the attestor alone; it follows the branch holdpoint-ledger"),
                         new Validation(
                                 "variables.attestor || " + same("recovery"),
-                                "holdpoint/L2: only the attestor sets status.recovery, from a signed takeover; see docs/recovery.md")));
+                                "holdpoint/L2: only the attestor sets status.recovery, from a signed takeover; see docs/operate/disaster-recovery.md")));
     }
 
     /** L3: what one person confirms is one holding of the lock, by its fence; another one frees it under L2. */

@@ -81,7 +81,7 @@ final class SystemRules {
                 new Validation(
                         "request.operation != 'DELETE'",
                         "holdpoint/R4: what runs in holdpoint-system is not deleted, not by the installer either;"
-                                + " have it scale it to 0 (kubectl scale), or see docs/uninstall.md"),
+                                + " have it scale it to 0 (kubectl scale), or see docs/install/uninstall.md"),
                 new Validation(
                         "variables.kind in ['deployments', 'cronjobs'] || variables.same || variables.made",
                         "holdpoint/R4: pods in holdpoint-system are made by Kubernetes from what the installer"

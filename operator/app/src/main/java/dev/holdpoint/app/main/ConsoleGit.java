@@ -62,7 +62,7 @@ final class ConsoleGit implements Function<ChangeRepository, GitMirrors.Access>,
                 .findFirst()
                 .orElseThrow(() -> new Stalled("the console has no Git credential for this repository, so it cannot"
                         + " show reviews or the ledger. Put url, username and password of a read-only account into the"
-                        + " Secret " + SECRET + " in holdpoint-console (docs/console.md#git-credential)."))
+                        + " Secret " + SECRET + " in holdpoint-console (docs/operate/console.md#git-credential)."))
                 .login();
         return new GitRemote.Credential(login.user(), login.secret());
     }

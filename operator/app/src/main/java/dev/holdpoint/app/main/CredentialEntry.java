@@ -23,7 +23,7 @@ final class CredentialEntry {
     private static final String APP_ID = "github-app-id";
     private static final String APP_INSTALLATION = "github-app-installation-id";
     private static final String APP_KEY = "github-app-private-key";
-    private static final String DOCS = " (docs/forges.md#credentials)";
+    private static final String DOCS = " (docs/install/forges.md#credentials)";
 
     private final String secret;
     private final Map<String, byte[]> keys;
@@ -62,7 +62,7 @@ final class CredentialEntry {
     /** The credential for private modules whose keys start with this name. */
     static ModuleLogin forModules(String secret, Map<String, byte[]> keys, SecretDecryption decryption, String name) {
         CredentialEntry entry = new CredentialEntry(secret, keys, decryption, name + ".modules-");
-        String docs = " (docs/modules.md#private-modules)";
+        String docs = " (docs/stacks/modules.md#private-modules)";
         if (!entry.has("prefix") || !entry.has("token")) {
             throw new Stalled(
                     "the stack names the module credential " + name + "; add the keys " + name + ".modules-prefix and "
@@ -131,17 +131,19 @@ final class CredentialEntry {
             if (app) {
                 return Optional.empty();
             }
-            throw new Stalled("applies have nothing to read " + shownUrl() + " with: put " + prefix + READER
-                    + "username and " + prefix + READER + secretKey() + decryption.ending() + " into the Secret "
-                    + secret
-                    + ", of a user who can read this one repository and push nothing (docs/manual-install.md, step 4)");
+            throw new Stalled(
+                    "applies have nothing to read " + shownUrl() + " with: put " + prefix + READER
+                            + "username and " + prefix + READER + secretKey() + decryption.ending()
+                            + " into the Secret "
+                            + secret
+                            + ", of a user who can read this one repository and push nothing (docs/install/install-by-hand.md, step 4)");
         }
         GitLogin reader = login(READER);
         boolean own = (!app && reader.secret().equals(login().secret()))
                 || (has("token") && reader.secret().equals(confidential("token")));
         if (own) {
             throw new Stalled(place(READER + secretKey()) + " is the operator's own, which can push: give"
-                    + " applies one that can only read (docs/manual-install.md, step 4)");
+                    + " applies one that can only read (docs/install/install-by-hand.md, step 4)");
         }
         return Optional.of(reader);
     }
@@ -176,7 +178,7 @@ final class CredentialEntry {
     String noCopiesKey() {
         return "the attestor has no credentials for the bucket: add the keys " + prefix + "copies-access-key-id and "
                 + prefix + "copies-secret-access-key" + decryption.ending() + " to the Secret " + secret
-                + ", or give its service account an AWS role (docs/state-copies.md)";
+                + ", or give its service account an AWS role (docs/operate/disaster-recovery.md)";
     }
 
     Optional<String> webhookSecret() {

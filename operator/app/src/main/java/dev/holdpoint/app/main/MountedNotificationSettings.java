@@ -60,7 +60,8 @@ final class MountedNotificationSettings implements NotificationSettings {
                 .orElseGet(() -> new Parsed.Bad<>("is not text; store it as UTF-8"));
         return switch (parsed) {
             case Parsed.Ok<T>(var value) -> value;
-            case Parsed.Bad<T>(var reason) -> throw new Stalled(place(key) + " " + reason + " (docs/notifications.md)");
+            case Parsed.Bad<T>(var reason) ->
+                throw new Stalled(place(key) + " " + reason + " (docs/operate/notifications.md)");
         };
     }
 

@@ -66,8 +66,9 @@ final class RoleCredentials implements GitLogins {
     void checkAtStart() {
         List<CredentialEntry> entries = entries();
         if (entries.isEmpty()) {
-            throw new Stalled("the Secret " + secret
-                    + " has no key url or NAME.url; add a repository's credentials (docs/manual-install.md, step 4)");
+            throw new Stalled(
+                    "the Secret " + secret
+                            + " has no key url or NAME.url; add a repository's credentials (docs/install/install-by-hand.md, step 4)");
         }
         List<Stalled> broken = new ArrayList<>();
         for (CredentialEntry entry : entries) {
@@ -176,7 +177,7 @@ final class RoleCredentials implements GitLogins {
                         + " names another URL than the credentials in the Secret " + secret + " ("
                         + entries.stream().map(CredentialEntry::shownUrl).collect(Collectors.joining(", "))
                         + "). Add the key " + name(repository) + ".url with exactly its spec.url, and "
-                        + name(repository) + ".username and so on (docs/forges.md#credentials)"));
+                        + name(repository) + ".username and so on (docs/install/forges.md#credentials)"));
     }
 
     private Optional<CredentialEntry> find(List<CredentialEntry> entries, ChangeRepository repository) {

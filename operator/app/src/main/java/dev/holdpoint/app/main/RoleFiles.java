@@ -70,8 +70,9 @@ final class RoleFiles {
      */
     Cipher cipher(Path file, String publicKey) {
         if (publicKey.isEmpty() && !ending.isEmpty()) {
-            throw new Stalled("keys are outside the cluster, and " + Installation.STATES_KEY
-                    + " is empty: whoever reads Secrets would find states. Install with statesKey (docs/keys.md)");
+            throw new Stalled(
+                    "keys are outside the cluster, and " + Installation.STATES_KEY
+                            + " is empty: whoever reads Secrets would find states. Install with statesKey (docs/security/keys.md)");
         }
         boolean absent = !Files.exists(file) && !Files.exists(stored(file));
         return publicKey.isEmpty() && absent ? Cipher.NONE : HybridCipher.of(secret(file), publicKey);

@@ -50,6 +50,6 @@ final class SecretDecryption {
     Stalled notEncrypted(String place, String key) {
         return new Stalled(place + " is not encrypted, and this installation keeps its keys in a KMS: put " + key
                 + ending + " there, take " + key
-                + " out, and make a new key, since this one could be read (docs/keys.md)");
+                + " out, and make a new key, since this one could be read (docs/security/keys.md)");
     }
 }

@@ -1,2 +1,2 @@
-/** The Prometheus metrics of the long-running roles. docs/monitoring.md lists them. */
+/** The Prometheus metrics of the long-running roles. docs/operate/monitoring.md lists them. */
 package dev.holdpoint.app.metrics;

@@ -37,7 +37,8 @@ class LinksTest {
     void every_page_of_the_manual_is_in_the_index_and_named_as_its_title() throws IOException {
         Path index = ROOT.resolve("docs/README.md");
         Map<Path, MarkdownPage> pages = pages(index.getParent());
-        List<Path> listed = internal(pages.remove(index)).map(link -> target(index, link)).toList();
+        List<Path> listed =
+                internal(pages.remove(index)).map(link -> target(index, link)).toList();
 
         assertThat(pages.keySet()).isNotEmpty().isSubsetOf(listed);
         for (Path page : pages.keySet()) {
@@ -63,7 +64,9 @@ class LinksTest {
 
         assertThat(cited.values()).anyMatch(file -> file.startsWith(".github"));
         cited.keySet().removeIf(link -> resolves(ROOT.resolve("README.md"), link, pages));
-        assertThat(cited).as("missing pages and headings, each with a file that cites it").isEmpty();
+        assertThat(cited)
+                .as("missing pages and headings, each with a file that cites it")
+                .isEmpty();
     }
 
     @Test
@@ -100,7 +103,9 @@ class LinksTest {
         Path target = target(from, link);
         String anchor = URI.create(link).getFragment();
         return Files.exists(target)
-                && (anchor == null || !pages.containsKey(target) || pages.get(target).anchors().contains(anchor));
+                && (anchor == null
+                        || !pages.containsKey(target)
+                        || pages.get(target).anchors().contains(anchor));
     }
 
     private static Stream<String> internal(MarkdownPage page) {

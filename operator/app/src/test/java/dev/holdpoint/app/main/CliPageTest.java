@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 import picocli.CommandLine.Help;
 
-/** {@code docs/cli.md} is the help of every command; {@code -Dholdpoint.write} regenerates it. */
+/** {@code docs/reference/cli-reference.md} is the help of every command; {@code -Dholdpoint.write} regenerates it. */
 class CliPageTest {
 
     /** Entry points of Holdpoint's own pods. */
@@ -21,7 +21,7 @@ class CliPageTest {
 
     @Test
     void the_page_says_what_the_commands_say() throws IOException {
-        Path page = Path.of(System.getProperty("holdpoint.root"), "docs", "cli.md");
+        Path page = Path.of(System.getProperty("holdpoint.root"), "docs/reference/cli-reference.md");
         String text = text();
         if (System.getProperty("holdpoint.write") != null) {
             Files.writeString(page, text);
@@ -36,7 +36,7 @@ class CliPageTest {
 
                 <!-- Generated: mvn -pl operator/app -am test -Dtest=CliPageTest -Dholdpoint.write -->
 
-                `demo`, `test`, `dev` and `dist` run only from a clone; see [Getting started](getting-started.md), [Testing](testing.md) and [Release files](distribution.md).
+                `demo`, `test`, `dev` and `dist` run only from a clone; see [Getting started](../start/getting-started.md), [Testing](../develop/testing.md) and [Release files](../develop/release-files.md).
                 `operator`, `attestor`, `canary`, `retention` and `run` are the entry points of Holdpoint's own pods.
 
                 """);

@@ -130,8 +130,7 @@ class NamedMetricsTest {
         for (String file : List.of(
                 "charts/holdpoint/monitoring/alerts.yaml",
                 "charts/holdpoint/monitoring/dashboard.json",
-                "docs/monitoring.md",
-                "docs/alarms.md")) {
+                "docs/operate/monitoring.md")) {
             assertThat(names(Files.readString(ROOT.resolve(file))))
                     .as(file)
                     .isNotEmpty()
@@ -141,12 +140,12 @@ class NamedMetricsTest {
 
     @Test
     void the_docs_list_every_metric_and_every_alert() throws IOException {
-        assertThat(names(Files.readString(ROOT.resolve("docs/monitoring.md"))))
+        assertThat(names(Files.readString(ROOT.resolve("docs/operate/monitoring.md"))))
                 .containsAll(exported.stream()
                         .filter(name -> name.startsWith("holdpoint_"))
                         .map(name -> name.replaceFirst("_seconds_(bucket|count|sum|max)$", "_seconds"))
                         .toList());
-        assertThat(Files.readString(ROOT.resolve("docs/alarms.md")))
+        assertThat(Files.readString(ROOT.resolve("docs/operate/monitoring.md")))
                 .contains(Pattern.compile("alert: (\\w+)")
                         .matcher(Files.readString(ROOT.resolve("charts/holdpoint/monitoring/alerts.yaml")))
                         .results()

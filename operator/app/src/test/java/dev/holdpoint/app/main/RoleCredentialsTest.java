@@ -240,7 +240,7 @@ class RoleCredentialsTest {
         assertThatThrownBy(() -> operator().reader(repository("https://git.example/infra.git")))
                 .isInstanceOf(Stalled.class)
                 .hasMessageContainingAll(
-                        "operator-git", "reader-username", "reader-password", "docs/manual-install.md");
+                        "operator-git", "reader-username", "reader-password", "docs/install/install-by-hand.md");
 
         write("reader-username", "token\n", "reader-password", "hunter2\n");
         assertThatThrownBy(() -> operator().reader(repository("https://git.example/infra.git")))
@@ -274,7 +274,7 @@ class RoleCredentialsTest {
                         key("operator", "").strip()));
         assertThatThrownBy(() -> operator().reader(ssh))
                 .isInstanceOf(Stalled.class)
-                .hasMessageContainingAll("reader-username", "reader-ssh-privatekey", "docs/manual-install.md");
+                .hasMessageContainingAll("reader-username", "reader-ssh-privatekey", "docs/install/install-by-hand.md");
 
         write("reader-username", "git\n", "reader-ssh-privatekey", key("operator", ""));
         assertThatThrownBy(() -> operator().reader(ssh))

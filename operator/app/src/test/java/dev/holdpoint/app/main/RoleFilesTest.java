@@ -34,7 +34,7 @@ class RoleFilesTest {
                 .isNotEqualTo(state);
         assertThatThrownBy(() -> RoleFiles.of("secrets").cipher(file, "A".repeat(43) + "="))
                 .isInstanceOf(Stalled.class)
-                .hasMessageContainingAll(CipherKeys.PUBLIC, "docs/keys.md");
+                .hasMessageContainingAll(CipherKeys.PUBLIC, "docs/security/keys.md");
         assertThatThrownBy(() -> RoleFiles.of("secrets").cipher(folder.resolve("none"), CipherKeys.PUBLIC))
                 .isInstanceOf(Stalled.class);
     }
@@ -52,7 +52,7 @@ class RoleFilesTest {
         Path key = Files.writeString(folder.resolve("key"), "hunter2");
         assertThatThrownBy(() -> RoleFiles.of("aws-kms").signer(key))
                 .isInstanceOf(Stalled.class)
-                .hasMessageContainingAll("key.aws-kms", "docs/keys.md", "make a new key")
+                .hasMessageContainingAll("key.aws-kms", "docs/security/keys.md", "make a new key")
                 .message()
                 .doesNotContain("hunter2");
     }

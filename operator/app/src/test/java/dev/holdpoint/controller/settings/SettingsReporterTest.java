@@ -345,7 +345,8 @@ class SettingsReporterTest {
     void no_stack_is_ready_on_a_release_that_nobody_signed_for() {
         world.saysInstalled(new AdmissionHealth.Installed("another@sha256:1", Shop.RELEASE.rules()));
         report();
-        assertThat(stack().message).contains("nothing is applied", "another@sha256:1", "docs/releases.md");
+        assertThat(stack().message)
+                .contains("nothing is applied", "another@sha256:1", "docs/security/release-pinning.md");
         assertThat(condition(stack(), "Ready").getStatus()).isEqualTo("False");
 
         world.saysInstalled(Shop.RELEASE);

@@ -107,7 +107,7 @@ public final class Confirmations {
                         deletion ? "DeletionConfirmed" : "UnlockConfirmed",
                         one.who() + " agreed that this may be " + (deletion ? "deleted" : "unlocked by force")
                                 + ": one more person of holdpoint-breakglass can do it. If nobody should, take the annotation "
-                                + one.annotation() + " off (docs/two-people.md)"));
+                                + one.annotation() + " off (docs/operate/two-person-operations.md)"));
         return now;
     }
 }

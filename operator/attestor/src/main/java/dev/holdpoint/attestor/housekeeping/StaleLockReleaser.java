@@ -95,7 +95,7 @@ public final class StaleLockReleaser {
         } else if (mayBeUnmerged(context, approved.get().template().subject())) {
             LOG.warn(
                     "stack={} lock=kept why=order {} wrote the state, the ledger holds no end of it, and the base branch lacks"
-                            + " its edits: merge them or free the lock by hand (docs/two-people.md)",
+                            + " its edits: merge them or free the lock by hand (docs/operate/two-person-operations.md)",
                     context.stack(),
                     order.get());
         } else {

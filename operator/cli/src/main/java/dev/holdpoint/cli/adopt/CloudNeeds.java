@@ -103,7 +103,7 @@ final class CloudNeeds {
                 draft.need(NeedKind.CREDENTIAL, block, "Replace it with a profile, and add that to cloud.awsProfiles.");
                 draft.notes.add(
                         label(provider) + " has " + block
-                                + ", so plans and applies would use the same role. Do not let the plan role assume a role that can write: plans run before anyone approves. Replace the block with a profile; cloud.awsProfiles gives that a role for each phase (docs/cloud.md).");
+                                + ", so plans and applies would use the same role. Do not let the plan role assume a role that can write: plans run before anyone approves. Replace the block with a profile; cloud.awsProfiles gives that a role for each phase (docs/install/cloud-sign-in.md).");
             }
         }
         List.of("access_key", "shared_config_files").forEach(it -> fixedLogin(provider, values, it));

@@ -62,7 +62,7 @@ final class CopyFindings {
                 "production states exist only in this cluster, and would be lost with it: "
                         + names.stream().limit(NAMED).collect(Collectors.joining(", "))
                         + (names.size() > NAMED ? " and " + (names.size() - NAMED) + " more" : ""),
-                "set spec.stateCopies of ChangeRepository " + repository + " (docs/state-copies.md)"));
+                "set spec.stateCopies of ChangeRepository " + repository + " (docs/operate/disaster-recovery.md)"));
     }
 
     private static Optional<Finding> problem(InfrastructureStack stack) {
@@ -81,7 +81,7 @@ final class CopyFindings {
                 .filter(drill -> !drill.getStatus().equals("True"))
                 .map(drill -> {
                     String what = "the restore drill of " + name + " did not pass. " + drill.getMessage();
-                    String remedy = "see docs/state-copies.md#restore-drills";
+                    String remedy = "see docs/operate/disaster-recovery.md#restore-drills";
                     return drill.getReason().equals(CopyHealth.REPLACED)
                             ? Finding.warning(what, remedy)
                             : Finding.ill(what, remedy);

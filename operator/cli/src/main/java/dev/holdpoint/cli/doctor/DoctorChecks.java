@@ -177,7 +177,7 @@ public final class DoctorChecks {
                             ? Finding.todo(
                                     "no policy of " + name
                                             + " pins the Holdpoint release, so an installer can replace it without signatures",
-                                    "pin the release as the last step before production (docs/releases.md)")
+                                    "pin the release as the last step before production (docs/security/release-pinning.md)")
                             : preconditions
                                     .problem(own)
                                     .map(why -> Finding.ill(
@@ -219,7 +219,7 @@ public final class DoctorChecks {
                         ? Finding.well(room)
                         : Finding.ill(
                                 room + ", which is nearly all that they may",
-                                "set stateRetention (docs/state-versions.md), install with more custodyMegabytes where etcd has it,"
+                                "set stateRetention (docs/operate/state-versions.md), install with more custodyMegabytes where etcd has it,"
                                         + " or split the largest stack"));
     }
 

@@ -57,7 +57,7 @@ public final class ForgeFindings {
     }
 
     private static Finding finding(String what, ForgeProblemStatus problem) {
-        String remedy = Objects.requireNonNullElse(problem.remedy, "see docs/forges.md");
+        String remedy = Objects.requireNonNullElse(problem.remedy, "see docs/install/forges.md");
         if (Boolean.TRUE.equals(problem.beforeProduction)) {
             return Finding.todo(what, remedy);
         }

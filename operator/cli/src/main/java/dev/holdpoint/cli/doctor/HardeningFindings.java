@@ -23,7 +23,7 @@ final class HardeningFindings {
     private static final Pattern WARNED = Pattern.compile(
             "(?m)^apiserver_validating_admission_policy_check_total\\{(?=[^}]*enforcement_action=\"warn\")[^}]*policy_binding=\"([^\"]+)\"[^}]*} ([0-9.e+]+)$");
 
-    private static final String GUIDE = "docs/admission.md#cluster-hardening";
+    private static final String GUIDE = "docs/security/admission-policies.md#cluster-hardening";
     private static final String ACKNOWLEDGE =
             ". Without a new image, a new value stops applies until two people acknowledge it";
 

@@ -56,7 +56,7 @@ public final class SettingsFindings {
         if (object instanceof DeletionGuard guard) {
             return Finding.todo(
                     id + " protects nothing: there is no stack " + guard.getSpec().stack,
-                    "add that stack, correct spec.stack, or delete the guard (docs/two-people.md)");
+                    "add that stack, correct spec.stack, or delete the guard (docs/operate/two-person-operations.md)");
         }
         String what = id + " is not used by any stack";
         return SettingsProblem.of(object)

@@ -13,9 +13,9 @@ public record SettingsProblem(Cause cause, String message) {
         UNREPORTED(
                 "the operator reports on it once it can read the repository; see `kubectl logs -n holdpoint-system deployment/operator`"),
         NO_STATE_YET("see `kubectl logs -n holdpoint-system deployment/attestor`"),
-        STATE_LOST("follow docs/recovery.md"),
+        STATE_LOST("follow docs/operate/disaster-recovery.md"),
         UNREADABLE(
-                "correct that; the credentials are in the Secret operator-git in holdpoint-system (docs/forges.md#rotate-a-token)"),
+                "correct that; the credentials are in the Secret operator-git in holdpoint-system (docs/install/forges.md#rotate-a-token)"),
         REJECTED(
                 "add a missing signature with `holdpoint settings sign`, or sign a new version with `holdpoint settings edit`; then apply it"),
         BLOCKED("correct the cause that is named here; the stack then becomes ready by itself"),

@@ -145,8 +145,10 @@ final class AwsRolesModule {
                             + modules.values().stream().map(Path::toString).collect(Collectors.joining(" and ")) + ".");
         }
         issuer.filter(ClusterIssuer::isPrivate)
-                .ifPresent(url -> warnings.add("AWS cannot reach the cluster's OIDC issuer " + url
-                        + ", so it will refuse the runs' tokens. Give the cluster a public issuer (docs/cloud.md)."));
+                .ifPresent(
+                        url -> warnings.add(
+                                "AWS cannot reach the cluster's OIDC issuer " + url
+                                        + ", so it will refuse the runs' tokens. Give the cluster a public issuer (docs/install/cloud-sign-in.md)."));
         if (isEks()) {
             warnings.add(
                     "The roles use the cluster's existing IAM OIDC provider. For an account that has none, set create_oidc_provider in main.tf.");

@@ -189,7 +189,7 @@ final class FirstRun {
         warnings.add("Tier critical requires no hardware key. The policy's comments say how to require one.");
         if (cluster.user().isEmpty() || team.caller().isEmpty()) {
             warnings.add(
-                    "Nobody can import an existing state yet. After the installation, add that person's Kubernetes user to their accounts on the roster and to the stack's requesters (docs/state.md).");
+                    "Nobody can import an existing state yet. After the installation, add that person's Kubernetes user to their accounts on the roster and to the stack's requesters (docs/operate/state.md).");
         }
         warnings.addAll(users.warnings());
         warnings.addAll(cluster.warnings());

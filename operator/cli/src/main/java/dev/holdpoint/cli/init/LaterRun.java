@@ -99,7 +99,7 @@ final class LaterRun {
         String given = context.options().repo;
         if (given != null && !RepositoryUrl.parse(given).git().equals(repository.getSpec().url)) {
             throw InitContext.wrong(folder.root() + " is for " + repository.getSpec().url
-                    + "; use another folder, or see \"Add a repository\" in docs/forges.md");
+                    + "; use another folder, or see \"Add a repository\" in docs/install/forges.md");
         }
         return repository;
     }

@@ -187,7 +187,7 @@ final class LocalFiles {
                 .toList();
         if (!unused.isEmpty()) {
             warnings.add("Not used, because init cannot tell which stack they belong to: " + String.join(", ", unused)
-                    + ". Import a current state before the stack's first change (docs/state.md).");
+                    + ". Import a current state before the stack's first change (docs/operate/state.md).");
         }
         return warnings;
     }

@@ -202,7 +202,7 @@ record NewStacks(
                 folder.guards().resolve(stack + ".yaml"),
                 SettingsYaml.document(
                         List.of(
-                                "A plan that destroys or replaces a guarded resource is refused until the guard is lifted for it (docs/policies.md)."),
+                                "A plan that destroys or replaces a guarded resource is refused until the guard is lifted for it (docs/policy/policies-and-guards.md)."),
                         "DeletionGuard",
                         (stack + "-data").length() > MAX_NAME ? stack : stack + "-data",
                         guard)));

@@ -67,7 +67,7 @@ public final class ReplacementSecrets {
         }
         if (repository.getSpec().forge == null) {
             throw InitContext.wrong("the ChangeRepository has no spec.forge, so its tokens cannot be checked. Write "
-                    + folder.secrets() + " yourself, with new signing keys (docs/recovery.md).");
+                    + folder.secrets() + " yourself, with new signing keys (docs/operate/disaster-recovery.md).");
         }
         ProxyProperties.of(terminal.environment()).forEach(System.getProperties()::putIfAbsent);
         InitContext context = new InitContext(

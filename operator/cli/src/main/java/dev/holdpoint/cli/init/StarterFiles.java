@@ -93,7 +93,7 @@ final class StarterFiles {
                 List.of(
                         "The people who may approve, and the agents that they are responsible for.",
                         Boolean.TRUE.equals(roster.getSpec().solo)
-                                ? "solo lets one person approve their own and their agents' changes (docs/solo.md)."
+                                ? "solo lets one person approve their own and their agents' changes (docs/install/work-alone.md)."
                                 : "Everyone who has a key here signs the first version."),
                 "ApproverRoster",
                 roster.getMetadata().getName(),

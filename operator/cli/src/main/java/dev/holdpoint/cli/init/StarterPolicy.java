@@ -29,7 +29,7 @@ record StarterPolicy(int highApprovals) {
     - {tier: High, approvals: %2$s, signedTags: 1, touch: NotRequired}
     # touch: Required demands an approval by a FIDO2 key with a PIN (ssh-keygen -t ed25519-sk -O verify-required).
     - {tier: Critical, approvals: %2$s, signedTags: 1, touch: NotRequired}
-    # Deletes old state versions from etcd; final ones only if they have a copy off the cluster (docs/state-versions.md).
+    # Deletes old state versions from etcd; final ones only if they have a copy off the cluster (docs/operate/state-versions.md).
     stateRetention: {keepVersions: 20, keepDays: 90, keepIntermediateHours: 24}
   """.formatted(name, highApprovals);
     }
@@ -76,8 +76,9 @@ record StarterPolicy(int highApprovals) {
     }
 
     String text(Instant now) {
-        return "# The approvals that each tier requires on production stacks (docs/policies.md).\n" + policy(PRODUCTION)
-                + "---\n# The same for staging and development stacks, with auto-approval rules (docs/standing-rules.md).\n"
+        return "# The approvals that each tier requires on production stacks (docs/policy/policies-and-guards.md).\n"
+                + policy(PRODUCTION)
+                + "---\n# The same for staging and development stacks, with auto-approval rules (docs/policy/auto-approval.md).\n"
                 + policy(NON_PRODUCTION) + rules(until(now));
     }
 }

@@ -38,7 +38,7 @@ final class StarterValues {
                         .orElse(null),
                 "Holdpoint's image (NAME@sha256:DIGEST)",
                 Optional.empty(),
-                "this build names no image; pass --image NAME@sha256:DIGEST (docs/install.md says how to build and push one)",
+                "this build names no image; pass --image NAME@sha256:DIGEST (docs/install/install.md says how to build and push one)",
                 StarterValues::image);
     }
 
@@ -70,7 +70,7 @@ final class StarterValues {
         own.remove(List.of("rosterPin", "statesKey"));
         if (own.path("keys").asText().startsWith("aws-kms")) {
             throw InitContext.wrong(
-                    "init writes plain Secrets, which keys: aws-kms refuses; docs/keys.md says how to move to KMS afterwards");
+                    "init writes plain Secrets, which keys: aws-kms refuses; docs/security/keys.md says how to move to KMS afterwards");
         }
     }
 

@@ -49,7 +49,8 @@ final class BucketKey {
             throw new UserError(
                     Exit.BAD_INPUT,
                     ID + " is for one repository with state copies, and keys without a KMS. Unset it and " + SECRET
-                            + ", and add the keys to the Secret " + NAME + " yourself (docs/state-copies.md).");
+                            + ", and add the keys to the Secret " + NAME
+                            + " yourself (docs/operate/disaster-recovery.md).");
         }
         return Optional.of(new BucketKey(urls.getFirst(), id, secret));
     }
@@ -94,7 +95,7 @@ final class BucketKey {
                 .orElseThrow(() -> new UserError(
                         Exit.STALLED,
                         "the Secret " + NAME + " has no entry for " + url
-                                + "; add one (docs/forges.md#credentials), and run this again"));
+                                + "; add one (docs/install/forges.md#credentials), and run this again"));
     }
 
     private static String encoded(String text) {

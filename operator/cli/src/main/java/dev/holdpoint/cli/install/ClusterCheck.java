@@ -84,7 +84,7 @@ final class ClusterCheck {
             throw new UserError(
                     Exit.STALLED,
                     user + " may not create " + String.join(", ", missing)
-                            + "; install as a cluster administrator, or as a dedicated installer (docs/install.md)");
+                            + "; install as a cluster administrator, or as a dedicated installer (docs/install/install.md)");
         }
     }
 
@@ -156,7 +156,7 @@ final class ClusterCheck {
                 .noneMatch(
                         memory -> memory != null && memory.getNumericalAmount().longValue() > APPLY_MEMORY)) {
             warn.accept("an apply requests 5 GiB of memory, and no node has that much now. For small nodes, lower"
-                    + " runs.resources (docs/cluster-settings.md).");
+                    + " runs.resources (docs/install/cluster-settings.md).");
         }
     }
 

@@ -83,7 +83,7 @@ record ImportOffer(
             } catch (Stalled e) {
                 throw new UserError(
                         Exit.STALLED,
-                        e.getMessage() + "\ndocs/state.md#import-existing-state says who may import a state.");
+                        e.getMessage() + "\ndocs/operate/state.md#import-existing-state says who may import a state.");
             }
         });
     }

@@ -162,8 +162,10 @@ public final class InstallCommand implements Callable<Integer> {
         Home.ofLauncher()
                 .image()
                 .filter(own -> !values.image().endsWith(own.substring(own.indexOf('@') + 1)))
-                .ifPresent(own -> log.warn(values.file() + " names another image than this release's, " + own
-                        + ". With an image of another release, nothing is applied (docs/install.md#upgrades)."));
+                .ifPresent(
+                        own -> log.warn(
+                                values.file() + " names another image than this release's, " + own
+                                        + ". With an image of another release, nothing is applied (docs/install/install.md#upgrades)."));
         ClusterSettings stored = new ClusterSettings(client);
         PendingRecovery recovery = new PendingRecovery(settings);
         new FolderSignatures(values.rosterPin(), recovery.inForce(stored.inForce())).require(settings);
@@ -176,7 +178,8 @@ public final class InstallCommand implements Callable<Integer> {
         Optional<BucketKey> bucketKey =
                 BucketKey.of(System.getenv(), settings.all(ChangeRepository.class), values.usesKms());
         Optional<String> acknowledgement = check.policyChange(helm)
-                .map(why -> why + ". Applies then stop until that is acknowledged (docs/two-people.md).");
+                .map(why -> why
+                        + ". Applies then stop until that is acknowledged (docs/operate/two-person-operations.md).");
         if (acknowledgement.isPresent() && !changePolicies) {
             throw new UserError(
                     Exit.REFUSED, acknowledgement.get() + " Nothing was changed; add --change-policies to go ahead.");

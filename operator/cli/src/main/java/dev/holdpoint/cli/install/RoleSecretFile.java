@@ -72,14 +72,14 @@ final class RoleSecretFile {
                         "the Secret " + name + " is neither in the cluster nor in " + file
                                 + ". `holdpoint init` wrote that"
                                 + " file on the machine where it ran; install from there, or name its folder with --secrets. If an earlier"
-                                + " installation deleted it, see docs/recovery.md, or docs/install.md, \"Start again\".");
+                                + " installation deleted it, see docs/operate/disaster-recovery.md, or docs/install/install.md, \"Start again\".");
             }
             if (found != null && isKey(name) && prepared.containsKey(name) && !contains(found, prepared.get(name))) {
                 throw new UserError(
                         Exit.BAD_INPUT,
                         "the Secret " + name + " in the cluster has other keys than " + file
                                 + ". Keys are never replaced;"
-                                + " move the file away to keep the cluster's, or see docs/keys.md to rotate them.");
+                                + " move the file away to keep the cluster's, or see docs/security/keys.md to rotate them.");
             }
         }
     }

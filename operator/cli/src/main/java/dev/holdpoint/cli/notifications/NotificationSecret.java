@@ -31,7 +31,7 @@ record NotificationSecret(KubernetesClient client) {
                     Exit.BAD_INPUT,
                     "this installation encrypts its credentials with a KMS; store " + NotificationTarget.URL + ENCRYPTED
                             + " in " + NAME
-                            + " as docs/notifications.md shows, then run `holdpoint notifications test`");
+                            + " as docs/operate/notifications.md shows, then run `holdpoint notifications test`");
         }
     }
 

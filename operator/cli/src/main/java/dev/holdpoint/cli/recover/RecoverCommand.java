@@ -219,7 +219,8 @@ public final class RecoverCommand implements Callable<Integer> {
         if (undecided > 0) {
             throw new UserError(
                     Exit.REFUSED,
-                    "nothing was written. Stacks that need your decision: " + undecided + " (docs/recovery.md).");
+                    "nothing was written. Stacks that need your decision: " + undecided
+                            + " (docs/operate/disaster-recovery.md).");
         }
         if (dryRun) {
             say("Nothing was written, because this is a dry run.");
@@ -258,12 +259,12 @@ public final class RecoverCommand implements Callable<Integer> {
             say("New signing keys and the tokens wait in " + local.secrets() + " until you install.");
             if (drafts.size() > 1) {
                 say("warning: that file has the credentials of " + first.getSpec().url
-                        + " only. Add those of the other repositories (docs/forges.md).");
+                        + " only. Add those of the other repositories (docs/install/forges.md).");
             }
         }
         if (folder.usesKms()) {
             say("warning: encrypt the values in " + local.secrets()
-                    + " with your KMS key before you install (docs/keys.md).");
+                    + " with your KMS key before you install (docs/security/keys.md).");
         }
         return NewClusterKeys.read(
                 local.secrets(),
@@ -280,7 +281,9 @@ public final class RecoverCommand implements Callable<Integer> {
             }
         }
         if (refused > 0) {
-            throw new UserError(Exit.REFUSED, "stacks that were not recovered: " + refused + " (docs/recovery.md)");
+            throw new UserError(
+                    Exit.REFUSED,
+                    "stacks that were not recovered: " + refused + " (docs/operate/disaster-recovery.md)");
         }
         say(
                 dryRun

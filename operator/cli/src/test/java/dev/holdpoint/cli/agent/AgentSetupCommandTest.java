@@ -137,15 +137,15 @@ class AgentSetupCommandTest {
 
     @Test
     void a_link_inside_the_project_and_a_files_permissions_stay() throws IOException {
-        put("docs/agents.md", "# Ours\n");
-        Path target = project.resolve("docs/agents.md");
+        put("notes/agents.md", "# Ours\n");
+        Path target = project.resolve("notes/agents.md");
         Files.setPosixFilePermissions(target, PosixFilePermissions.fromString("rw-rw----"));
-        Files.createSymbolicLink(project.resolve("AGENTS.md"), Path.of("docs/agents.md"));
+        Files.createSymbolicLink(project.resolve("AGENTS.md"), Path.of("notes/agents.md"));
 
         assertThat(setup("--for=codex").exit()).isZero();
 
         assertThat(project.resolve("AGENTS.md")).isSymbolicLink();
-        assertThat(text("docs/agents.md")).startsWith("# Ours\n").contains("holdpoint propose");
+        assertThat(text("notes/agents.md")).startsWith("# Ours\n").contains("holdpoint propose");
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(target)))
                 .isEqualTo("rw-rw----");
         assertThat(target.getParent().toFile().list()).containsExactly("agents.md");

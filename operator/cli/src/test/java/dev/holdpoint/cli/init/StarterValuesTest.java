@@ -86,7 +86,7 @@ class StarterValuesTest {
                         "image=holdpoint:latest",
                         "by digest",
                         "keys=aws-kms",
-                        "docs/keys.md",
+                        "docs/security/keys.md",
                         "statesKey=abc",
                         "init computes")
                 .forEach((pair, message) ->

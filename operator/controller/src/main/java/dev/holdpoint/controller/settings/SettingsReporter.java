@@ -179,7 +179,7 @@ public final class SettingsReporter {
         }
     }
 
-    /** Whether votes can show that a human was there at all; see docs/security-model.md. */
+    /** Whether votes can show that a human was there at all; see docs/security/security-model.md. */
     private static List<ChangeConditions.Said> humansUnproven(Roster roster) {
         return List.of(
                 roster.humansUnproven()

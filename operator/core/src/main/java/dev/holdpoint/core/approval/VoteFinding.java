@@ -4,7 +4,7 @@ package dev.holdpoint.core.approval;
  * Why a vote does not count.
  *
  * @param step where verification ended
- * @param rule a stable name, documented in {@code docs/rules.md}
+ * @param rule a stable name, documented in {@code docs/reference/rules.md}
  * @param message what was seen and what to do, for people
  * @param nextActor who must act
  */

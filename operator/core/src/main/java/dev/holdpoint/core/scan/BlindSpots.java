@@ -16,7 +16,7 @@ import java.util.TreeSet;
 /**
  * Finds edits that a human reader would notice but the plan's verdict cannot. A change without any needs no reader.
  *
- * <p>The results of data sources are in the plan file and cannot be verified (docs/security-model.md). Where one sets a
+ * <p>The results of data sources are in the plan file and cannot be verified (docs/security/security-model.md). Where one sets a
  * resource's value, the plan shows the value; where it sets a provider's target, nothing does. Every provider's target
  * must therefore be written in the files, and a new or reconfigured provider needs a reader.
  */

@@ -1,7 +1,7 @@
 package dev.holdpoint.core.verdict;
 
 /**
- * What a rule is called and says; {@code docs/rules.md} is made of these.
+ * What a rule is called and says; {@code docs/reference/rules.md} is made of these.
  *
  * @param name the contract: findings link to it
  * @param when it fires

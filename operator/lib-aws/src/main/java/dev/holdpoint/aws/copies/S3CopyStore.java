@@ -28,7 +28,7 @@ import software.amazon.awssdk.services.s3.model.S3Exception;
 
 /** The {@link CopyStore} in an S3-compatible bucket. It makes no request that deletes an object or changes a lock. */
 public final class S3CopyStore implements CopyStore, AutoCloseable {
-    private static final String DOCS = " (docs/state-copies.md)";
+    private static final String DOCS = " (docs/operate/disaster-recovery.md)";
     private static final int NOT_FOUND = 404;
     private static final Set<String> RETRIED =
             Set.of("RequestTimeout", "BadDigest", "IncompleteBody", "OperationAborted");

@@ -43,7 +43,7 @@ public final class AwsRecoveryPoints implements RecoveryPoints {
             return new AwsRecoveryPoints(ContainerCredentialsProvider.builder().build(), Optional.empty());
         }
         throw new Stalled("the attestor's pod has no AWS identity; give the service account attestor a role through"
-                + " IRSA or EKS Pod Identity (docs/recovery-points.md)");
+                + " IRSA or EKS Pod Identity (docs/policy/recovery-points.md)");
     }
 
     @Override

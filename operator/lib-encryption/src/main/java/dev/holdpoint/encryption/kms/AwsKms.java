@@ -37,7 +37,7 @@ public final class AwsKms {
         } catch (SdkException e) {
             throw new Stalled(
                     "AWS KMS does not open " + what + ": " + e.getMessage()
-                            + "; look at the role of this pod's account and at the key's policy (docs/keys.md)",
+                            + "; look at the role of this pod's account and at the key's policy (docs/security/keys.md)",
                     e);
         }
     }

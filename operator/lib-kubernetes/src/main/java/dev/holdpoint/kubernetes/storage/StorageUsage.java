@@ -60,7 +60,7 @@ public record StorageUsage(long budget, Map<Kind, Long> taken, Map<String, Long>
                         + largest()
                                 .map(stack -> ", " + megabytes(stacks.get(stack)) + " MB of it for the stack " + stack)
                                 .orElse("")
-                        + "; set stateRetention (docs/state-versions.md), give it more (custodyMegabytes) where etcd has"
+                        + "; set stateRetention (docs/operate/state-versions.md), give it more (custodyMegabytes) where etcd has"
                         + " it, or split the stack");
     }
 

@@ -113,7 +113,7 @@ public final class CopyArchive {
                 throw new Stalled(
                         "the copy " + store.location() + copy.objectKey()
                                 + " is intact, but none of the state keys decrypts it; add the key that was in use on "
-                                + copy.written() + " (docs/keys.md)",
+                                + copy.written() + " (docs/security/keys.md)",
                         e);
             }
         } catch (DamagedCopy e) {
@@ -148,7 +148,7 @@ public final class CopyArchive {
         public void requireEncryption() {
             if (!cipher.encrypts()) {
                 throw new Stalled("state copies are always encrypted, and this installation has no state key;"
-                        + " install with statesKey (docs/keys.md)");
+                        + " install with statesKey (docs/security/keys.md)");
             }
         }
     }
@@ -177,8 +177,9 @@ public final class CopyArchive {
         CopyManifest copy =
                 new CopyManifest(state, size, written, until, version, Sha256.of(encrypted), encrypted.length);
         if (lockedUntil(copy).filter(end -> !end.isBefore(until)).isEmpty()) {
-            throw new Stalled(store.location() + " does not report a lock on " + copy.objectKey()
-                    + "; use a store with object lock, and allow s3:GetObjectRetention (docs/state-copies.md)");
+            throw new Stalled(
+                    store.location() + " does not report a lock on " + copy.objectKey()
+                            + "; use a store with object lock, and allow s3:GetObjectRetention (docs/operate/disaster-recovery.md)");
         }
         store.put(copy.key(), copy.signedBy(keys.signer()), until);
         return copy;

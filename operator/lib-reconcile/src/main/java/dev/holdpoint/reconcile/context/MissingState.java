@@ -21,7 +21,7 @@ public final class MissingState {
                     + " stack's Events and the attestor's log";
         }
         return "the stack " + stack + " has no StackState, and the ledger has approved plans for it, so none is"
-                + " created. On a new cluster, run `holdpoint recover` (docs/recovery.md). Restore the StackState and its"
+                + " created. On a new cluster, run `holdpoint recover` (docs/operate/disaster-recovery.md). Restore the StackState and its"
                 + " Secrets from a backup"
                 + (history.lastState(stack).isPresent()
                         ? ", or give a new stack another name"

@@ -35,7 +35,7 @@ final class RecoveredStateCheck {
         }
         return Optional.of("the state of " + stack + " (serial " + now.serial + ") was stored as a recovery, but the"
                 + " ledger has no signed recovery with its digest. Find out who used the installer's identity; two people"
-                + " can delete the StackState (docs/two-people.md)");
+                + " can delete the StackState (docs/operate/two-person-operations.md)");
     }
 
     private static boolean isRecovered(StateVersion version) {
@@ -44,6 +44,7 @@ final class RecoveredStateCheck {
     }
 
     private static String unfinished(String stack) {
-        return "the recovery of the stack " + stack + " is not finished; run `holdpoint recover` (docs/recovery.md)";
+        return "the recovery of the stack " + stack
+                + " is not finished; run `holdpoint recover` (docs/operate/disaster-recovery.md)";
     }
 }

@@ -151,8 +151,8 @@ public final class ForgeAuditor implements Runnable {
                 "not checked: " + why.getMessage(),
                 why instanceof Stalled
                         ? "correct that; the credentials are in the Secret " + word(accounts.getFirst())
-                                + "-git in holdpoint-system (docs/forges.md#rotate-a-token)"
-                        : "check that pods can reach the forge (docs/cluster-settings.md#networks)");
+                                + "-git in holdpoint-system (docs/install/forges.md#rotate-a-token)"
+                        : "check that pods can reach the forge (docs/install/cluster-settings.md#networks)");
         return accounts.stream()
                 .map(account -> audit(repository, account, List.of(problem), ChronoUnit.MINUTES))
                 .toList();
@@ -192,8 +192,8 @@ public final class ForgeAuditor implements Runnable {
         } catch (Unavailable e) {
             return List.of(new Problem(true, "not checked: " + e.getMessage(), "wait until the forge answers again"));
         } catch (Stalled e) {
-            return List.of(
-                    new Problem(true, "not checked: " + e.getMessage(), "set it up as docs/forges.md describes"));
+            return List.of(new Problem(
+                    true, "not checked: " + e.getMessage(), "set it up as docs/install/forges.md describes"));
         } catch (RuntimeException e) {
             // Recorded like any failure, or the forge would be asked again at every run.
             LOG.error("audit repository={} bug", repository.getMetadata().getName(), e);

@@ -16,7 +16,7 @@ import java.util.List;
 public final class Quorums {
     /**
      * The plan file comes from a pod in which the change's own code ran. Until it is repacked from what Git and the state
-     * say, a file that shows nothing may do something; so there is always somebody who looks (docs/security-model.md).
+     * say, a file that shows nothing may do something; so there is always somebody who looks (docs/security/security-model.md).
      */
     private static final Quorum SOMEBODY = new Quorum(1, 0, false);
 
@@ -85,7 +85,7 @@ public final class Quorums {
         return new Quorum(Math.max(Math.max(people, tags), touch ? 1 : 0), tags, touch);
     }
 
-    /** The defaults, as docs/policies.md lists them. */
+    /** The defaults, as docs/policy/policies-and-guards.md lists them. */
     private static Quorum table(Tier tier) {
         return switch (tier) {
             case NONE -> Quorum.nobody();

@@ -94,8 +94,9 @@ public final class StackSecretValues {
             return SecretValues.NONE;
         }
         if (!store.encryptsPlans()) {
-            throw new Stalled("stack " + name + " uses Secrets, but this installation does not encrypt plans and state,"
-                    + " which would contain their values. An administrator must install with statesKey (docs/keys.md)");
+            throw new Stalled(
+                    "stack " + name + " uses Secrets, but this installation does not encrypt plans and state,"
+                            + " which would contain their values. An administrator must install with statesKey (docs/security/keys.md)");
         }
         String field = kind == RunKind.APPLY ? "applyEnv" : "planEnv";
         for (SecretValue one : environment(stack, kind)) {

@@ -15,13 +15,13 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** {@code docs/catalog.md} says what the catalog says; {@code -Dholdpoint.write} writes it anew. */
+/** {@code docs/reference/catalog.md} says what the catalog says; {@code -Dholdpoint.write} writes it anew. */
 class CatalogPageTest {
     private static final int PROMISED = 400;
 
     @Test
     void the_page_says_what_the_catalog_says() throws IOException {
-        Path page = Path.of(System.getProperty("holdpoint.root"), "docs", "catalog.md");
+        Path page = Path.of(System.getProperty("holdpoint.root"), "docs/reference/catalog.md");
         Catalog catalog = CatalogFiles.load();
         assertThat(catalog.types()).hasSizeGreaterThan(PROMISED);
         String text = text(catalog);
@@ -45,7 +45,7 @@ class CatalogPageTest {
 
                 The catalog says what each resource type contains, and which attributes protect or expose it. Data, keys and secrets
                 do not come back by applying again. Destroying a type that is not listed requires two approvals.
-                `ChangePolicy.spec.catalog` can add types and tighten these, or you can [add one here](../CONTRIBUTING.md#add-a-resource-type).
+                `ChangePolicy.spec.catalog` can add types and tighten these, or you can [add one here](../../CONTRIBUTING.md#add-a-resource-type).
                 """.formatted(catalog.types().size()));
         providers.forEach((provider, types) -> {
             text.append("\n## ").append(provider).append("\n\n| type | holds | watched |\n|---|---|---|\n");

@@ -157,7 +157,7 @@ class CelRulesTest {
     /** What stands in the documentation is what people copy. */
     @Test
     void the_examples_in_the_documentation_do_what_they_say() throws IOException {
-        String page = Files.readString(Path.of(System.getProperty("holdpoint.root"), "docs/own-rules.md"));
+        String page = Files.readString(Path.of(System.getProperty("holdpoint.root"), "docs/policy/custom-rules.md"));
         String yaml = page.substring(page.indexOf("```yaml\n") + 8, page.indexOf("```\n\n|"));
         PolicySpec policy =
                 new YAMLMapper().treeToValue(new YAMLMapper().readTree(yaml).path("spec"), PolicySpec.class);

@@ -22,7 +22,7 @@ class PromisesPageTest {
 
     @Test
     void each_promise_of_the_readme_names_tests_that_exist() throws IOException {
-        List<String> rows = Files.readAllLines(ROOT.resolve("docs/promises.md")).stream()
+        List<String> rows = Files.readAllLines(ROOT.resolve("docs/develop/testing.md")).stream()
                 .filter(line -> line.matches("\\| \\d+\\. .*"))
                 .toList();
         List<String> promises = Files.readAllLines(ROOT.resolve("README.md")).stream()

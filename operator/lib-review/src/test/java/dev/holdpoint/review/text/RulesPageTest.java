@@ -14,11 +14,11 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** {@code docs/rules.md} says what the code says; {@code -Dholdpoint.write} writes it anew. */
+/** {@code docs/reference/rules.md} says what the code says; {@code -Dholdpoint.write} writes it anew. */
 class RulesPageTest {
     @Test
     void the_page_of_rules_says_what_the_code_says() throws IOException {
-        Path page = Path.of(System.getProperty("holdpoint.root"), "docs", "rules.md");
+        Path page = Path.of(System.getProperty("holdpoint.root"), "docs/reference/rules.md");
         String text = text();
         if (System.getProperty("holdpoint.write") != null) {
             Files.writeString(page, text);
