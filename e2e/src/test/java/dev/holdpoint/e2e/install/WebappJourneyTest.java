@@ -26,14 +26,12 @@ import java.util.function.BooleanSupplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.assertj.core.api.SoftAssertions;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * One person takes {@code examples/webapp} from local state to everyday changes, on pods, with Terraform and the AWS provider. She types only
  * the commands of {@code docs/start/getting-started.md} and those that Holdpoint prints. The reviews are kept in {@code target/webapp-reviews}.
  */
-@Tag("slow")
 class WebappJourneyTest {
     private static final Path ROOT =
             Path.of(System.getProperty("holdpoint.root", ".")).toAbsolutePath().normalize();
@@ -120,6 +118,7 @@ class WebappJourneyTest {
         softly.assertThat(review)
                 .as(change.title)
                 .contains(change.shown())
+                .doesNotContain("Changed outside Holdpoint")
                 .doesNotContainPattern("\\w\\(sensitive\\)|\\(sensitive\\) -> \\(sensitive\\)|\\./holdpoint");
         if (change == WebappChanges.DATABASE_REMOVAL) {
             softly.assertThat(proposed.exit()).isEqualTo(4);

@@ -23,6 +23,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Reports changes that were made outside Holdpoint. */
 final class Drift implements Check {
@@ -146,7 +147,10 @@ final class Drift implements Check {
             return true;
         }
         Map<String, Set<String>> configured = plan.configured().get(Address.configured(action.address()));
-        return (configured == null ? before.keySet() : configured.keySet())
-                .stream().anyMatch(name -> !Objects.equals(before.get(name), after.get(name)));
+        // Without a block to compare with, only timestamps such as latest_restorable_time are known to be the cloud's.
+        Stream<String> names = configured == null
+                ? before.keySet().stream().filter(name -> !name.endsWith("_time"))
+                : configured.keySet().stream();
+        return names.anyMatch(name -> !Objects.equals(before.get(name), after.get(name)));
     }
 }
