@@ -76,7 +76,7 @@ spec:
                     type: array
                     x-kubernetes-list-type: atomic
                   localModules:
-                    description: "Called lets a change add and edit the local modules that the configuration calls. Default: Listed, only those in path and sharedPaths."
+                    description: "Called lets a change add and edit the local modules and Terragrunt includes that the configuration loads. Default: Listed, only those in path and sharedPaths."
                     enum:
                     - Called
                     - Listed

@@ -2,9 +2,20 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import dev.holdpoint.api.StackSpec;
-import dev.holdpoint.cli.AdoptCommand;
+import dev.holdpoint.cli.CheckoutStatus;
 import dev.holdpoint.cli.ScanCommand;
+import dev.holdpoint.cli.adopt.AdoptOptions;
+import dev.holdpoint.cli.adopt.Adoption;
+import dev.holdpoint.cli.adopt.LocalValues;
 import dev.holdpoint.cli.adopt.RepositoryIndex;
+import dev.holdpoint.core.change.TreeEntry;
+import dev.holdpoint.core.scan.ModuleAddress;
+import dev.holdpoint.core.scan.ModulePackage;
+import dev.holdpoint.core.scan.ModulePin;
+import dev.holdpoint.core.scan.ModuleRefused;
+import dev.holdpoint.core.scan.ModuleRequest;
+import dev.holdpoint.core.scan.PackageFiles;
+import dev.holdpoint.core.scan.VersionRange;
 import dev.holdpoint.review.scan.StaticScan;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -13,17 +24,20 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import picocli.CommandLine;
 
 /**
  * Adopts the parent of each commit, and scans the commit for every stack whose inputs it edits, in one process. Arguments:
- * a folder of clones, an empty folder, and the number of commits per clone.
+ * a folder of clones, an empty folder, the number of commits per clone, and a folder with clones of outside modules.
  */
 public final class CommitReplay {
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -44,8 +58,10 @@ public final class CommitReplay {
     private final Path work;
     private final Path base;
     private final Path head;
+    private final ModuleClones modules;
 
-    private CommitReplay(Path clone, Path work) throws IOException, InterruptedException {
+    private CommitReplay(Path clone, Path work, ModuleClones modules) throws IOException, InterruptedException {
+        this.modules = modules;
         this.work = work;
         this.base = work.resolve("base").resolve(clone.getFileName());
         this.head = work.resolve("head").resolve(clone.getFileName());
@@ -55,11 +71,13 @@ public final class CommitReplay {
     }
 
     public static void main(String[] words) throws IOException, InterruptedException {
+        Path work = Path.of(words[1]).toAbsolutePath();
+        ModuleClones modules = new ModuleClones(Path.of(words[3]).toAbsolutePath(), work, new HashMap<>());
         List<Outcome> all = new ArrayList<>();
         System.out.println("| Repository | Head | Commits | Affect a stack | No extra step |\n|---|---|---|---|---|");
         try (Stream<Path> clones = Files.list(Path.of(words[0]).toAbsolutePath())) {
             for (Path clone : clones.filter(Files::isDirectory).sorted().toList()) {
-                CommitReplay replay = new CommitReplay(clone, Path.of(words[1]).toAbsolutePath());
+                CommitReplay replay = new CommitReplay(clone, work, modules);
                 List<Outcome> outcomes = new ArrayList<>();
                 String last = "rev-list --first-parent --min-parents=1 -n " + words[2] + " HEAD " + TERRAFORM;
                 for (String commit : git(clone, last)) {
@@ -90,18 +108,18 @@ public final class CommitReplay {
         git(base, "checkout --quiet --force --detach", commit + "^");
         git(head, "checkout --quiet --force --detach", commit);
         List<String> edited = git(head, "diff --name-only --no-renames HEAD^ HEAD");
-        List<Stack> stacks = adopt(base);
         RepositoryIndex files = RepositoryIndex.of(base, Set.of());
-        List<Stack> affected = stacks.stream()
-                .filter(stack -> edited.stream()
-                        .anyMatch(StaticScan.inputs(files::list, stack.spec()).used()::contains))
-                .toList();
+        Predicate<StackSpec> isAffected = spec ->
+                edited.stream().anyMatch(StaticScan.inputs(files::list, spec).used()::contains);
+        List<Stack> stacks = adopt(base, isAffected);
+        List<Stack> affected =
+                stacks.stream().filter(stack -> isAffected.test(stack.spec())).toList();
         Map<String, String> causes = new TreeMap<>();
         List<String> before = stacks.stream().map(Stack::name).toList();
         boolean sameFiles = git(head, "diff --name-only --no-renames --diff-filter=AD HEAD^ HEAD " + TERRAFORM)
                 .isEmpty();
         List<String> after =
-                sameFiles ? before : adopt(head).stream().map(Stack::name).toList();
+                sameFiles ? before : adopt(head, spec -> false).stream().map(Stack::name).toList();
         after.stream().filter(name -> !before.contains(name)).forEach(name -> causes.putIfAbsent("new stack", name));
         for (Stack stack : affected) {
             if (after.contains(stack.name())) {
@@ -115,18 +133,30 @@ public final class CommitReplay {
         return new Outcome(affected.size(), causes);
     }
 
-    private List<Stack> adopt(Path checkout) throws IOException {
+    /** As the command does with its defaults. To save time, only the chosen stacks get their outside modules. */
+    private List<Stack> adopt(Path checkout, Predicate<StackSpec> chosen) throws IOException {
         Path out = Files.createTempDirectory(work, "stacks");
-        Ran adopt = run(new AdoptCommand(), checkout, "--out", out);
-        if (adopt.exit() != 0) {
-            throw new IOException("adopt failed on " + checkout + ": " + adopt.errors());
-        }
+        CheckoutStatus status = CheckoutStatus.of(checkout);
+        ModulePackage.Supply skip = request -> {
+            throw new ModuleRefused("the commit does not affect this stack.", "");
+        };
+        AdoptOptions options = new AdoptOptions(
+                "infra",
+                List.of("production"),
+                List.of("system:serviceaccount:holdpoint-agents:*"),
+                false,
+                Optional.empty(),
+                status.head(),
+                Optional.of((own, spec) ->
+                        StaticScan.whole(own, spec, listed -> List.of(), chosen.test(spec) ? modules : skip)),
+                LocalValues.NONE);
+        RepositoryIndex index = RepositoryIndex.of(checkout, status.ignored());
         List<Stack> stacks = new ArrayList<>();
-        for (JsonNode stack : JSON.readTree(adopt.output()).path("stacks")) {
-            Path file = out.resolve(stack.path("file").asText());
+        for (var stack : Adoption.run(index, options, out, List.of()).stacks()) {
+            Path file = out.resolve(stack.file());
             StackSpec spec = YAML.treeToValue(YAML.readTree(file.toFile()).path("spec"), StackSpec.class);
             // The name that adopt chooses depends on the other stacks.
-            String name = stack.path("path").asText() + " " + Objects.toString(spec.varFiles, "");
+            String name = stack.path() + " " + Objects.toString(spec.varFiles, "");
             stacks.add(new Stack(name.strip(), file, spec));
         }
         return stacks;
@@ -134,7 +164,7 @@ public final class CommitReplay {
 
     private void scan(Stack stack, Map<String, String> causes) throws IOException {
         Path folder = head.resolve(Objects.toString(stack.spec().path, ""));
-        Ran scan = run(new ScanCommand(), folder, "--stack", stack.file(), "--repo", head, "--base", base);
+        Ran scan = run(ScanCommand.withModules(modules), folder, "--stack", stack.file(), "--repo", head, "--base", base);
         if (scan.exit() == 0) {
             return;
         }
@@ -143,7 +173,61 @@ public final class CommitReplay {
             throw new IOException("scan failed on " + folder + ": " + scan.errors());
         }
         findings.forEach(one -> causes.putIfAbsent(
-                one.path("rule").asText(), stack.name() + ": " + one.path("saw").asText()));
+                one.path("rule").asText(), stack.name() + ": " + one.path("file").asText() + ": " + one.path("saw").asText()));
+    }
+
+    /** Reads outside modules from clones named OWNER+REPOSITORY. A clone's tags stand in for the registry's versions. */
+    private record ModuleClones(Path folder, Path work, Map<ModuleRequest, ModulePackage> cache)
+            implements ModulePackage.Supply {
+        @Override
+        public Optional<ModulePackage> get(ModuleRequest request) {
+            try {
+                if (!cache.containsKey(request)) {
+                    cache.put(request, read(request));
+                }
+                return Optional.of(cache.get(request));
+            } catch (IOException | InterruptedException e) {
+                throw new IllegalStateException("cannot read the clone of " + request.source(), e);
+            }
+        }
+
+        private ModulePackage read(ModuleRequest request) throws IOException, InterruptedException {
+            ModuleAddress address = request.address();
+            String name = address instanceof ModuleAddress.InRegistry listed
+                    ? listed.name().replaceFirst("(.*)/(.*)/(.*)", "$1+terraform-$3-$2")
+                    : address.origin().replaceFirst("https://[^/]*/", "").replace('/', '+');
+            Path clone = folder.resolve(name);
+            if (!Files.isDirectory(clone)) {
+                System.err.println("missing clone: " + name);
+                throw new ModuleRefused("there is no clone " + name + ".", "Add it.");
+            }
+            List<String> tags = git(clone, "tag");
+            String ref = address instanceof ModuleAddress.InGit git ? git.ref() : newest(tags, request.constraint());
+            List<String> commit = git(clone, "rev-list -1 --ignore-missing", ref.isEmpty() ? "HEAD" : ref, "--");
+            if (commit.isEmpty()) {
+                throw new ModuleRefused("the clone " + name + " lacks " + ref + ".", "Fetch it.");
+            }
+            Path checkout = Files.createTempDirectory(work, "module");
+            git(work, "clone --quiet --shared --no-checkout", clone, checkout);
+            git(checkout, "checkout --quiet --force --detach", commit.getFirst());
+            List<TreeEntry> files = RepositoryIndex.of(checkout, Set.of()).list("").stream()
+                    .filter(file -> !PackageFiles.isAncillary(file.rawPath(), address.subfolder()))
+                    .toList();
+            ModulePin.Kind untagged = ref.matches("[0-9a-f]{7,40}") ? ModulePin.Kind.COMMIT : ModulePin.Kind.BRANCH;
+            return ModulePackage.of(
+                    request,
+                    tags.contains(ref) ? ModulePin.Kind.RELEASE : untagged,
+                    address instanceof ModuleAddress.InRegistry ? VersionRange.bare(ref) : "",
+                    PackageFiles.ofModule(PackageFiles.listing(files), address.subfolder(), StaticScan.json()));
+        }
+
+        private static String newest(List<String> tags, String constraint) {
+            return tags.stream()
+                    .filter(tag -> VersionRange.isExact(VersionRange.bare(tag)))
+                    .filter(tag -> VersionRange.holds(constraint.isEmpty() ? ">=0" : constraint, tag))
+                    .max(VersionRange::compare)
+                    .orElseThrow(() -> new ModuleRefused("no tag of its clone fits " + constraint + ".", "Fetch it."));
+        }
     }
 
     private static List<String> git(Path folder, String words, Object... more) throws IOException, InterruptedException {
@@ -166,7 +250,7 @@ public final class CommitReplay {
         int exit = new CommandLine(command)
                 .setOut(new PrintWriter(output, true))
                 .setErr(new PrintWriter(errors, true))
-                .execute(Stream.concat(Stream.of(arguments).map(Object::toString), Stream.of("--offline", "-o", "json"))
+                .execute(Stream.concat(Stream.of(arguments).map(Object::toString), Stream.of("-o", "json"))
                         .toArray(String[]::new));
         return new Ran(exit, output.toString(), errors.toString());
     }

@@ -26,6 +26,6 @@ public final class CapabilitiesSpec {
     public Permission newProviders;
 
     @JsonPropertyDescription(
-            "Called lets a change add and edit the local modules that the configuration calls. Default: Listed, only those in path and sharedPaths.")
+            "Called lets a change add and edit the local modules and Terragrunt includes that the configuration loads. Default: Listed, only those in path and sharedPaths.")
     public LocalModules localModules;
 }

@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
 import picocli.CommandLine.Option;
 
 /** The modules that a stack shares, as folders on this machine. */
@@ -35,7 +36,11 @@ final class ModuleFolders {
         return folders.isEmpty();
     }
 
-    private Optional<LocalModuleDownloads> downloads = Optional.empty();
+    private Optional<Function<StackSpec, ModulePackage.Supply>> downloads = Optional.empty();
+
+    void downloadFrom(ModulePackage.Supply supply) {
+        downloads = Optional.of(stack -> supply);
+    }
 
     /** The same as {@link #with(Tree, StackSpec, boolean, boolean)}, with downloads. */
     Tree.Reading with(Tree own, StackSpec stack, boolean all) throws BadInput {
@@ -79,9 +84,9 @@ final class ModuleFolders {
 
     private Optional<ModulePackage> download(StackSpec stack, ModuleRequest request) {
         if (downloads.isEmpty()) {
-            downloads = Optional.of(new LocalModuleDownloads(System.getenv()));
+            downloads = Optional.of(new LocalModuleDownloads(System.getenv())::of);
         }
-        return downloads.get().of(stack).get(request);
+        return downloads.get().apply(stack).get(request);
     }
 
     private static List<TreeEntry> entries(Path folder, boolean all) throws BadInput {

@@ -1,6 +1,7 @@
 package dev.holdpoint.cli;
 
 import dev.holdpoint.api.StackSpec;
+import dev.holdpoint.core.scan.ModulePackage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -60,10 +61,17 @@ public final class ScanCommand implements Callable<Integer> {
     private boolean offline;
 
     @Mixin
-    private ModuleFolders modules;
+    private ModuleFolders modules = new ModuleFolders();
 
     @Option(names = "-o", paramLabel = "text|json", description = "format of the result (default: ${DEFAULT-VALUE})")
     private Output output = Output.text;
+
+    /** A scan that takes outside modules from {@code supply} instead of the network. */
+    public static ScanCommand withModules(ModulePackage.Supply supply) {
+        ScanCommand command = new ScanCommand();
+        command.modules.downloadFrom(supply);
+        return command;
+    }
 
     @Override
     public Integer call() throws IOException {

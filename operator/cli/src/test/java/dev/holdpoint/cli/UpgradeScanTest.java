@@ -19,6 +19,8 @@ final class UpgradeScanTest {
     private static final String ENGINE = ROOT + "terraform { required_version = \"%s\" }\n";
     private static final String PROVIDER = ROOT + "terraform {\n required_providers {\n %s\n }\n}\n";
     private static final String AWS = PROVIDER.formatted("aws = { source = \"hashicorp/aws\", version = \"%s\" }");
+    private static final String UNIT = "orchard/terragrunt.hcl";
+    private static final String INCLUDE = "include \"shared\" { path = \"../%s\" }\n";
     private static final String CALL = "module \"%s\" { source = \"../%s\" }\n";
 
     @TempDir
@@ -153,6 +155,71 @@ final class UpgradeScanTest {
                         "orchard/c.tf",
                         "locals { c = file(\"../yard/prod/deploy.sh\") }\n"))
                 .contains("edit-outside-stack: ../yard/prod/deploy.sh");
+    }
+
+    @Test
+    void a_called_module_at_the_root_of_the_repository_is_editable() throws IOException {
+        adopt(MAIN, ROOT + CALL.formatted("a", ""), "main.tf", QUEUE, "old.tf", "locals {}\n");
+        Files.delete(temp.resolve("head/old.tf"));
+        scan(0, "main.tf", QUEUE.replace("5", "20"), "new.tf", "locals {}\n", "README.md", "# Queues\n");
+        without("localModules");
+        assertThat(scan(4)).contains("edit-outside-stack: ../main.tf");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "Makefile",
+                ".pre-commit-config.yaml",
+                "AGENTS.md",
+                "web/server.py",
+                "yard/main.tf",
+                "old.tf/run.sh"
+            })
+    void a_module_at_the_root_makes_no_other_file_editable(String file) throws IOException {
+        adopt(MAIN, ROOT + CALL.formatted("a", ""), "main.tf", QUEUE, "old.tf", "", "yard/main.tf", ROOT);
+        Files.delete(temp.resolve("head/old.tf"));
+        assertThat(scan(4, file, "# edited\n", "orchard/c.tf", "locals { c = file(\"../" + file + "\") }\n"))
+                .contains("edit-outside-stack: ../" + file);
+    }
+
+    @Test
+    void a_folder_above_the_stack_is_not_editable_by_a_new_call_or_with_a_backend() throws IOException {
+        adopt(MAIN, ROOT);
+        AdoptRun.write(temp.resolve("base"), "main.tf", "locals {}\n");
+        String calling = ROOT + CALL.formatted("a", "");
+        assertThat(scan(4, MAIN, calling, "main.tf", QUEUE)).contains("edit-outside-stack: ../main.tf");
+        AdoptRun.write(temp.resolve("base"), MAIN, calling, "main.tf", ROOT);
+        assertThat(scan(4)).contains("edit-outside-stack: ../main.tf");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"root.hcl", "common/queue.hcl"})
+    void a_new_terragrunt_include_needs_permission_once(String file) throws IOException {
+        adopt(MAIN, QUEUE, UNIT, "");
+        String[] edits = {UNIT, INCLUDE.formatted(file), file, "inputs = { size = 1 }\n"};
+        assertThat(scan(3, edits)).contains("the include \"shared\" is new");
+        AdoptRun.write(temp.resolve("base"), edits);
+        scan(0, file, "inputs = { size = 2 }\n");
+        assertThat(scan(3, file, "inputs = { size = run_cmd(\"true\") }\n")).contains("capability-program");
+        without("localModules");
+        assertThat(scan(4)).contains("edit-outside-stack: ../" + file);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "image.pkr.hcl",
+                ".tflint.hcl",
+                "Makefile",
+                "yard/terragrunt.hcl",
+                "yard/env.hcl",
+                "shed/terragrunt.hcl"
+            })
+    void an_include_does_not_make_the_files_of_other_tools_or_units_editable(String file) throws IOException {
+        adopt(MAIN, QUEUE, UNIT, "", "image.pkr.hcl", "", "yard/terragrunt.hcl", "", "yard/main.tf", QUEUE);
+        assertThat(scan(4, UNIT, INCLUDE.formatted(file), file, "locals {}\n"))
+                .contains("edit-outside-stack: ../" + file);
     }
 
     @Test

@@ -12,6 +12,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.NavigableSet;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -32,7 +33,7 @@ public final class StackScope {
     }
 
     /**
-     * The signed folders and, with {@code localModules: Called}, the local modules that the stack calls before or after these edits.
+     * The signed folders and, with {@code localModules: Called}, the local modules and Terragrunt files that the stack loads.
      *
      * @param before lists a path before the edits, as {@code Repository.tree} does
      */
@@ -50,34 +51,93 @@ public final class StackScope {
         if (!followsCalls(stack) || outside.isEmpty()) {
             return signed;
         }
-        Stream<String> modules = Stream.concat(called(stack, before), called(stack, after))
+        Optional<Tree> old = tree(stack, before);
+        Optional<Tree> now = tree(stack, after);
+        Stream<String> modules = Stream.concat(old.stream(), now.stream())
+                .flatMap(tree -> localModules(stack, tree).stream())
                 .distinct()
                 .filter(folder -> outside.stream().anyMatch(path -> path.isUnder(folder)))
                 .filter(folder -> isNewOrModule(stack, folder, before.apply(folder), outside));
+        // An include must not make an existing file of another tool editable.
+        Stream<String> includes = Stream.concat(
+                        includes(stack, old),
+                        includes(stack, now).filter(file -> before.apply(file).isEmpty()))
+                .filter(file -> edited.contains(file) && isSharedInclude(stack, file, before));
+        Stream<String> files = Stream.concat(
+                        includes, old.stream().flatMap(tree -> ofModulesAbove(stack, tree, before, outside)))
+                // The scope would also cover a folder of the same name.
+                .filter(file -> edited.stream().noneMatch(path -> path.startsWith(file + "/")));
         return new EditScope(
                 signed.stackPath(),
-                Stream.concat(signed.sharedPaths().stream(), modules).toList());
+                Stream.concat(signed.sharedPaths().stream(), Stream.concat(modules, files))
+                        .distinct()
+                        .toList());
+    }
+
+    /** A module above the stack, as at the repository's root, shares its folder with unrelated files, so its own are listed one by one. */
+    private static Stream<String> ofModulesAbove(
+            StackSpec stack, Tree tree, Function<String, List<TreeEntry>> before, List<RepoPath> edited) {
+        return moduleFolders(stack, tree)
+                .distinct()
+                .filter(folder -> isAbove(stack, folder))
+                .flatMap(folder -> {
+                    List<RepoPath> own = edited.stream()
+                            .filter(path -> parent(path.text()).equals(folder))
+                            .filter(path ->
+                                    path.segments().getLast().matches("[^.].*\\.(tf|tofu)(\\.json)?|README\\.md"))
+                            .toList();
+                    return isNewOrModule(stack, folder, before.apply(folder), own)
+                            ? own.stream().map(RepoPath::text)
+                            : Stream.empty();
+                });
+    }
+
+    private static Stream<String> includes(StackSpec stack, Optional<Tree> tree) {
+        return tree
+                .filter(it -> stack.terragrunt != null)
+                .flatMap(it -> UnitManifest.of(it, signed(stack).stackPath()))
+                .stream()
+                .flatMap(unit -> unit.rendering().code().stream());
+    }
+
+    /** Hidden files are not shared. Nor is a file that belongs to another unit or module, or would start a new unit. */
+    private static boolean isSharedInclude(StackSpec stack, String file, Function<String, List<TreeEntry>> before) {
+        return file.endsWith(".hcl")
+                && !("/" + file).contains("/.")
+                && (isAbove(stack, parent(file))
+                        || Stream.concat(
+                                        Stream.of(file),
+                                        before.apply(parent(file)).stream().map(TreeEntry::rawPath))
+                                .noneMatch(path -> isConfiguration(path) || path.contains("/terragrunt.")));
+    }
+
+    private static boolean isAbove(StackSpec stack, String folder) {
+        return RepoPath.isWithin(signed(stack).stackPath(), folder);
     }
 
     /** The folders of the local modules that a tree calls, except the stack's own folder and those above it. */
     public static NavigableSet<String> localModules(StackSpec stack, Tree tree) {
+        return moduleFolders(stack, tree)
+                .filter(folder -> RepoPath.problem(folder).isEmpty()
+                        && !isAbove(stack, folder)
+                        && !("/" + folder).contains("/.holdpoint/"))
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    private static Stream<String> moduleFolders(StackSpec stack, Tree tree) {
         String root = signed(stack).stackPath();
         // Terragrunt copies a unit's module into the unit's folder.
         Stream<String> copied = UnitManifest.of(tree, root).stream()
                 .flatMap(unit -> unit.origins().values().stream())
                 .filter(StackScope::isConfiguration)
                 .map(StackScope::parent);
-        return Stream.concat(ConfigurationParser.modules(tree, stack).byFolder().keySet().stream(), copied)
-                .filter(folder -> RepoPath.problem(folder).isEmpty()
-                        && !RepoPath.isWithin(root, folder)
-                        && !("/" + folder).contains("/.holdpoint/"))
-                .collect(Collectors.toCollection(TreeSet::new));
+        return Stream.concat(ConfigurationParser.modules(tree, stack).byFolder().keySet().stream(), copied);
     }
 
-    private static Stream<String> called(StackSpec stack, Function<String, List<TreeEntry>> repository) {
+    private static Optional<Tree> tree(StackSpec stack, Function<String, List<TreeEntry>> repository) {
         return StaticScan.inputs(repository, stack).tree() instanceof Tree.Reading.Sound(var tree)
-                ? localModules(stack, tree).stream()
-                : Stream.empty();
+                ? Optional.of(tree)
+                : Optional.empty();
     }
 
     /** A call must not make application code editable, or a root module that another tool applies. */
