@@ -22,7 +22,7 @@ import dev.holdpoint.core.flow.AttestStep;
 import dev.holdpoint.core.flow.BallotView;
 import dev.holdpoint.core.flow.Basis;
 import dev.holdpoint.core.flow.FlowPhase;
-import dev.holdpoint.core.flow.Lazy;
+import dev.holdpoint.core.flow.LazyFact;
 import dev.holdpoint.core.flow.PreviewCheck;
 import dev.holdpoint.core.flow.Run;
 import dev.holdpoint.core.flow.SettingsStanding;
@@ -297,7 +297,7 @@ class AttestPerformerTest {
                 false,
                 false,
                 false,
-                new Lazy<>(Optional::empty));
+                new LazyFact<>(Optional::empty));
     }
 
     private OutcomeStatus failed(ApplyRun run, FlowPhase stage) {

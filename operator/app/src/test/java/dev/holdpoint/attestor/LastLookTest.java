@@ -12,7 +12,7 @@ import dev.holdpoint.core.flow.AttestStep;
 import dev.holdpoint.core.flow.BallotView;
 import dev.holdpoint.core.flow.Basis;
 import dev.holdpoint.core.flow.FlowPhase;
-import dev.holdpoint.core.flow.Lazy;
+import dev.holdpoint.core.flow.LazyFact;
 import dev.holdpoint.core.flow.PreviewCheck;
 import dev.holdpoint.core.flow.Run;
 import dev.holdpoint.core.flow.SettingsStanding;
@@ -72,7 +72,7 @@ class LastLookTest {
                 false,
                 true,
                 false,
-                new Lazy<>(Optional::empty));
+                new LazyFact<>(Optional::empty));
         AttestorObservation seen = new AttestorObservation(
                 snapshot,
                 change,

@@ -13,7 +13,7 @@ import dev.holdpoint.core.flow.AttestSnapshot;
 import dev.holdpoint.core.flow.BallotView;
 import dev.holdpoint.core.flow.Basis;
 import dev.holdpoint.core.flow.FlowPhase;
-import dev.holdpoint.core.flow.Lazy;
+import dev.holdpoint.core.flow.LazyFact;
 import dev.holdpoint.core.flow.PreviewCheck;
 import dev.holdpoint.core.flow.Run;
 import dev.holdpoint.core.flow.SettingsStanding;
@@ -93,7 +93,7 @@ class RecordedStateTest {
                 false,
                 false,
                 false,
-                new Lazy<>(Optional::empty));
+                new LazyFact<>(Optional::empty));
     }
 
     /** A pod that boasts of a serial that is not there would keep its stack from ever going on. */

@@ -11,7 +11,7 @@ import dev.holdpoint.core.flow.BallotView;
 import dev.holdpoint.core.flow.Basis;
 import dev.holdpoint.core.flow.FlowPhase;
 import dev.holdpoint.core.flow.Hold;
-import dev.holdpoint.core.flow.Lazy;
+import dev.holdpoint.core.flow.LazyFact;
 import dev.holdpoint.core.flow.Objection;
 import dev.holdpoint.core.flow.PreviewCheck;
 import dev.holdpoint.core.flow.Run;
@@ -244,7 +244,7 @@ final class AttestObserver {
                     .orElseGet(() -> view(count.votes().ballot(), required));
             facts.heldBack = isGiven(facts.ballot) ? heldBack(context, preview.get()) : Optional.empty();
             facts.groupHold =
-                    new Lazy<>(() -> ChangeGroup.flowOf(context, changes).beforeOrder(context.stack()));
+                    new LazyFact<>(() -> ChangeGroup.flowOf(context, changes).beforeOrder(context.stack()));
             if (facts.unrecorded == 0
                     && facts.derived instanceof PreviewCheck.Same
                     && !(facts.ballot instanceof BallotView.Denied)) {
@@ -316,7 +316,7 @@ final class AttestObserver {
         private boolean unrecordedRefusal;
         private boolean mergedSeen;
         private boolean unmerged;
-        private Lazy<Optional<Hold>> groupHold = new Lazy<>(Optional::empty);
+        private LazyFact<Optional<Hold>> groupHold = new LazyFact<>(Optional::empty);
 
         private Facts(FlowPhase stage, int round, SettingsStanding settings) {
             this.stage = stage;

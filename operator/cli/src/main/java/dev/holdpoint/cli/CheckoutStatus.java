@@ -1,6 +1,6 @@
 package dev.holdpoint.cli;
 
-import dev.holdpoint.cli.adopt.WorkingCopy;
+import dev.holdpoint.cli.adopt.UntrackedFiles;
 import dev.holdpoint.ports.Stalled;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -70,7 +70,7 @@ public record CheckoutStatus(Optional<String> head, Set<String> ignored, List<St
     }
 
     /** The local states and variable files of the checkout that contains a folder; empty if there is none. */
-    public static Optional<WorkingCopy> workingCopy(Path folder) {
+    public static Optional<UntrackedFiles> workingCopy(Path folder) {
         GitWork.Result top = new GitWork(folder).attempt("rev-parse", "--show-toplevel");
         if (top.exit() != 0) {
             return Optional.empty();
@@ -96,7 +96,7 @@ public record CheckoutStatus(Optional<String> head, Set<String> ignored, List<St
                     "Git cannot list the files of " + root + ": "
                             + listed.errors().strip());
         }
-        return Optional.of(new WorkingCopy(
+        return Optional.of(new UntrackedFiles(
                 root,
                 Stream.of(listed.output().split("\0", -1))
                         .filter(path -> Files.isRegularFile(root.resolve(path)))

@@ -3,7 +3,7 @@ package dev.holdpoint.controller;
 import dev.holdpoint.api.InfrastructurePlan;
 import dev.holdpoint.controller.pullrequest.ChangeSplitter;
 import dev.holdpoint.core.flow.ControllerSnapshot;
-import dev.holdpoint.core.flow.Lazy;
+import dev.holdpoint.core.flow.LazyFact;
 import dev.holdpoint.reconcile.context.ChangeBranch;
 import dev.holdpoint.reconcile.context.ChangeContext;
 import dev.holdpoint.review.derive.Preview;
@@ -22,4 +22,4 @@ record ControllerObservation(
         Optional<RoundSources> sources,
         Optional<Preview> preview,
         ChangeSplitter.Observation split,
-        Lazy<Optional<CapabilityGate>> gate) {}
+        LazyFact<Optional<CapabilityGate>> gate) {}

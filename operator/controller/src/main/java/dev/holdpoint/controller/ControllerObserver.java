@@ -9,7 +9,7 @@ import dev.holdpoint.core.flow.ApplyRun;
 import dev.holdpoint.core.flow.Basis;
 import dev.holdpoint.core.flow.FlowPhase;
 import dev.holdpoint.core.flow.Judgement;
-import dev.holdpoint.core.flow.Lazy;
+import dev.holdpoint.core.flow.LazyFact;
 import dev.holdpoint.core.flow.Objection;
 import dev.holdpoint.core.flow.QueuePosition;
 import dev.holdpoint.core.flow.Run;
@@ -122,7 +122,7 @@ final class ControllerObserver {
                 && context.refs().at(context.branchRef()).isEmpty()
                 && context.refs().below(context.tagPrefix()).isEmpty();
         facts.split = splits.apply(context, Optional.empty());
-        facts.group = new Lazy<>(() -> ChangeGroup.flowOf(context, changes));
+        facts.group = new LazyFact<>(() -> ChangeGroup.flowOf(context, changes));
         return facts.withoutRound(context.change(), successions);
     }
 
@@ -171,7 +171,7 @@ final class ControllerObserver {
                     branch.standing()
                             .filter(any -> facts.plan instanceof Run.NotStarted)
                             .map(ChangeBranch.Standing::changeCommit));
-            facts.gate = new Lazy<>(() -> CapabilityGate.of(
+            facts.gate = new LazyFact<>(() -> CapabilityGate.of(
                     context, branch.standing().orElseThrow(), ports.clock().instant()));
         }
         facts.apply = apply(context, stage, round);

@@ -12,7 +12,7 @@ import dev.holdpoint.core.flow.FlowPhase;
 import dev.holdpoint.core.flow.GroupFlow;
 import dev.holdpoint.core.flow.ImportStatus;
 import dev.holdpoint.core.flow.Judgement;
-import dev.holdpoint.core.flow.Lazy;
+import dev.holdpoint.core.flow.LazyFact;
 import dev.holdpoint.core.flow.QueuePosition;
 import dev.holdpoint.core.flow.Run;
 import dev.holdpoint.core.flow.SettingsStanding;
@@ -52,8 +52,8 @@ final class SnapshotBuilder {
     boolean rejected;
     boolean unrecordedRefusal;
     ChangeSplitter.Observation split = ChangeSplitter.Observation.NONE;
-    Lazy<GroupFlow> group = new Lazy<>(() -> new GroupFlow(List.of()));
-    Lazy<Optional<CapabilityGate>> gate = new Lazy<>(Optional::empty);
+    LazyFact<GroupFlow> group = new LazyFact<>(() -> new GroupFlow(List.of()));
+    LazyFact<Optional<CapabilityGate>> gate = new LazyFact<>(Optional::empty);
     Optional<ChangeContext> context = Optional.empty();
 
     SnapshotBuilder(FlowPhase stage, SettingsStanding settings) {
@@ -123,6 +123,6 @@ final class SnapshotBuilder {
                 pull != null && pull.state == PullRequestState.Open,
                 split.facts(),
                 group,
-                new Lazy<>(() -> gate.get().filter(CapabilityGate::isClosed).map(CapabilityGate::waiting)));
+                new LazyFact<>(() -> gate.get().filter(CapabilityGate::isClosed).map(CapabilityGate::waiting)));
     }
 }

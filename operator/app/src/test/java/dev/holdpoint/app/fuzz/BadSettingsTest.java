@@ -42,10 +42,12 @@ class BadSettingsTest {
         DeletionGuard | types: [x], lifts: [{address: x.a, until: '2020-01-01T00:00:00Z'}] | a lift ends on a day
         DeletionGuard | types: [x], lifts: [{address: x.a, until: '2027-01-01T00:00:00Z', backup: {BACKUP}}] | a copy is made before
         InfrastructureStack | engine: {name: Terraform} | any other engine needs version
+        InfrastructureStack | engine: {name: Terraform, version: 1.9.8, upgrades: Allow, sha256: DIGEST} | sha256 pins one release
         InfrastructureStack | moduleDownloads: {hosts: [git.example]} | moduleDownloads needs capabilities
         InfrastructureStack | stage: Production, disposable: {until: '2027-01-01'} | production is never disposable
         InfrastructureStack | stage: Development, disposable: {until: '2027-02-31'} | a stack is disposable until a day
         """.replace("STANDING", "{name: a, types: [x_y], effects: [Create], UNTIL}")
+            .replace("DIGEST", "a".repeat(64))
             .replace("UNTIL", "until: '2027-01-01T00:00:00Z', uses: 1, atMost: 1")
             .replace("BACKUP", "copy: nightly, taken: '2026-12-02T00:00:00Z', restored: '2026-12-01T00:00:00Z'");
 

@@ -23,7 +23,7 @@ record LocalState(Path file, Optional<EngineName> engine, Optional<String> versi
     private static final ObjectMapper JSON = new ObjectMapper();
 
     /** The state that a deployment has in the working copy, where the engine would look for it. */
-    static Optional<LocalState> of(Deployment deployment, Body root, WorkingCopy copy) {
+    static Optional<LocalState> of(Deployment deployment, Body root, UntrackedFiles copy) {
         Optional<Block> backend = Blocks.backend(root);
         if (backend.filter(it -> it.type().equals("cloud") || !it.label(0).equals("local"))
                 .isPresent()) {

@@ -47,7 +47,7 @@ public final class RepositoryIndex {
     private final Set<String> nestedCheckouts = new TreeSet<>();
     private final Set<String> unreadable = new TreeSet<>();
 
-    private WorkingCopy workingCopy = WorkingCopy.NONE;
+    private UntrackedFiles workingCopy = UntrackedFiles.NONE;
 
     private RepositoryIndex(Path root, Set<String> ignored) {
         this.ignored = ignored;
@@ -62,12 +62,12 @@ public final class RepositoryIndex {
     }
 
     /** Adds the files that a person has beside the repository's. They are in no listing, since runs will not see them. */
-    public RepositoryIndex with(WorkingCopy copy) {
+    public RepositoryIndex with(UntrackedFiles copy) {
         workingCopy = copy;
         return this;
     }
 
-    WorkingCopy workingCopy() {
+    UntrackedFiles workingCopy() {
         return workingCopy;
     }
 

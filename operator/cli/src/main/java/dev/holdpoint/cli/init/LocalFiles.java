@@ -5,7 +5,7 @@ import dev.holdpoint.cli.CheckoutStatus;
 import dev.holdpoint.cli.GitWork;
 import dev.holdpoint.cli.adopt.Adoption.DraftedStack;
 import dev.holdpoint.cli.adopt.LocalValues;
-import dev.holdpoint.cli.adopt.WorkingCopy;
+import dev.holdpoint.cli.adopt.UntrackedFiles;
 import dev.holdpoint.cli.install.PrivateFolder;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,7 +27,7 @@ import java.util.stream.Stream;
 final class LocalFiles {
     private final InitContext context;
     private final LocalOptions options;
-    private final Optional<WorkingCopy> copy;
+    private final Optional<UntrackedFiles> copy;
     private final Set<String> offered = new TreeSet<>();
     private final Set<String> unasked = new TreeSet<>();
 
@@ -57,8 +57,8 @@ final class LocalFiles {
         return url.replaceFirst("(\\.git)?/?$", "").replaceFirst(".*[:/]([^:/]+/[^/]+)$", "$1");
     }
 
-    WorkingCopy copy() {
-        return copy.orElse(WorkingCopy.NONE);
+    UntrackedFiles copy() {
+        return copy.orElse(UntrackedFiles.NONE);
     }
 
     /** @param known whether the folder has a stack of this name already */

@@ -41,11 +41,11 @@ record ImportOffer(
     }
 
     /** Returns the highest exit code of the imports. One that fails does not stop the others. */
-    int run(List<ExistingState> states, FolderSettings settings) {
+    int run(List<StateToImport> states, FolderSettings settings) {
         PrintWriter out = spec.commandLine().getOut();
         int exit = Exit.DONE;
-        Map<ExistingState, InfrastructureChange> opened = new LinkedHashMap<>();
-        for (ExistingState state : states) {
+        Map<StateToImport, InfrastructureChange> opened = new LinkedHashMap<>();
+        for (StateToImport state : states) {
             if (state.file().isPresent()
                     && consent.test(
                             "Import " + Sentences.visible(state.file().get().toString()) + " into the stack "
@@ -63,7 +63,7 @@ record ImportOffer(
         for (var entry : opened.entrySet()) {
             exit = Math.max(exit, attempt(() -> follow(entry.getKey(), entry.getValue(), settings, end)));
         }
-        List<ExistingState> left =
+        List<StateToImport> left =
                 states.stream().filter(it -> !opened.containsKey(it)).toList();
         if (!left.isEmpty()) {
             out.println();
@@ -88,7 +88,7 @@ record ImportOffer(
         });
     }
 
-    private int follow(ExistingState state, InfrastructureChange opened, FolderSettings settings, Instant end) {
+    private int follow(StateToImport state, InfrastructureChange opened, FolderSettings settings, Instant end) {
         PrintWriter out = spec.commandLine().getOut();
         out.println("Planning the import of " + state.name()
                 + ". From now on, do not apply this stack with the local state.");

@@ -284,9 +284,9 @@ public final class InstallCommand implements Callable<Integer> {
                 .run(existingStates(stateless, local), settings);
     }
 
-    private List<ExistingState> existingStates(List<InfrastructureStack> stacks, PrivateFolder local) {
+    private List<StateToImport> existingStates(List<InfrastructureStack> stacks, PrivateFolder local) {
         return stacks.stream()
-                .flatMap(stack -> ExistingState.of(stack, local, new SettingsInput(spec)).stream())
+                .flatMap(stack -> StateToImport.of(stack, local, new SettingsInput(spec)).stream())
                 .toList();
     }
 

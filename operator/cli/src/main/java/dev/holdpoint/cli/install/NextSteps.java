@@ -54,7 +54,7 @@ final class NextSteps {
                 "A stack that already has resources needs its state first, or a plan would create them again:",
                 stateless.stream()
                         .filter(stack -> stack.getSpec().existingState == null)
-                        .map(stack -> ExistingState.commandFor(stack) + clusterFlags)
+                        .map(stack -> StateToImport.commandFor(stack) + clusterFlags)
                         .toList());
         agent.ifPresent(name -> section(
                 "To open the first change, edit a stack's files in your checkout, and run there:",

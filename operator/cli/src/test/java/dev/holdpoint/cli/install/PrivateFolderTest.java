@@ -110,7 +110,7 @@ final class PrivateFolderTest {
                         " --context prod",
                         Duration.ofSeconds(5))
                 .run(
-                        ExistingState.of(stack, local, new SettingsInput(spec)).stream()
+                        StateToImport.of(stack, local, new SettingsInput(spec)).stream()
                                 .toList(),
                         settings);
     }

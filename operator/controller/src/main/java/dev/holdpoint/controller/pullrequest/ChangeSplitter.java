@@ -6,7 +6,7 @@ import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.IntentKind;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.StackSpec;
-import dev.holdpoint.core.flow.Lazy;
+import dev.holdpoint.core.flow.LazyFact;
 import dev.holdpoint.core.flow.SplitView;
 import dev.holdpoint.ports.ChangeOrigin;
 import dev.holdpoint.reconcile.ChangeConditions;
@@ -38,7 +38,8 @@ public final class ChangeSplitter {
         public static final Observation NONE = withoutMembers(Optional.empty());
 
         private static Observation withoutMembers(Optional<String> merged) {
-            return new Observation(new SplitView(false, merged, new Lazy<>(Optional::empty)), List.of(), status -> {});
+            return new Observation(
+                    new SplitView(false, merged, new LazyFact<>(Optional::empty)), List.of(), status -> {});
         }
     }
 
@@ -53,12 +54,12 @@ public final class ChangeSplitter {
             return Observation.NONE;
         }
         SplitStatus members = members(context);
-        Lazy<Optional<SplitStatus.Report>> report =
-                new Lazy<>(() -> stacks(context, members, unplanned).map(stacks -> members.report(context, stacks)));
+        LazyFact<Optional<SplitStatus.Report>> report = new LazyFact<>(
+                () -> stacks(context, members, unplanned).map(stacks -> members.report(context, stacks)));
         Optional<String> merged =
                 members.isMerged() ? report.get().map(it -> SplitStatus.merged(it.entries())) : Optional.empty();
         return new Observation(
-                new SplitView(split, merged, new Lazy<>(() -> report.get().map(SplitStatus.Report::waiting))),
+                new SplitView(split, merged, new LazyFact<>(() -> report.get().map(SplitStatus.Report::waiting))),
                 members.changes(),
                 it -> report.get().orElseThrow().write(it));
     }

@@ -45,4 +45,4 @@ public record AttestSnapshot(
         boolean unrecordedRefusal,
         boolean mergedSeen,
         boolean unmerged,
-        Lazy<Optional<Hold>> groupHold) {}
+        LazyFact<Optional<Hold>> groupHold) {}

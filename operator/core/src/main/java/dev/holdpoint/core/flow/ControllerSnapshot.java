@@ -64,5 +64,5 @@ public record ControllerSnapshot(
         boolean pullRequestUnread,
         boolean pullRequestOpen,
         SplitView split,
-        Lazy<GroupFlow> group,
-        Lazy<Optional<Hold>> missingPermission) {}
+        LazyFact<GroupFlow> group,
+        LazyFact<Optional<Hold>> missingPermission) {}

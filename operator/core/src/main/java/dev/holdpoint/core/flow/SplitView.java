@@ -9,4 +9,4 @@ import java.util.Optional;
  * @param merged the outcome, once all members are applied and merged
  * @param members what the members wait for; empty if the change is planned for its own stack alone
  */
-public record SplitView(boolean reported, Optional<String> merged, Lazy<Optional<Hold>> members) {}
+public record SplitView(boolean reported, Optional<String> merged, LazyFact<Optional<Hold>> members) {}

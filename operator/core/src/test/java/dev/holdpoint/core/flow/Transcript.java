@@ -80,9 +80,9 @@ final class Transcript {
                 new SplitView(
                         "yes".equals(f.get("split")),
                         Optional.ofNullable(f.get("outcome")),
-                        new Lazy<>(() -> expensive(f, "members").map(why -> new Hold(why, Actor.APPROVERS)))),
-                new Lazy<>(() -> group(f)),
-                new Lazy<>(() -> expensive(f, "permission").map(why -> new Hold(why, Actor.APPROVERS))));
+                        new LazyFact<>(() -> expensive(f, "members").map(why -> new Hold(why, Actor.APPROVERS)))),
+                new LazyFact<>(() -> group(f)),
+                new LazyFact<>(() -> expensive(f, "permission").map(why -> new Hold(why, Actor.APPROVERS))));
     }
 
     static AttestSnapshot attestor(Map<String, String> f) {
@@ -105,7 +105,7 @@ final class Transcript {
                 f.getOrDefault("refusal", "recorded").equals("new"),
                 f.getOrDefault("merged", "no").equals("yes"),
                 f.getOrDefault("unmerged", "no").equals("yes"),
-                new Lazy<>(() -> group(f).beforeOrder("app")));
+                new LazyFact<>(() -> group(f).beforeOrder("app")));
     }
 
     /** The value {@code unasked} fails a decision that reads the fact. */

@@ -51,7 +51,9 @@ class DataLossTest {
         String review = Review.of(approvable("17-delete-db-block", Tier.CRITICAL));
 
         assertThat(review)
-                .contains("counts only if you type this address:** `aws_db_instance.prod`", "after \"Confirm:\"");
+                .contains(
+                        "counts only if you type this address:** `aws_db_instance.prod`",
+                        "`holdpoint approve` asks for each address");
         assertThat(AddressText.inReview(review)).isEmpty();
         assertThat(AddressText.inReview(review.replaceAll("(?m)^", "> "))).isEmpty();
     }

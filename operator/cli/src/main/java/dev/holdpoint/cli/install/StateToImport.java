@@ -13,9 +13,9 @@ import java.util.stream.Stream;
  *
  * @param file the local state file, if {@code init} found one on this machine
  */
-record ExistingState(InfrastructureStack stack, Optional<Path> file) {
+record StateToImport(InfrastructureStack stack, Optional<Path> file) {
 
-    static Optional<ExistingState> of(InfrastructureStack stack, PrivateFolder local, SettingsInput input) {
+    static Optional<StateToImport> of(InfrastructureStack stack, PrivateFolder local, SettingsInput input) {
         Optional<Path> file = Optional.of(local.statePointer(stack.getMetadata().getName()))
                 .filter(Files::exists)
                 .flatMap(pointer -> input.text(pointer)
@@ -24,7 +24,7 @@ record ExistingState(InfrastructureStack stack, Optional<Path> file) {
                         .findFirst())
                 .map(Path::of);
         // Removing existingState from the stack is how a user says that there is nothing to import.
-        return stack.getSpec().existingState == null ? Optional.empty() : Optional.of(new ExistingState(stack, file));
+        return stack.getSpec().existingState == null ? Optional.empty() : Optional.of(new StateToImport(stack, file));
     }
 
     String name() {

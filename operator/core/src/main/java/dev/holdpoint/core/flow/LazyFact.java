@@ -3,11 +3,11 @@ package dev.holdpoint.core.flow;
 import java.util.function.Supplier;
 
 /** A fact that is expensive to read. It is read on first use and then stays the same. Not thread-safe. */
-public final class Lazy<T> {
+public final class LazyFact<T> {
     private final Supplier<T> read;
     private T value;
 
-    public Lazy(Supplier<T> read) {
+    public LazyFact(Supplier<T> read) {
         this.read = read;
     }
 

@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The stacks that {@code init} drafts from a checkout with local states and ignored variable files. */
-class WorkingCopyTest {
+class UntrackedFilesTest {
     private static final String SECRET = "correct-horse-battery";
 
     @TempDir
@@ -167,7 +167,7 @@ class WorkingCopyTest {
 
         List<DraftedStack> stacks = drafts();
 
-        assertThat(stacks).flatMap(WorkingCopyTest::taken).containsExactly("replicas=9", "replicas=1");
+        assertThat(stacks).flatMap(UntrackedFilesTest::taken).containsExactly("replicas=9", "replicas=1");
         assertThat(stacks)
                 .map(it -> it.spec().existingState)
                 .containsExactly("local terraform.tfstate.d/prod/terraform.tfstate", null);

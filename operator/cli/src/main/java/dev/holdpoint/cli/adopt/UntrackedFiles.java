@@ -20,8 +20,8 @@ import java.util.SortedSet;
  *
  * @param files from the root; Git ignores them or does not track them
  */
-public record WorkingCopy(Path root, SortedSet<String> files) {
-    public static final WorkingCopy NONE = new WorkingCopy(Path.of(""), Collections.emptySortedSet());
+public record UntrackedFiles(Path root, SortedSet<String> files) {
+    public static final UntrackedFiles NONE = new UntrackedFiles(Path.of(""), Collections.emptySortedSet());
 
     /** The file on this machine, whether Git tracks it or not. */
     Optional<Path> file(String path) {
