@@ -58,10 +58,12 @@ import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What the attestor does about an approval, one effect at a time. */
+@Tag("slow")
 class AttestPerformerTest {
     @TempDir
     private Path folder;

@@ -61,10 +61,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** One plan that waits for staging, a state copy and a recovery point. The test adds a database to what is derived from it. */
+@Tag("slow")
 class CombinedHoldsTest {
     private static final String BRANCH = "holdpoint/agents/more-memory";
     private static final DataResource ORDERS = new DataResource(

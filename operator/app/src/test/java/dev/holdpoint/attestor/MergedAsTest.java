@@ -20,10 +20,12 @@ import dev.holdpoint.testing.Shop;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The ledger says where the edits of a change reached the base branch, however far that went on before it was recorded. */
+@Tag("slow")
 class MergedAsTest {
     private static final String BRANCH = "origin/holdpoint/agents/more-memory";
 

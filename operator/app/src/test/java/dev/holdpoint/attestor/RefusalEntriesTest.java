@@ -22,10 +22,12 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A refusal is a decision: the ledger holds it after branch and object are gone. */
+@Tag("slow")
 class RefusalEntriesTest {
     private static final String PLAN = Sha256.of(new byte[] {1}).hex();
     private static final String REVIEW = "# Refused\n";

@@ -37,10 +37,12 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The attestor's copies, hold and drills, with real settings, ledger and state storage. */
+@Tag("slow")
 class StateCopiesTest {
     private static final String STATE =
             "{\"version\":4,\"serial\":7,\"lineage\":\"shop\",\"outputs\":{\"password\":\"hunter2\"},\"resources\":[]}";

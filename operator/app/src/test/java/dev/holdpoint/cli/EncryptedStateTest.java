@@ -26,10 +26,12 @@ import java.util.Base64;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code state pull} and {@code output} in an installation that encrypts its states. */
+@Tag("slow")
 final class EncryptedStateTest {
     @TempDir
     Path folder;

@@ -35,10 +35,12 @@ import java.util.function.Supplier;
 import javax.net.ssl.HttpsURLConnection;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Logins with tokens that no real provider would issue. {@code ConsoleBrowserTest} logs in at a real one. */
+@Tag("slow")
 class ConsoleLoginTest {
     private static final HttpClient HTTP = HttpClient.newHttpClient();
 

@@ -17,10 +17,12 @@ import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The pages over HTTP, with a review and a ledger that the real roles wrote to Git. */
+@Tag("slow")
 class ConsolePagesTest {
     private static ConsoleShop shop;
     private static ConsoleServer server;

@@ -30,10 +30,12 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What an engine says in errors is published; what the registered state calls secret is not, whatever it looks like. */
+@Tag("slow")
 class DiagnosticsTest {
     private static final String SECRET = "plain words nobody would take for a secret";
 

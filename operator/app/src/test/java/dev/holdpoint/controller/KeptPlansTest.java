@@ -31,10 +31,12 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** How long the plans of a change are there, and what happens where there is no place for another. */
+@Tag("slow")
 class KeptPlansTest {
     @TempDir
     private Path folder;

@@ -22,10 +22,12 @@ import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The desk that tests have keeps what that of the controller keeps; see {@code AttestorRunApiTest} for the other one. */
+@Tag("slow")
 class RunApisTest {
     private static RunPod pod(RunKind kind) {
         return new RunPod(kind, "a-namespace", "a-pod", "a-pod-uid", kind.word() + "-1", ShopWorld.UID, 1);

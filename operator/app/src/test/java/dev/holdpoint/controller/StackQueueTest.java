@@ -22,10 +22,12 @@ import java.util.Locale;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Changes on one stack queue in the order of their approval, and a change that waits for humans blocks nobody. */
+@Tag("slow")
 class StackQueueTest {
     private static final long MINE = 7;
 

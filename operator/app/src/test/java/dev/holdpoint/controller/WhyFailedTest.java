@@ -11,10 +11,12 @@ import dev.holdpoint.reconcile.ShopWorld;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Whoever approved an order that then was not applied reads on the change why, and not only that. */
+@Tag("slow")
 class WhyFailedTest {
     private static final String END = "the apply run ended before it took the lock; nothing was applied";
 

@@ -15,10 +15,12 @@ import dev.holdpoint.testing.Processes;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What the real operator, attestor and apply gate ask of an approver, and tell them about a new round. */
+@Tag("slow")
 class ConfirmedApprovalTest {
     @TempDir
     Path folder;

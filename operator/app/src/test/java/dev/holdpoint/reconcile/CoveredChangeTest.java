@@ -14,10 +14,12 @@ import java.time.Instant;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A change that a standing rule covers, from the agent to the engine: nobody votes, and everything else is as always. */
+@Tag("slow")
 class CoveredChangeTest {
     private static final String UNTIL = "2026-11-20T12:30:00Z";
     private static final String LEDGER = "refs/heads/holdpoint-ledger";

@@ -15,10 +15,12 @@ import dev.holdpoint.settings.RosterFloor;
 import dev.holdpoint.testing.Shop;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The real attestor and apply gate of a cluster whose repository another cluster has taken over. */
+@Tag("slow")
 class FormerClusterTest {
 
     private static final String WHY = "another cluster has taken over";

@@ -20,10 +20,12 @@ import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A thing that two stacks have is undone by one what the other does, and destroyed by either. */
+@Tag("slow")
 class HeldElsewhereTest {
     private static final String ARN = "arn:aws:rds:eu-west-1:111122223333:db:payments";
 

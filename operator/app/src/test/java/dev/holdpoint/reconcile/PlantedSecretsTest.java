@@ -9,6 +9,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -17,6 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * A real plan with secrets in it, on its way through both roles: none of them is in Git (branch, review, ledger), on an object
  * that people may read (status, conditions, Events), or in a log.
  */
+@Tag("slow")
 class PlantedSecretsTest {
     @TempDir
     private Path folder;

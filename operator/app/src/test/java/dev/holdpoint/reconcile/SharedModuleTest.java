@@ -21,10 +21,12 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A module of another repository, at the commit that people signed for, from the change to the engine's start. */
+@Tag("slow")
 class SharedModuleTest {
     static final String SOURCE = "git::https://git.shop.example/net.git?ref=v1.2.0";
     private static final RepoPath MAIN = new RepoPath("shop/.holdpoint/modules/net/main.tf");

@@ -24,10 +24,12 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Stacks that share modules and files of one repository. */
+@Tag("slow")
 class SharedPathsTest {
     private static final String CALL = "module \"db\" {\n  source = \"../modules/db\"\n}\n";
     private static final String MODULE = "modules/db/main.tf";

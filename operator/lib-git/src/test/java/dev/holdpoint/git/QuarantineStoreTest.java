@@ -24,10 +24,12 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What guests left behind does not stay for ever, and who reads it meanwhile loses nothing. */
+@Tag("slow")
 class QuarantineStoreTest {
     private static final int MIB = 1 << 20;
     private static final String AGENT = "refs/heads/agents/work";

@@ -24,9 +24,11 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Whatever goes wrong in a pass, the change is looked at again, and whoever must act can read so on it. */
+@Tag("slow")
 class ChangeReconcilerTest {
     private final KubeServer kube = new KubeServer();
     private final InfrastructureChange change = new InfrastructureChange();

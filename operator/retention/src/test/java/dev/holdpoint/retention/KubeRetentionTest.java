@@ -30,9 +30,11 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What is deleted and in which order; why something stays is {@code RetentionPolicyTest}'s. */
+@Tag("slow")
 class KubeRetentionTest {
     private static final String UID = "6f0c1c1e-9b0d-4c02-9a55-0d3f3a2f4b61";
     private static final long BUDGET = 200_000_000;

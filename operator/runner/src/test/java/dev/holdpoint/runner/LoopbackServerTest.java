@@ -16,10 +16,12 @@ import java.util.Base64;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** How large a state an engine may send, over real HTTP: an engine prints the code of a refusal and nothing else of it. */
+@Tag("slow")
 class LoopbackServerTest {
     @TempDir
     Path folder;

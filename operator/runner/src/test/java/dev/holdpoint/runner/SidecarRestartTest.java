@@ -31,6 +31,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -38,6 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
  * A companion that is killed in the middle of an apply and started again: what lies in its volume and what custody says is
  * all that the new one knows.
  */
+@Tag("slow")
 class SidecarRestartTest {
     private static final String PASSWORD = "pw";
 

@@ -14,12 +14,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** What no cluster would take gives no verdict in {@code check}: with {@code approvals: -1} nobody was asked. */
+@Tag("slow")
 class BadSettingsTest {
     private static final Map<String, String> OPTIONS =
             Map.of("ChangePolicy", "--policy", "DeletionGuard", "--guard", "InfrastructureStack", "--stack");

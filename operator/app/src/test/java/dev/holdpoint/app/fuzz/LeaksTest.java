@@ -27,6 +27,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** No secret that an engine marks is in anything that a command says of a plan. */
+@Tag("slow")
 class LeaksTest {
     @TempDir
     private Path folder;

@@ -15,10 +15,12 @@ import java.nio.file.Path;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A stack whose applied change is gone from the cluster goes on when ledger and Git alone say that it was merged. */
+@Tag("slow")
 class LateMergesTest {
     private static final long ORDER = 7;
 

@@ -25,10 +25,12 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Each repository's ledger knows all settings that its decisions rest on, the roster before all. */
+@Tag("slow")
 class SettingsRecorderTest {
     @TempDir
     private Path folder;

@@ -24,10 +24,12 @@ import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A signed stack is all that an installer applies: the attestor creates its accounts and its StackState. */
+@Tag("slow")
 class StackProvisionerTest {
     private static final String NEW = "payments";
     private static final List<String> RUNS = List.of("holdpoint-runs-plan", "holdpoint-runs-apply");

@@ -24,10 +24,12 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A lock that a deleted change left behind is given back when its pod can write no more, and not a moment before. */
+@Tag("slow")
 class StaleLockReleaserTest {
     private static final long ORDER = 7;
     private static final String POD = "a-pod";

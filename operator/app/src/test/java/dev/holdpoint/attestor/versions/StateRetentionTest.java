@@ -34,10 +34,12 @@ import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The attestor marks and retention deletes, with real signed settings, ledger and copies. */
+@Tag("slow")
 final class StateRetentionTest {
     private final Cipher cipher = HybridCipher.of(CipherKeys.OPENSSL, CipherKeys.PUBLIC);
     private final MemoryCopyStore bucket = new MemoryCopyStore();

@@ -38,10 +38,12 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** How {@code install} and {@code doctor} read the statuses that the roles really write. */
+@Tag("slow")
 final class ReadinessTest {
     private ShopWorld world;
     private KubernetesClient client;

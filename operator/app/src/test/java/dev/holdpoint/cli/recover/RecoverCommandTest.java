@@ -51,10 +51,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A real ledger in Git, real copies in a bucket in memory, and a cluster that has nothing but settings. */
+@Tag("slow")
 class RecoverCommandTest {
 
     private static final PlanApproved.Place ORDER = new PlanApproved.Place(Shop.STACK, 4);

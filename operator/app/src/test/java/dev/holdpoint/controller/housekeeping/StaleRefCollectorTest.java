@@ -23,10 +23,12 @@ import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What a deleted change left in Git goes, and nothing that anybody may still need. */
+@Tag("slow")
 class StaleRefCollectorTest {
     private static final long ORDER = 7;
     private static final String BRANCH = "refs/heads/holdpoint/agents/more-memory";

@@ -34,10 +34,12 @@ import java.util.Optional;
 import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Every settings object says whether it is in force; if not, whose signature is missing. */
+@Tag("slow")
 class SettingsReporterTest {
     @TempDir
     private Path folder;

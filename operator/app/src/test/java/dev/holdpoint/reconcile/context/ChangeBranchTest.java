@@ -13,10 +13,12 @@ import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Whoever wrote what was pushed may not approve it; so whoever nobody knows may not write. */
+@Tag("slow")
 class ChangeBranchTest {
     private static final String REF = "refs/heads/agents/more-memory";
     private static final String BRANCH = "refs/heads/holdpoint/agents/more-memory";

@@ -12,10 +12,12 @@ import dev.holdpoint.testing.Processes;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A base branch that moved elsewhere changes nothing; one that moved below the stack begins a new round. */
+@Tag("slow")
 class MovedBaseTest {
     @TempDir
     private Path folder;

@@ -27,12 +27,14 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The controller is not believed: what it shows the reviewers is held against what follows from the sources. */
+@Tag("slow")
 class PublishedPreviewTest {
     private static final String FOLDER = ".holdpoint/changes/agents/more-memory/";
 

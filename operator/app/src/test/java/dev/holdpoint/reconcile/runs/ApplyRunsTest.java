@@ -22,10 +22,12 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** When a run is gone, and what it had claimed, is said by the lock, the last order and the ledger; by nothing else. */
+@Tag("slow")
 class ApplyRunsTest {
     private static final long ORDER = 7;
     private static final String POD = "a-pod";

@@ -10,9 +10,11 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The gate that tests of apply pods have keeps what the real one keeps. */
+@Tag("slow")
 class GatesTest {
     @Nested
     class InMemory implements ApplyGateContract {

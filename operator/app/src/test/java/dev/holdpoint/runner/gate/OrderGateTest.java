@@ -25,10 +25,12 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What stands between an approved plan and the lock. In this world the gate says go; each test spoils one thing of it. */
+@Tag("slow")
 class OrderGateTest {
     private static final byte[] OTHER = "{\"serial\": 9}".getBytes(StandardCharsets.UTF_8);
 

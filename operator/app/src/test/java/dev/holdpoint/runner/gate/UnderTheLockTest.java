@@ -13,6 +13,7 @@ import dev.holdpoint.testing.Processes;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Between the lock and the engine lies nothing that was read before the lock was held. In each test all was right until
  * the pod had the lock.
  */
+@Tag("slow")
 class UnderTheLockTest {
     @TempDir
     private Path folder;

@@ -12,9 +12,11 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A repository made by real git, with the adapter that the roles have. */
+@Tag("slow")
 class LedgerOnGitTest implements LedgerContract {
     private OnGit remote;
 

@@ -9,9 +9,11 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The adapter that the roles have, on real git behind a real SSH server. */
+@Tag("slow")
 class RepositoryOverSshTest implements RepositoryContract {
     private final List<JGitRepository> clones = new ArrayList<>();
     private Path folder;

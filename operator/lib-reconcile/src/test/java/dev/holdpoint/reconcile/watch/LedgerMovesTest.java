@@ -16,10 +16,12 @@ import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Whom a real ledger's new entries wake: those that they name, and all when that is not plain. */
+@Tag("slow")
 class LedgerMovesTest {
     @TempDir
     private Path folder;
