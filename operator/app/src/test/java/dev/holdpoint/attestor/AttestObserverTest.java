@@ -16,10 +16,12 @@ import dev.holdpoint.reconcile.runs.RunReports;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What the attestor sees of a round that lies before the reviewers. */
+@Tag("slow")
 class AttestObserverTest {
     @TempDir
     private Path folder;

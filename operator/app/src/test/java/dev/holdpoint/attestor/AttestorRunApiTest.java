@@ -14,9 +14,11 @@ import dev.holdpoint.reconcile.runs.RunReports;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The desk that the attestor has for its own render runs. */
+@Tag("slow")
 class AttestorRunApiTest implements RunApiContract {
     private static final RunPod POD =
             new RunPod(RunKind.RENDER, "a-namespace", "a-pod", "a-pod-uid", "render-1", ShopWorld.UID, 1);

@@ -26,10 +26,12 @@ import java.nio.file.Path;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What the ledger says that an order made of the state, by what is there and not by what its pod said. */
+@Tag("slow")
 class RecordedStateTest {
     private static final long ORDER = 7;
 

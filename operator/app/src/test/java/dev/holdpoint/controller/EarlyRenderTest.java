@@ -23,10 +23,12 @@ import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A render pod is started beside its plan pod and asks before there is a plan. */
+@Tag("slow")
 class EarlyRenderTest {
     private static final RunApi.RunPod RENDER =
             new RunApi.RunPod(RunKind.RENDER, "a-namespace", "a-pod", "a-pod-uid", "a-job", ShopWorld.UID, 1);

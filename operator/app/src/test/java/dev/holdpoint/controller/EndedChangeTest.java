@@ -23,6 +23,7 @@ import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
  * What the controller sees of an applied change, on which it merges, lets the object go and cleans up; and until when
  * it looks at an ended one.
  */
+@Tag("slow")
 class EndedChangeTest {
     private static final long ORDER = 7;
 

@@ -29,6 +29,7 @@ import java.util.Set;
 import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -36,6 +37,7 @@ import picocli.CommandLine;
 
 /** Speaks the protocol to {@code holdpoint mcp} over pipes. */
 @Timeout(90)
+@Tag("slow")
 final class McpServerTest {
     private static final ObjectMapper JSON = new ObjectMapper();
 

@@ -15,10 +15,12 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What docs/operate/monitoring.md tells people to watch for: Warnings with the reason {@code Alarm}. */
+@Tag("slow")
 class AlarmsTest {
     @TempDir
     private Path folder;

@@ -8,10 +8,12 @@ import java.time.Duration;
 import java.time.Instant;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What nobody decides in time ends by itself, with both roles at work on real Git; the shortest time is an hour. */
+@Tag("slow")
 class ExpiryTest {
     @TempDir
     private Path folder;

@@ -8,10 +8,12 @@ import dev.holdpoint.testing.Processes;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What an agent pushes after its first version is judged like that: what is refused before a plan has no branch. */
+@Tag("slow")
 class RefusedEditsTest {
     private static final String PUSHED = "refs/heads/agents/more-memory";
     private static final String BRANCH = "refs/heads/holdpoint/agents/more-memory";

@@ -7,12 +7,14 @@ import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Plans and settings as people and pipelines really save them. The fixtures are in {@code plans/cases}. */
+@Tag("slow")
 class EverydayInputTest {
     private static final Path CASES =
             Path.of(SamplePlans.file("cases/unprotects-orders")).getParent();

@@ -25,10 +25,12 @@ import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Whoever has the backup and the key has the state, without any cluster. */
+@Tag("slow")
 class StateOpenCommandTest {
     private final KubeServer kube = new KubeServer();
 

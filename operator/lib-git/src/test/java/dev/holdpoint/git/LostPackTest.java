@@ -9,10 +9,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A disk that was restored or tidied by hand may know a commit by name and have nothing of it. */
+@Tag("slow")
 class LostPackTest {
     @TempDir
     private Path folder;

@@ -6,10 +6,12 @@ import dev.holdpoint.ports.Unavailable;
 import dev.holdpoint.testing.Processes;
 import java.nio.file.Path;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Most repositories are reached by https: their roles and runs pay nothing for those that are not. */
+@Tag("slow")
 class OthersLoadNoSshTest {
     /** A role that looks at a repository whose server is away. */
     static final class Look {

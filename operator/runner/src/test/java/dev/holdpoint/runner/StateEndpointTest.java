@@ -15,10 +15,12 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The HTTP backend protocol as the engines speak it, and what the endpoint refuses. */
+@Tag("slow")
 class StateEndpointTest {
     private static final String BASIC =
             "Basic " + Base64.getEncoder().encodeToString("run:pw".getBytes(StandardCharsets.UTF_8));

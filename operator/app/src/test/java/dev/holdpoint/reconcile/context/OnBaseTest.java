@@ -9,10 +9,12 @@ import dev.holdpoint.testing.Processes;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A stack waits for the merge of what was applied; people merge in their own ways. */
+@Tag("slow")
 class OnBaseTest {
     @TempDir
     private Path folder;

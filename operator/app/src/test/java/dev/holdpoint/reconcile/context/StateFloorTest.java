@@ -14,10 +14,12 @@ import java.nio.file.Path;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The ledger remembers how far a stack's state had come; the cluster cannot be put back below it unnoticed. */
+@Tag("slow")
 class StateFloorTest {
     private static final long ORDER = 7;
 

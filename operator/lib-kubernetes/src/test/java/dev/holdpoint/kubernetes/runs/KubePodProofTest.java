@@ -21,9 +21,11 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A token proves a run only when this very process started its Job; everything else about a Job can be copied. */
+@Tag("slow")
 class KubePodProofTest {
     private final KubeServer kube = new KubeServer();
     private WarmPoolRegistry warmPool;

@@ -22,9 +22,11 @@ import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Runs that were started before a change needed them. */
+@Tag("slow")
 class WarmPoolTest {
     private static final RunRequest PLAN = Orders.order(RunKind.PLAN);
     private static final String UID = PLAN.change().uid;

@@ -17,9 +17,11 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What an engine makes of a variable's value is the same value; anything else is a forged one. */
+@Tag("slow")
 class VariableDifferenceTest {
     private static final Value A = new Value.Text("a");
     private static final Value B = new Value.Text("b");
