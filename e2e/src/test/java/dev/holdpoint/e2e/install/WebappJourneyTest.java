@@ -85,6 +85,8 @@ class WebappJourneyTest {
                     .contains("\"15.12\" -> \"15.13\"", "aws_instance.bastion has been deleted")
                     .doesNotContain("aws_db_instance.main has been deleted");
             softly.assertAll();
+
+            newProgramWaitsForPermission();
         }
     }
 
@@ -125,10 +127,29 @@ class WebappJourneyTest {
             softly.assertThat(review)
                     .contains("holdpoint guard lift webapp-data aws_db_instance.main")
                     .doesNotContain("holdpoint approve");
+            // WebappDatabaseRemovalTest goes on from here, because her key must be 24 hours old to approve.
+            softly.assertThat(ada.attempt(found("`(holdpoint guard lift .*)`", review)
+                                    + " --backup webapp-last --taken now --restored now")
+                            .output())
+                    .contains("The lift is in force.");
         } else {
             assertThat(proposed.exit()).as(proposed.output()).isZero();
             approve(proposed.output(), review);
         }
+    }
+
+    private void newProgramWaitsForPermission() throws IOException {
+        ada.type("git reset -q --hard origin/main");
+        Files.writeString(ada.checkout().resolve("migrate.tf"), """
+                resource "terraform_data" "migrate" {
+                  provisioner "local-exec" {
+                    command = "echo migrated"
+                  }
+                }
+                """);
+        String proposed = type(step("propose").replaceFirst("'.*'", "'Run migrations' --new"));
+        assertThat(type(found("(?m)^ *(holdpoint allow .*)$", proposed))).contains("echo migrated");
+        assertThat(review(proposed, "new_program")).contains("terraform_data.migrate will be created");
     }
 
     private void approve(String proposed, String review) {
