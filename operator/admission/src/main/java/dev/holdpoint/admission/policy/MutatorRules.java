@@ -61,7 +61,7 @@ final class MutatorRules {
     private MutatorRules() {}
 
     /**
-     * Webhooks, and in the static profile mutating policies too: docs/security/admission-policies.md. What matched our things before Holdpoint was
+     * Webhooks, and in the static profile mutating policies too: docs/security/admission-policies.md. One that matched Holdpoint's objects before Holdpoint was
      * installed stays, may renew its certificates and match less; {@code doctor} finds it.
      */
     static AdmissionPolicy mutators(PolicyValues values) {

@@ -72,7 +72,7 @@ final class RoleFiles {
         if (publicKey.isEmpty() && !ending.isEmpty()) {
             throw new Stalled(
                     "keys are outside the cluster, and " + Installation.STATES_KEY
-                            + " is empty: whoever reads Secrets would find states. Install with statesKey (docs/security/keys.md)");
+                            + " is empty: anyone who can read Secrets could read the states. Install with statesKey (docs/security/keys.md)");
         }
         boolean absent = !Files.exists(file) && !Files.exists(stored(file));
         return publicKey.isEmpty() && absent ? Cipher.NONE : HybridCipher.of(secret(file), publicKey);

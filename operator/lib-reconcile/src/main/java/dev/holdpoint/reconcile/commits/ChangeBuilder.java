@@ -42,7 +42,7 @@ public final class ChangeBuilder {
     private final StackSpec stack;
 
     /**
-     * @param committer the operator; the draft is unsigned, so that whoever has no key of it can build it and compare
+     * @param committer the operator; the draft is unsigned, so that a role without its key can build and compare it
      * @param stack decides whether an edit may move a Git submodule, or be in a local module outside the signed folders
      */
     public ChangeBuilder(Repository repository, CommitDraft.Ident committer, StackSpec stack) {
