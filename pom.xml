@@ -31,6 +31,7 @@
     <module>operator/controller</module>
     <module>operator/attestor</module>
     <module>operator/runner</module>
+    <module>operator/fixtures</module>
     <module>operator/cli</module>
     <module>operator/mcp</module>
     <module>operator/console</module>

@@ -19,11 +19,9 @@ import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** With the SDK's own client, against a fake AWS. */
-@Tag("slow")
 class AwsKmsTest {
     private static final String HERE = "127.0.0.1";
     private static final byte[] KEY = "an OpenSSH key".getBytes(StandardCharsets.UTF_8);

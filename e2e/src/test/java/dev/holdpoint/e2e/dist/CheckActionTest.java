@@ -17,14 +17,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Runs the step of the GitHub Action with the variables of a runner, against a release in a local folder. */
-@Tag("slow")
 class CheckActionTest {
     private static final Path ACTION = ROOT.resolve(".github/actions/check");
     private static final String REFUSED = CORPUS.resolve("03-destroy-all.json").toString();

@@ -17,12 +17,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The unpacked CLI archive, outside the checkout, in a folder with a space, and with no Java on the PATH. */
-@Tag("slow")
 class CliArchiveTest {
     @TempDir
     private static Path folder;

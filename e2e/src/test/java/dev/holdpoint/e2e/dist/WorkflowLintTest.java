@@ -14,12 +14,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** actionlint checks the workflows, and through them the action. ShellCheck checks the scripts that a release ships. */
-@Tag("slow")
 class WorkflowLintTest {
     private static final Command.Result CLEAN = new Command.Result(0, "");
 

@@ -8,7 +8,7 @@ import dev.holdpoint.api.ChangePolicy;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.TierName;
 import dev.holdpoint.api.TierRule;
-import dev.holdpoint.cli.VerifyCommand;
+import dev.holdpoint.cli.ledger.VerifyCommand;
 import dev.holdpoint.e2e.forge.HostedRepository.Feature;
 import dev.holdpoint.e2e.forge.HostedRepository.ReviewAction;
 import dev.holdpoint.ports.Forge.CommitStatus.State;

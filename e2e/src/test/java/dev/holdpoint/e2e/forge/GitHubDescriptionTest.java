@@ -8,12 +8,10 @@ import dev.holdpoint.e2e.forge.ForgeHttpsServer.Request;
 import java.net.URI;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The validation that the fake GitHub relies on does refuse what differs from the description. */
-@Tag("slow")
 class GitHubDescriptionTest {
     private GitHubDescription description;
 

@@ -17,12 +17,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Each test starts from the demo's setup on a real Gitea. */
-@Tag("slow")
 @ExtendWith(GiteaExtension.class)
 class GiteaAuditTest {
     private static final AtomicInteger REPOSITORIES = new AtomicInteger();

@@ -10,7 +10,7 @@ import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.ProviderDownloads;
 import dev.holdpoint.api.TierName;
 import dev.holdpoint.cli.Cli;
-import dev.holdpoint.cli.VerifyCommand;
+import dev.holdpoint.cli.ledger.VerifyCommand;
 import dev.holdpoint.ports.RunKind;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;

@@ -10,7 +10,7 @@ import dev.holdpoint.api.PullRequestSource;
 import dev.holdpoint.api.PullRequestState;
 import dev.holdpoint.api.Withdrawal;
 import dev.holdpoint.e2e.cluster.OnlyInFull;
-import dev.holdpoint.reconcile.context.ParentChanges;
+import dev.holdpoint.reconcile.edits.ParentChanges;
 import dev.holdpoint.testing.Shop;
 import java.util.List;
 import java.util.Optional;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.PullRequestState;
 import dev.holdpoint.cli.Cli;
-import dev.holdpoint.cli.VerifyCommand;
+import dev.holdpoint.cli.ledger.VerifyCommand;
 import dev.holdpoint.reconcile.BaseBranchShop;
 import java.io.IOException;
 import java.util.Map;

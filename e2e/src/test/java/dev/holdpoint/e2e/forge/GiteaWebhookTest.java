@@ -11,12 +11,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Real deliveries from a real Gitea. */
-@Tag("slow")
 @ExtendWith(GiteaExtension.class)
 class GiteaWebhookTest {
     private static final String REPO = "/repos/shop/hooked";

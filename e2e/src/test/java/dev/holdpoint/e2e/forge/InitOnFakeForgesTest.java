@@ -14,12 +14,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code holdpoint init} against the fakes of GitHub and GitLab, which check its requests against those forges' descriptions. */
-@Tag("slow")
 @InPodLane
 class InitOnFakeForgesTest {
     private static final Map<String, String> FILES = Map.of("main.tf", "resource \"terraform_data\" \"web\" {}\n");

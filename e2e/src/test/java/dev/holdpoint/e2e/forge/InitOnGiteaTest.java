@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.holdpoint.cli.Cli;
 import dev.holdpoint.cli.Exit;
-import dev.holdpoint.cli.SettingsSignCommand;
+import dev.holdpoint.cli.settings.SettingsSignCommand;
 import dev.holdpoint.core.approval.Parsed;
 import dev.holdpoint.core.approval.SshPrivateKey;
 import dev.holdpoint.e2e.cluster.FileTree;
@@ -33,13 +33,11 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code holdpoint init} against a real Gitea, with real Git and ssh-keygen. */
-@Tag("slow")
 @ExtendWith(GiteaExtension.class)
 class InitOnGiteaTest {
     private static final AtomicInteger TESTS = new AtomicInteger();

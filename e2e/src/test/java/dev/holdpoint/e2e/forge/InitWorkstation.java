@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.holdpoint.cli.Cli;
-import dev.holdpoint.cli.SettingsVerifyCommand;
 import dev.holdpoint.cli.init.InitCommand;
 import dev.holdpoint.cli.init.Prompter;
 import dev.holdpoint.cli.install.InstallFolder;
 import dev.holdpoint.cli.install.PrivateFolder;
+import dev.holdpoint.cli.settings.SettingsVerifyCommand;
 import dev.holdpoint.core.approval.Parsed;
 import dev.holdpoint.e2e.cluster.TextFile;
 import dev.holdpoint.settings.CrdSchema;

@@ -24,12 +24,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code install} for GitOps and as a dedicated installer, on an API server without nodes. */
-@Tag("slow")
 class InstallCommandTest {
     private static final Path ROOT =
             Path.of(System.getProperty("holdpoint.root", ".")).toAbsolutePath().normalize();

@@ -7,11 +7,9 @@ import java.nio.file.Path;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The set-up of a test that runs on every forge. Each forge has a subclass that passes its factory. */
-@Tag("slow")
 abstract class OnForge {
     private final HostedRepository.Factory factory;
 

@@ -15,11 +15,9 @@ import org.eclipse.jgit.lib.Repository;
 import org.eclipse.jgit.lib.TreeFormatter;
 import org.eclipse.jgit.storage.file.FileRepositoryBuilder;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The set-up of a test of the GitLab adapter alone: a project with one merge request by the operator. */
-@Tag("slow")
 abstract class OnGitLab {
     static final String BRANCH = "holdpoint/agents/a+b";
     static final long NUMBER = 1;

@@ -15,7 +15,7 @@ import dev.holdpoint.api.PullRequestState;
 import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.api.StackTrigger;
 import dev.holdpoint.api.UpstreamSpec;
-import dev.holdpoint.cli.VerifyCommand;
+import dev.holdpoint.cli.ledger.VerifyCommand;
 import dev.holdpoint.e2e.runner.EnginePods;
 import dev.holdpoint.reconcile.context.ChangeGroup;
 import dev.holdpoint.review.derive.RoundDerivation;

@@ -14,7 +14,7 @@ import dev.holdpoint.api.InfrastructureStack;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.StackState;
 import dev.holdpoint.api.StackStateSpec;
-import dev.holdpoint.app.main.WiredRoles;
+import dev.holdpoint.app.roles.WiredRoles;
 import dev.holdpoint.e2e.cluster.Wait;
 import dev.holdpoint.git.GitRemote;
 import dev.holdpoint.git.Trust;
@@ -45,13 +45,11 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Repositories of a real Gitea and of the fake GitHub on one installation, through the wiring that reads the roles' Git Secrets. */
-@Tag("slow")
 @ExtendWith(GiteaExtension.class)
 final class SeveralRepositoriesTest {
     private static final String BANK = "bank";

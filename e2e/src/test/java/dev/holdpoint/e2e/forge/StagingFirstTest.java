@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.PullRequestState;
 import dev.holdpoint.api.StagingState;
-import dev.holdpoint.cli.SkipStagingCommand;
+import dev.holdpoint.cli.approval.SkipStagingCommand;
 import dev.holdpoint.e2e.cluster.OnlyInFull;
 import java.io.IOException;
 import java.io.PrintWriter;

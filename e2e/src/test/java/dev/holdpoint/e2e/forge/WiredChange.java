@@ -9,7 +9,7 @@ import dev.holdpoint.api.EditOperation;
 import dev.holdpoint.api.FileEditSpec;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.Phase;
-import dev.holdpoint.app.main.WiredRoles;
+import dev.holdpoint.app.roles.WiredRoles;
 import dev.holdpoint.ports.GitLogin;
 import dev.holdpoint.ports.RunApi;
 import dev.holdpoint.ports.RunKind;

@@ -24,7 +24,7 @@ import dev.holdpoint.reconcile.commits.BuildResult;
 import dev.holdpoint.reconcile.commits.ChangeBuilder;
 import dev.holdpoint.reconcile.commits.MergeBuilder;
 import dev.holdpoint.reconcile.commits.MergeBuilder.Merge;
-import dev.holdpoint.reconcile.context.PreviewCommit;
+import dev.holdpoint.reconcile.commits.PreviewCommit;
 import dev.holdpoint.review.derive.Derived;
 import dev.holdpoint.review.derive.Preview;
 import java.nio.charset.StandardCharsets;

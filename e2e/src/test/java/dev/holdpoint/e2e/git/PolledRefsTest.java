@@ -20,14 +20,12 @@ import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A role polls only the refs that it needs, fetches others on demand, and names the ref and file that exceed a limit. */
-@Tag("slow")
 @InPodLane
 class PolledRefsTest {
     private static final int MIB = 1 << 20;

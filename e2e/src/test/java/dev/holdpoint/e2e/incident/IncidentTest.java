@@ -3,7 +3,7 @@ package dev.holdpoint.e2e.incident;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.holdpoint.cli.CheckCommand;
+import dev.holdpoint.cli.check.CheckCommand;
 import dev.holdpoint.e2e.aws.FakeAws;
 import dev.holdpoint.e2e.cluster.Cache;
 import dev.holdpoint.e2e.cluster.Daemons;

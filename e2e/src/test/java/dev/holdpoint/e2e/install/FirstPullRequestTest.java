@@ -35,7 +35,6 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -43,7 +42,6 @@ import org.junit.jupiter.api.io.TempDir;
  * The commands of {@code docs/start/getting-started.md}, by one person, from an empty cluster to a merged pull request. The controller manager
  * and the scheduler run as service accounts, as on Gardener.
  */
-@Tag("slow")
 class FirstPullRequestTest {
     private static final Path ROOT =
             Path.of(System.getProperty("holdpoint.root", ".")).toAbsolutePath().normalize();

@@ -36,12 +36,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Applies a change, destroys the cluster with its etcd data, and runs the commands of {@code docs/operate/disaster-recovery.md} on a new one. */
-@Tag("slow")
 @OnlyInFull
 class RecoveryOnClusterTest {
 

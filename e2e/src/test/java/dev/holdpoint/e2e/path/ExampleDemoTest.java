@@ -40,11 +40,9 @@ import java.util.Base64;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What {@code ./holdpoint demo} shows: the main job on a real cluster and a real Gitea. */
-@Tag("slow")
 @OnlyInFull
 final class ExampleDemoTest {
     @Test

@@ -10,7 +10,7 @@ import dev.holdpoint.api.InfrastructureStack;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.cli.Exit;
-import dev.holdpoint.cli.StateCli;
+import dev.holdpoint.cli.state.StateCli;
 import dev.holdpoint.e2e.cluster.ClientIdentity;
 import dev.holdpoint.e2e.docs.DocPage;
 import dev.holdpoint.e2e.install.Release;

@@ -9,7 +9,7 @@ import dev.holdpoint.api.InfrastructureStack;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.StateVersion;
 import dev.holdpoint.cli.Cli;
-import dev.holdpoint.cli.StateRestoreCommand;
+import dev.holdpoint.cli.state.StateRestoreCommand;
 import dev.holdpoint.e2e.cluster.ClientIdentity;
 import dev.holdpoint.e2e.cluster.OnlyInFull;
 import dev.holdpoint.e2e.docs.DocPage;

@@ -9,7 +9,7 @@ import dev.holdpoint.api.StackState;
 import dev.holdpoint.api.StackStateStatus;
 import dev.holdpoint.cli.Cli;
 import dev.holdpoint.cli.Exit;
-import dev.holdpoint.cli.StateUnlockCommand;
+import dev.holdpoint.cli.state.StateUnlockCommand;
 import dev.holdpoint.e2e.cluster.ClientIdentity;
 import dev.holdpoint.e2e.cluster.ClusterExtension;
 import dev.holdpoint.e2e.cluster.Command;

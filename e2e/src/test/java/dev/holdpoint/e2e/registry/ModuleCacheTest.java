@@ -36,12 +36,10 @@ import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Module downloads as a role makes them, against registries and Git servers on loopback. */
-@Tag("slow")
 final class ModuleCacheTest {
     private static final String NET = "acme/net/aws";
     private static final String TOKEN = "s3cr3t-t0ken";

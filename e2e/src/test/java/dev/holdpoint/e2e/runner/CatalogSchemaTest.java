@@ -25,7 +25,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
@@ -33,7 +32,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** An attribute that a provider does not have protects nothing: the catalog beside the provider's own schema. */
-@Tag("slow")
 class CatalogSchemaTest {
     @Test
     void no_entry_names_an_attribute_that_does_not_exist(@TempDir Path folder) throws IOException {

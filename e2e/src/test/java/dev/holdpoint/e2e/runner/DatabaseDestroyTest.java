@@ -33,14 +33,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The real roles, gate, engine and AWS provider destroy a database in moto. */
 @OnlyInFull
-@Tag("slow")
 @Timeout(value = 20, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class DatabaseDestroyTest {
     private static final String ADDRESS = "aws_db_instance.orders";
@@ -89,7 +87,7 @@ class DatabaseDestroyTest {
             people.sign(withoutHardwareKeys(shop));
             ShopRecoveryPoints cloud = new ShopRecoveryPoints(aws);
 
-            shop.world.recoveryPoints = cloud.lookups();
+            shop.recoveryPoints = cloud.lookups();
 
             askToDestroy(shop);
             shop.roles.plan(

@@ -20,14 +20,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Reviews of documents that contain a secret, with a real engine. */
-@Tag("slow")
 class EncodedDiffRunTest {
     private static final String SECRET = "plum-horse";
 

@@ -25,11 +25,11 @@ import dev.holdpoint.reconcile.BaseBranchShop;
 import dev.holdpoint.reconcile.OperatorSignatures;
 import dev.holdpoint.reconcile.Ports;
 import dev.holdpoint.reconcile.ShopAtWork;
-import dev.holdpoint.reconcile.context.ChangeBranch;
+import dev.holdpoint.reconcile.branch.ChangeBranch;
 import dev.holdpoint.reconcile.context.ChangeContext;
 import dev.holdpoint.reconcile.context.ChangeContextLoader;
-import dev.holdpoint.reconcile.context.IntakeEdits;
-import dev.holdpoint.reconcile.context.ModuleStore;
+import dev.holdpoint.reconcile.edits.IntakeEdits;
+import dev.holdpoint.reconcile.modules.ModuleStore;
 import dev.holdpoint.review.scan.StaticScan;
 import dev.holdpoint.runner.EngineRun;
 import dev.holdpoint.testing.Processes;
@@ -50,13 +50,11 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Downloaded modules through the real operator, attestor, apply gate and engine. The registry and the Git server are on loopback. */
-@Tag("slow")
 @Timeout(value = 15, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 final class ModuleRoundTest {
     private static final String LABEL = "acme/label/aws";

@@ -3,7 +3,7 @@ package dev.holdpoint.e2e.runner;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdpoint.cli.StateCli;
+import dev.holdpoint.cli.state.StateCli;
 import dev.holdpoint.reconcile.ShopWorld;
 import dev.holdpoint.testing.Shop;
 import java.io.IOException;

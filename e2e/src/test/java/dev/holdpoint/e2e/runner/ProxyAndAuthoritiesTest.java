@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdpoint.api.ModuleDownloads;
 import dev.holdpoint.api.StackSpec;
-import dev.holdpoint.app.main.OutboundDefaults;
-import dev.holdpoint.cli.LocalModuleDownloads;
+import dev.holdpoint.app.process.OutboundDefaults;
+import dev.holdpoint.cli.adopt.LocalModuleDownloads;
 import dev.holdpoint.core.scan.ModuleRequest;
 import dev.holdpoint.e2e.cluster.Authority;
 import dev.holdpoint.e2e.cluster.Command;
@@ -32,12 +32,10 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The real clients reach a server whose name only the proxy knows, and whose certificate only the extra authority signed. */
-@Tag("slow")
 class ProxyAndAuthoritiesTest {
     private static final String URL = "https://" + ModuleServer.NAME;
 

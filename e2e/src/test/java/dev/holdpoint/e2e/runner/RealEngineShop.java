@@ -16,6 +16,7 @@ import dev.holdpoint.api.PersonSpec;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.RosterSpec;
 import dev.holdpoint.api.StackSpec;
+import dev.holdpoint.attestor.RecoveryPointLookups;
 import dev.holdpoint.ports.RunApi.Assignment;
 import dev.holdpoint.ports.RunApi.Delivery;
 import dev.holdpoint.ports.RunKind;
@@ -47,6 +48,10 @@ import java.util.stream.Stream;
 final class RealEngineShop implements AutoCloseable {
     final ShopWorld world;
     ShopAtWork roles;
+
+    /** How the attestor of the next change looks up recovery points. */
+    RecoveryPointLookups recoveryPoints = RecoveryPointLookups.none(ShopWorld.CLOCK);
+
     private final Path folder;
     private int changes;
 
@@ -117,7 +122,7 @@ final class RealEngineShop implements AutoCloseable {
         what.accept(change.getSpec());
         world.install(change);
         // Scripted runs have the same Job names for every change, and roles remember Jobs by name.
-        roles = new ShopAtWork(world, world.now);
+        roles = new ShopAtWork(world, world.now, recoveryPoints);
         roles.follow(change);
     }
 

@@ -6,6 +6,7 @@ import dev.holdpoint.api.ChangeStatus;
 import dev.holdpoint.api.InfrastructureStack;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.RecoveryPointState;
+import dev.holdpoint.attestor.RecoveryPointLookups;
 import dev.holdpoint.core.apply.RecoveryPoint;
 import dev.holdpoint.core.ledger.History;
 import dev.holdpoint.core.ledger.PlanApproved;
@@ -34,7 +35,6 @@ import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import software.amazon.awssdk.services.rds.model.DBSnapshot;
@@ -43,7 +43,6 @@ import software.amazon.awssdk.services.rds.model.DBSnapshot;
  * The real operator and attestor against moto. The stored plan has no AWS resources, so the test adds the database to what is
  * derived from it.
  */
-@Tag("slow")
 class RecoveryPointHoldTest {
     private static MotoAccount aws;
 
@@ -52,6 +51,7 @@ class RecoveryPointHoldTest {
 
     private ShopRecoveryPoints cloud;
     private ShopWorld world;
+    private RecoveryPointLookups lookups;
     private ShopAtWork roles;
 
     @BeforeAll
@@ -79,8 +79,8 @@ class RecoveryPointHoldTest {
         world.git.append(world.shop.settings(stack, "ada", "ben"));
         stack.setMetadata(world.kube.client().resource(stack).require().getMetadata());
         world.kube.client().resource(stack).update();
-        world.recoveryPoints = cloud.lookups();
-        roles = new ShopAtWork(world);
+        lookups = cloud.lookups();
+        roles = new ShopAtWork(world, Shop.NOW, lookups);
         roles.publish();
         poll();
     }
@@ -166,8 +166,8 @@ class RecoveryPointHoldTest {
                 .extracting(it -> it.resource() + " " + it.id() + " " + it.point())
                 .containsExactly(orders.arn() + " " + orders.id() + " " + arn);
 
-        world.recoveryPoints = cloud.lookups();
-        roles = new ShopAtWork(world);
+        lookups = cloud.lookups();
+        roles = new ShopAtWork(world, Shop.NOW, lookups);
         roles.name(ShopAtWork.POD);
         assertThat(ledger().intent(Shop.STACK, 1)).as("before a second look").isEmpty();
         poll();
@@ -195,7 +195,7 @@ class RecoveryPointHoldTest {
         poll();
         assertThat(status().message).contains("not released", "no longer available");
 
-        roles = new ShopAtWork(world, Shop.NOW.plus(Duration.ofHours(3)));
+        roles = new ShopAtWork(world, Shop.NOW.plus(Duration.ofHours(3)), lookups);
         poll();
         assertThat(status().message).contains("not released", "too old");
         assertThat(ledger().intent(Shop.STACK, 1)).isEmpty();

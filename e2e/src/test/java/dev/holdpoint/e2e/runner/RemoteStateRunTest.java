@@ -9,7 +9,7 @@ import dev.holdpoint.core.scan.RemoteStateAddress;
 import dev.holdpoint.core.verdict.Verdict;
 import dev.holdpoint.ports.StateOutputs;
 import dev.holdpoint.ports.UpstreamStates;
-import dev.holdpoint.reconcile.context.UpstreamOutputs;
+import dev.holdpoint.reconcile.state.UpstreamOutputs;
 import dev.holdpoint.review.derive.Preview;
 import dev.holdpoint.testing.Shop;
 import java.io.IOException;
@@ -28,7 +28,6 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -37,7 +36,6 @@ import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** {@code terraform_remote_state} with real engines. Every backend that a failing test would reach is on loopback. */
-@Tag("slow")
 @ParameterizedClass
 @MethodSource("dev.holdpoint.e2e.runner.StackInputsRunTest#engines")
 @Timeout(value = 15, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)

@@ -9,7 +9,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import com.sun.net.httpserver.HttpServer;
 import dev.holdpoint.api.StackSpec;
-import dev.holdpoint.cli.ScanCommand;
+import dev.holdpoint.cli.check.ScanCommand;
 import dev.holdpoint.core.change.RepoPath;
 import dev.holdpoint.core.change.Tree;
 import dev.holdpoint.core.change.TreeEntry;
@@ -52,14 +52,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
 /** Repositories in common layouts pass the scan and plan, with the real engine and the real providers. */
-@Tag("slow")
 @Timeout(value = 15, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class RepositoryLayoutTest {
     private static final Path REPOSITORIES =

@@ -10,7 +10,7 @@ import dev.holdpoint.api.Phase;
 import dev.holdpoint.cli.Cli;
 import dev.holdpoint.cli.Pasted;
 import dev.holdpoint.cli.TestUser;
-import dev.holdpoint.cli.VoteCommand;
+import dev.holdpoint.cli.approval.VoteCommand;
 import dev.holdpoint.cli.guard.GuardedShop;
 import dev.holdpoint.ports.RunApi;
 import dev.holdpoint.ports.RunKind;

@@ -17,7 +17,7 @@ import dev.holdpoint.api.StackState;
 import dev.holdpoint.api.StateSource;
 import dev.holdpoint.api.TierName;
 import dev.holdpoint.cli.Cli;
-import dev.holdpoint.cli.VerifyCommand;
+import dev.holdpoint.cli.ledger.VerifyCommand;
 import dev.holdpoint.core.apply.ApplyOutcome;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.plan.PlanReading;

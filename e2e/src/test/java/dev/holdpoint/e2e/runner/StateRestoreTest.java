@@ -10,7 +10,7 @@ import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.TierName;
 import dev.holdpoint.cli.Cli;
 import dev.holdpoint.cli.Exit;
-import dev.holdpoint.cli.VerifyCommand;
+import dev.holdpoint.cli.ledger.VerifyCommand;
 import dev.holdpoint.core.apply.ApplyOutcome;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.ledger.ChangeEnded;

@@ -18,12 +18,10 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Pushed commits that remove resources or protection, planned by the real engine. */
-@Tag("slow")
 final class UnappliedDeletionTest {
     private static final String MAIN_TF = "shop/main.tf";
     private static final String PROTECTED = "lifecycle { prevent_destroy = true }";

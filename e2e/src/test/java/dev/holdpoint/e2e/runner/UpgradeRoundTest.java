@@ -10,9 +10,9 @@ import dev.holdpoint.api.InfrastructureStack;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.ProviderDownloads;
 import dev.holdpoint.api.StackSpec;
-import dev.holdpoint.cli.AdoptCommand;
 import dev.holdpoint.cli.Cli;
-import dev.holdpoint.cli.VerifyCommand;
+import dev.holdpoint.cli.adopt.AdoptCommand;
+import dev.holdpoint.cli.ledger.VerifyCommand;
 import dev.holdpoint.core.plan.ProgramLock;
 import dev.holdpoint.e2e.cluster.Authority;
 import dev.holdpoint.e2e.cluster.Cache;
@@ -43,7 +43,6 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -52,7 +51,6 @@ import org.junit.jupiter.api.io.TempDir;
  * Upgrades on a stack with the settings that {@code adopt} writes, through the real operator, attestor, apply gate and engines. The
  * registry is on loopback, and serves the random provider under several names and versions.
  */
-@Tag("slow")
 @Timeout(value = 15, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 final class UpgradeRoundTest {
     private static final String OLD = "1.5.7";

@@ -14,7 +14,7 @@ import dev.holdpoint.ports.RunKind;
 import dev.holdpoint.ports.StateStore;
 import dev.holdpoint.reconcile.Lister;
 import dev.holdpoint.reconcile.ShopAtWork;
-import dev.holdpoint.reconcile.context.UpstreamOutputs;
+import dev.holdpoint.reconcile.state.UpstreamOutputs;
 import dev.holdpoint.reconcile.watch.ChangePoller;
 import dev.holdpoint.reconcile.watch.PollSources;
 import dev.holdpoint.runner.EngineRun;
@@ -28,13 +28,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A stack that reads another's outputs, through the real operator, attestor, apply gate and engine. */
-@Tag("slow")
 @Timeout(value = 10, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 final class UpstreamRoundTest {
     private static final String NETWORK = "network";

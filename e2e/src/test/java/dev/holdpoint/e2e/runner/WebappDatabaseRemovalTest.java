@@ -40,7 +40,6 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -50,7 +49,6 @@ import org.junit.jupiter.api.io.TempDir;
  * approver's key must become 24 hours old. The review is saved as {@code e2e/target/review-10.md}.
  */
 @OnlyInFull
-@Tag("slow")
 @Timeout(value = 25, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 final class WebappDatabaseRemovalTest {
     private static final Path ROOT = Path.of(System.getProperty("holdpoint.root"));

@@ -19,7 +19,7 @@ import dev.holdpoint.ports.Runs;
 import dev.holdpoint.reconcile.Ports;
 import dev.holdpoint.reconcile.ShopAtWork;
 import dev.holdpoint.reconcile.ShopWorld;
-import dev.holdpoint.reconcile.context.RenderCache;
+import dev.holdpoint.reconcile.round.RenderCache;
 import dev.holdpoint.reconcile.runs.RunApiDependencies;
 import dev.holdpoint.reconcile.runs.RunReports;
 import dev.holdpoint.reconcile.runs.RunRoles;

@@ -10,7 +10,7 @@ import dev.holdpoint.api.Phase;
 import dev.holdpoint.core.change.RepoPath;
 import dev.holdpoint.core.flow.SourceStatus;
 import dev.holdpoint.ports.Stalled;
-import dev.holdpoint.reconcile.context.ChangeBranch;
+import dev.holdpoint.reconcile.branch.ChangeBranch;
 import dev.holdpoint.runner.ApplyGate.Opening;
 import dev.holdpoint.testing.Processes;
 import dev.holdpoint.testing.Shop;
@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** A module of another repository, at the commit that people signed for, from the change to the engine's start. */
 @Tag("slow")
 class SharedModuleTest {
-    static final String SOURCE = "git::https://git.shop.example/net.git?ref=v1.2.0";
+    private static final String SOURCE = ShopPlanFile.MODULE_SOURCE;
     private static final RepoPath MAIN = new RepoPath("shop/.holdpoint/modules/net/main.tf");
 
     @TempDir

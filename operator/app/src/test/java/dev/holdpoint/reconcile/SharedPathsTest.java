@@ -12,7 +12,7 @@ import dev.holdpoint.api.StackSecrets;
 import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.core.change.RepoPath;
 import dev.holdpoint.core.flow.SourceStatus;
-import dev.holdpoint.reconcile.context.ChangeBranch;
+import dev.holdpoint.reconcile.branch.ChangeBranch;
 import dev.holdpoint.reconcile.context.ChangeContext;
 import dev.holdpoint.runner.ApplyGate.Opening;
 import dev.holdpoint.testing.Processes;

@@ -11,7 +11,7 @@ import dev.holdpoint.api.TierName;
 import dev.holdpoint.api.TierRule;
 import dev.holdpoint.api.TouchNeed;
 import dev.holdpoint.attestor.housekeeping.SettingsRecorder;
-import dev.holdpoint.cli.VerifyCommand;
+import dev.holdpoint.cli.ledger.VerifyCommand;
 import dev.holdpoint.git.ledger.GitLedger;
 import dev.holdpoint.ports.RunApi;
 import dev.holdpoint.runner.ApplyGate.Opening;

@@ -3,9 +3,9 @@ package dev.holdpoint.attestor;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.InfrastructurePlan;
 import dev.holdpoint.core.flow.AttestSnapshot;
-import dev.holdpoint.reconcile.context.ChangeBranch;
+import dev.holdpoint.reconcile.branch.ChangeBranch;
 import dev.holdpoint.reconcile.context.ChangeContext;
-import dev.holdpoint.reconcile.context.RoundJudge;
+import dev.holdpoint.reconcile.round.RoundJudge;
 import dev.holdpoint.review.derive.Preview;
 import java.util.Optional;
 

@@ -8,7 +8,7 @@ import dev.holdpoint.ports.RunKind;
 import dev.holdpoint.reconcile.Changes;
 import dev.holdpoint.reconcile.Ports;
 import dev.holdpoint.reconcile.context.ChangeContextLoader;
-import dev.holdpoint.reconcile.context.RenderCache;
+import dev.holdpoint.reconcile.round.RenderCache;
 import dev.holdpoint.reconcile.runs.Assignments;
 import dev.holdpoint.reconcile.runs.RunApiDependencies;
 import dev.holdpoint.reconcile.runs.RunReports;

@@ -10,9 +10,9 @@ import dev.holdpoint.core.flow.AttestSnapshot;
 import dev.holdpoint.core.ledger.ChangeEnded;
 import dev.holdpoint.core.ledger.PlanApproved;
 import dev.holdpoint.reconcile.context.ChangeContext;
-import dev.holdpoint.reconcile.context.OnBase;
-import dev.holdpoint.reconcile.context.StateRestores;
 import dev.holdpoint.reconcile.context.StateView;
+import dev.holdpoint.reconcile.edits.OnBase;
+import dev.holdpoint.reconcile.state.StateRestores;
 import java.util.Optional;
 
 /** Builds the ledger entry for a change that has ended. */

@@ -14,7 +14,7 @@ import dev.holdpoint.ports.Forges;
 import dev.holdpoint.ports.Unavailable;
 import dev.holdpoint.reconcile.Outcome;
 import dev.holdpoint.reconcile.context.ChangeContext;
-import dev.holdpoint.reconcile.context.RoundJudge;
+import dev.holdpoint.reconcile.round.RoundJudge;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;

@@ -4,7 +4,7 @@ import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.reconcile.Changes;
 import dev.holdpoint.reconcile.context.ChangeContext;
 import dev.holdpoint.reconcile.context.ChangeGroup;
-import dev.holdpoint.reconcile.context.ParentChanges;
+import dev.holdpoint.reconcile.edits.ParentChanges;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;

@@ -11,7 +11,7 @@ import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.ports.Unavailable;
 import dev.holdpoint.reconcile.BoundedCache;
 import dev.holdpoint.reconcile.context.ChangeContext;
-import dev.holdpoint.reconcile.context.RoundReviews;
+import dev.holdpoint.reconcile.round.RoundReviews;
 import dev.holdpoint.reconcile.watch.ForgePoller;
 import dev.holdpoint.review.derive.RoundDerivation;
 import java.time.Clock;

@@ -4,11 +4,11 @@ import dev.holdpoint.kubernetes.Namespaces;
 import java.util.regex.Pattern;
 
 /** A change as people name it: {@code namespace/name}, or the name alone in the agents' namespace. */
-record ChangeName(String namespace, String name) {
+public record ChangeName(String namespace, String name) {
     private static final Pattern PART = Pattern.compile("[a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?");
 
     /** @throws IllegalArgumentException with what was expected */
-    static ChangeName parse(String text) {
+    public static ChangeName parse(String text) {
         String[] parts = (text.contains("/") ? text : Namespaces.AGENTS + "/" + text).split("/", -1);
         if (parts.length != 2
                 || !PART.matcher(parts[0]).matches()
@@ -20,7 +20,7 @@ record ChangeName(String namespace, String name) {
     }
 
     /** The same for an argument of a command. */
-    static ChangeName given(String text) {
+    public static ChangeName given(String text) {
         try {
             return parse(text);
         } catch (IllegalArgumentException e) {
@@ -28,11 +28,11 @@ record ChangeName(String namespace, String name) {
         }
     }
 
-    String branch() {
+    public String branch() {
         return "holdpoint/" + namespace + "/" + name;
     }
 
-    String folder() {
+    public String folder() {
         return ".holdpoint/changes/" + namespace + "/" + name + "/";
     }
 

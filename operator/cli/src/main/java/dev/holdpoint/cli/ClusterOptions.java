@@ -87,7 +87,7 @@ public final class ClusterOptions {
     }
 
     /** The StackState of a stack that the user named. */
-    static StackState stack(StateClient cluster, String name) {
+    public static StackState stack(StateClient cluster, String name) {
         if (!STACK.matcher(name).matches()) {
             throw new UserError(
                     Exit.BAD_INPUT,

@@ -1,2 +1,2 @@
-/** The commands that people and pipelines run. */
+/** Exit codes, errors and options that all commands share. Each subpackage has the commands of one subject. */
 package dev.holdpoint.cli;

@@ -10,7 +10,7 @@ import dev.holdpoint.core.flow.Hold;
 import dev.holdpoint.core.scan.ScanFinding;
 import dev.holdpoint.core.text.CommandText;
 import dev.holdpoint.core.text.Excerpt;
-import dev.holdpoint.reconcile.context.ChangeBranch;
+import dev.holdpoint.reconcile.branch.ChangeBranch;
 import dev.holdpoint.reconcile.context.ChangeContext;
 import java.time.Instant;
 import java.util.ArrayList;

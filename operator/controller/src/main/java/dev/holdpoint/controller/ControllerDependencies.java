@@ -1,8 +1,8 @@
 package dev.holdpoint.controller;
 
 import dev.holdpoint.core.approval.SshSigner;
-import dev.holdpoint.reconcile.context.ChangeBranch;
-import dev.holdpoint.reconcile.context.RoundReader;
+import dev.holdpoint.reconcile.branch.ChangeBranch;
+import dev.holdpoint.reconcile.round.RoundReader;
 import dev.holdpoint.reconcile.runs.RunReports;
 
 /** The collaborators that the controller's classes share. */

@@ -4,7 +4,7 @@ import dev.holdpoint.api.InfrastructurePlan;
 import dev.holdpoint.controller.pullrequest.ChangeSplitter;
 import dev.holdpoint.core.flow.ControllerSnapshot;
 import dev.holdpoint.core.flow.LazyFact;
-import dev.holdpoint.reconcile.context.ChangeBranch;
+import dev.holdpoint.reconcile.branch.ChangeBranch;
 import dev.holdpoint.reconcile.context.ChangeContext;
 import dev.holdpoint.review.derive.Preview;
 import dev.holdpoint.review.derive.RoundSources;

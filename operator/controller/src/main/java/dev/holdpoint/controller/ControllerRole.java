@@ -20,7 +20,7 @@ import dev.holdpoint.reconcile.RequeueIntervals;
 import dev.holdpoint.reconcile.Role;
 import dev.holdpoint.reconcile.StatusOwner;
 import dev.holdpoint.reconcile.StatusWriter;
-import dev.holdpoint.reconcile.context.OnBase;
+import dev.holdpoint.reconcile.edits.OnBase;
 import dev.holdpoint.reconcile.runs.RunRoles;
 import dev.holdpoint.review.derive.RoundDerivation;
 import java.time.Clock;

@@ -19,7 +19,7 @@ import dev.holdpoint.core.flow.SettingsStanding;
 import dev.holdpoint.core.flow.SourceStatus;
 import dev.holdpoint.ports.ChangeOrigin;
 import dev.holdpoint.reconcile.Withdrawals;
-import dev.holdpoint.reconcile.context.ChangeBranch;
+import dev.holdpoint.reconcile.branch.ChangeBranch;
 import dev.holdpoint.reconcile.context.ChangeContext;
 import java.time.Duration;
 import java.time.Instant;

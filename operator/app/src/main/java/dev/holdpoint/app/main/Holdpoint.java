@@ -1,8 +1,11 @@
 package dev.holdpoint.app.main;
 
 import dev.holdpoint.app.logging.RoleLogging;
-import dev.holdpoint.cli.CheckCommand;
+import dev.holdpoint.app.process.OutboundDefaults;
+import dev.holdpoint.app.runs.RunCommand;
+import dev.holdpoint.app.services.ProviderCacheCommand;
 import dev.holdpoint.cli.Exit;
+import dev.holdpoint.cli.check.CheckCommand;
 import dev.holdpoint.cli.hook.HookCommand;
 import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.ports.Unavailable;

@@ -1,2 +1,2 @@
-/** The main class, and the wiring that connects each program to its adapters. */
+/** The main class and the command tree. */
 package dev.holdpoint.app.main;

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
-import dev.holdpoint.cli.CheckCommand;
 import dev.holdpoint.cli.Cli;
 import dev.holdpoint.cli.Exit;
+import dev.holdpoint.cli.check.CheckCommand;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,10 +3,10 @@ package dev.holdpoint.app.fuzz;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.holdpoint.cli.CheckCommand;
 import dev.holdpoint.cli.Cli;
-import dev.holdpoint.cli.ReviewCommand;
 import dev.holdpoint.cli.Sarif;
+import dev.holdpoint.cli.check.CheckCommand;
+import dev.holdpoint.cli.check.ReviewCommand;
 import dev.holdpoint.core.testing.FuzzBudget;
 import dev.holdpoint.core.testing.Seeds;
 import dev.holdpoint.review.text.Corpus;

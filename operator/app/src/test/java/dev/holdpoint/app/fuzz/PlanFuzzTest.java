@@ -2,9 +2,9 @@ package dev.holdpoint.app.fuzz;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdpoint.cli.CheckCommand;
 import dev.holdpoint.cli.Cli;
 import dev.holdpoint.cli.Exit;
+import dev.holdpoint.cli.check.CheckCommand;
 import dev.holdpoint.review.text.Corpus;
 import dev.holdpoint.testing.TimeLimit;
 import dev.holdpoint.testing.Tries;

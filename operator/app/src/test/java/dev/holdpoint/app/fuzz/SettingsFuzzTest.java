@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
-import dev.holdpoint.cli.CheckCommand;
 import dev.holdpoint.cli.Cli;
 import dev.holdpoint.cli.Exit;
-import dev.holdpoint.cli.SettingsVerifyCommand;
+import dev.holdpoint.cli.check.CheckCommand;
+import dev.holdpoint.cli.settings.SettingsVerifyCommand;
 import dev.holdpoint.testing.TimeLimit;
 import dev.holdpoint.testing.Tries;
 import java.io.IOException;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdpoint.cli.Cli;
 import dev.holdpoint.cli.Exit;
-import dev.holdpoint.cli.ReviewCommand;
+import dev.holdpoint.cli.check.ReviewCommand;
 import dev.holdpoint.testing.TimeLimit;
 import dev.holdpoint.testing.Tries;
 import java.io.IOException;

@@ -2,6 +2,7 @@ package dev.holdpoint.app.main;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdpoint.app.runs.RunCommand;
 import dev.holdpoint.ports.RunKind;
 import dev.holdpoint.ports.RunPaths;
 import java.io.IOException;

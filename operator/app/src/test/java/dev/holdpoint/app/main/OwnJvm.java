@@ -6,11 +6,11 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** A class in a process of its own: for what is set, or ends, once for a whole JVM. */
-final class OwnJvm {
+public final class OwnJvm {
     private OwnJvm() {}
 
     /** What its {@code main} printed, and in the last line {@code code} and its exit code. */
-    static String run(Path folder, Class<?> main, String... arguments) {
+    public static String run(Path folder, Class<?> main, String... arguments) {
         Stream<String> java = Stream.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-cp",

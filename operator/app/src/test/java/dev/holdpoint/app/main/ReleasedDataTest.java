@@ -3,8 +3,8 @@ package dev.holdpoint.app.main;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdpoint.cli.Cli;
-import dev.holdpoint.cli.SettingsCommand;
-import dev.holdpoint.cli.VerifyCommand;
+import dev.holdpoint.cli.ledger.VerifyCommand;
+import dev.holdpoint.cli.settings.SettingsCommand;
 import dev.holdpoint.testing.Processes;
 import java.io.IOException;
 import java.nio.file.Files;

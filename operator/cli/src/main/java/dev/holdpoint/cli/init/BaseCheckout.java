@@ -1,8 +1,8 @@
 package dev.holdpoint.cli.init;
 
 import dev.holdpoint.api.RepositorySpec;
-import dev.holdpoint.cli.GitWork;
 import dev.holdpoint.cli.TemporaryFolder;
+import dev.holdpoint.cli.clone.GitWork;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;

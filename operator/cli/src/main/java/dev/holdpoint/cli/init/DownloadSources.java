@@ -4,7 +4,7 @@ import dev.holdpoint.api.CapabilitiesSpec;
 import dev.holdpoint.api.ModuleDownloads;
 import dev.holdpoint.api.ProviderDownloads;
 import dev.holdpoint.api.StackSpec;
-import dev.holdpoint.cli.AdoptCommand;
+import dev.holdpoint.cli.adopt.AdoptCommand;
 import dev.holdpoint.cli.adopt.AdoptOptions;
 import dev.holdpoint.cli.adopt.SettingsYaml;
 import dev.holdpoint.settings.CrdSchema;

@@ -1,11 +1,11 @@
 package dev.holdpoint.cli.init;
 
 import dev.holdpoint.cli.Exit;
-import dev.holdpoint.cli.SettingsFolder;
-import dev.holdpoint.cli.SettingsInput;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.adopt.AdoptText;
 import dev.holdpoint.cli.install.InstallFolder;
+import dev.holdpoint.cli.settings.SettingsFolder;
+import dev.holdpoint.cli.settings.SettingsInput;
 import dev.holdpoint.git.Trust;
 import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.ports.Unavailable;

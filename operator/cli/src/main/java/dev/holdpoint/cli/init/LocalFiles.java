@@ -1,11 +1,11 @@
 package dev.holdpoint.cli.init;
 
 import dev.holdpoint.api.RepositorySpec;
-import dev.holdpoint.cli.CheckoutStatus;
-import dev.holdpoint.cli.GitWork;
 import dev.holdpoint.cli.adopt.Adoption.DraftedStack;
+import dev.holdpoint.cli.adopt.CheckoutStatus;
 import dev.holdpoint.cli.adopt.LocalValues;
 import dev.holdpoint.cli.adopt.UntrackedFiles;
+import dev.holdpoint.cli.clone.GitWork;
 import dev.holdpoint.cli.install.PrivateFolder;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,8 +1,8 @@
 package dev.holdpoint.cli.init;
 
 import dev.holdpoint.api.ChangeRepository;
-import dev.holdpoint.cli.SettingsInput;
 import dev.holdpoint.cli.install.PrivateFolder;
+import dev.holdpoint.cli.settings.SettingsInput;
 import dev.holdpoint.forge.ForgeAddress;
 import java.io.PrintWriter;
 import java.nio.file.Files;

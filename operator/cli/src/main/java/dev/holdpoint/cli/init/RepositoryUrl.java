@@ -1,7 +1,7 @@
 package dev.holdpoint.cli.init;
 
-import dev.holdpoint.cli.GitWork;
 import dev.holdpoint.cli.UserError;
+import dev.holdpoint.cli.clone.GitWork;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.nio.file.Path;

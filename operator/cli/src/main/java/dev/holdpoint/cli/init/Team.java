@@ -1,6 +1,6 @@
 package dev.holdpoint.cli.init;
 
-import dev.holdpoint.cli.UserKey;
+import dev.holdpoint.cli.settings.UserKey;
 import dev.holdpoint.core.approval.Parsed;
 import dev.holdpoint.forge.ForgeDirectory;
 import java.nio.file.Path;

@@ -1,8 +1,8 @@
 package dev.holdpoint.cli.install;
 
 import dev.holdpoint.cli.Exit;
-import dev.holdpoint.cli.SettingsInput;
 import dev.holdpoint.cli.UserError;
+import dev.holdpoint.cli.settings.SettingsInput;
 import dev.holdpoint.core.digest.Sha256;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.nio.file.Files;

@@ -1,6 +1,6 @@
 package dev.holdpoint.cli.install;
 
-import dev.holdpoint.cli.SettingsInput;
+import dev.holdpoint.cli.settings.SettingsInput;
 import java.nio.file.Path;
 
 /** The folder that {@code init} writes and {@code install} reads. It contains no secret, and belongs in Git. */

@@ -2,8 +2,8 @@ package dev.holdpoint.cli.install;
 
 import dev.holdpoint.api.ChangeRepository;
 import dev.holdpoint.cli.Exit;
-import dev.holdpoint.cli.SettingsInput;
 import dev.holdpoint.cli.UserError;
+import dev.holdpoint.cli.settings.SettingsInput;
 import dev.holdpoint.core.approval.Parsed;
 import dev.holdpoint.core.approval.SshPrivateKey;
 import dev.holdpoint.core.approval.SshPublicKey;

@@ -1,7 +1,7 @@
 package dev.holdpoint.cli.install;
 
 import dev.holdpoint.api.InfrastructureStack;
-import dev.holdpoint.cli.SettingsInput;
+import dev.holdpoint.cli.settings.SettingsInput;
 import dev.holdpoint.review.text.ImportCommandLine;
 import java.nio.file.Files;
 import java.nio.file.Path;

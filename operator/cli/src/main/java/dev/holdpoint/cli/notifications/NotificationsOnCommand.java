@@ -2,9 +2,9 @@ package dev.holdpoint.cli.notifications;
 
 import dev.holdpoint.cli.ClusterOptions;
 import dev.holdpoint.cli.Exit;
-import dev.holdpoint.cli.SettingsInput;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.init.Prompter;
+import dev.holdpoint.cli.settings.SettingsInput;
 import dev.holdpoint.core.approval.Parsed;
 import dev.holdpoint.ports.notifications.NotificationTarget;
 import dev.holdpoint.settings.TextEncoding;

@@ -2,8 +2,8 @@ package dev.holdpoint.cli.propose;
 
 import dev.holdpoint.api.EditOperation;
 import dev.holdpoint.cli.Exit;
-import dev.holdpoint.cli.GitWork;
 import dev.holdpoint.cli.UserError;
+import dev.holdpoint.cli.clone.GitWork;
 import dev.holdpoint.review.text.Sentences;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -10,7 +10,7 @@ import dev.holdpoint.api.MemberStatus;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.cli.Cli;
 import dev.holdpoint.cli.Exit;
-import dev.holdpoint.cli.StateCli;
+import dev.holdpoint.cli.state.StateCli;
 import dev.holdpoint.kubernetes.Namespaces;
 import dev.holdpoint.testing.KubeServer;
 import java.io.IOException;

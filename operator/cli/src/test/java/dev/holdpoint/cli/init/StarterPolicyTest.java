@@ -3,8 +3,8 @@ package dev.holdpoint.cli.init;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdpoint.api.ChangePolicy;
-import dev.holdpoint.cli.CheckCommand;
 import dev.holdpoint.cli.Cli;
+import dev.holdpoint.cli.check.CheckCommand;
 import dev.holdpoint.core.verdict.catalog.Catalog;
 import dev.holdpoint.core.verdict.check.AutoApprovalRule;
 import dev.holdpoint.review.catalog.CatalogFiles;

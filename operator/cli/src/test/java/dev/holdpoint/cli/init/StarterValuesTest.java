@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.holdpoint.cli.SettingsInput;
 import dev.holdpoint.cli.install.Home;
+import dev.holdpoint.cli.settings.SettingsInput;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

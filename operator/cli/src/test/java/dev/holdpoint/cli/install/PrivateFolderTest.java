@@ -7,7 +7,7 @@ import dev.holdpoint.api.EngineSpec;
 import dev.holdpoint.api.InfrastructureStack;
 import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.api.TerragruntSpec;
-import dev.holdpoint.cli.SettingsInput;
+import dev.holdpoint.cli.settings.SettingsInput;
 import dev.holdpoint.kubernetes.storage.StateClient;
 import dev.holdpoint.review.text.ImportCommandLine;
 import dev.holdpoint.testing.KubeServer;

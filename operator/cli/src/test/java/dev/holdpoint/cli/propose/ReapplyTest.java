@@ -8,7 +8,7 @@ import dev.holdpoint.api.InfrastructureStack;
 import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.cli.Cli;
 import dev.holdpoint.cli.Exit;
-import dev.holdpoint.cli.StateCli;
+import dev.holdpoint.cli.state.StateCli;
 import dev.holdpoint.testing.KubeServer;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -12,7 +12,7 @@ import dev.holdpoint.reconcile.Lister;
 import dev.holdpoint.reconcile.MemoryBudget;
 import dev.holdpoint.reconcile.Ports;
 import dev.holdpoint.reconcile.RoleDependencies;
-import dev.holdpoint.reconcile.context.AppliedInputs;
+import dev.holdpoint.reconcile.branch.AppliedInputs;
 import dev.holdpoint.reconcile.context.ChangeContext;
 import dev.holdpoint.reconcile.context.ChangeContextLoader;
 import dev.holdpoint.reconcile.context.StateView;

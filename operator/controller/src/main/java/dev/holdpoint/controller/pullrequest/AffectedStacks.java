@@ -7,7 +7,7 @@ import dev.holdpoint.core.scan.InputPaths;
 import dev.holdpoint.ports.SettingsSource;
 import dev.holdpoint.reconcile.BoundedCache;
 import dev.holdpoint.reconcile.context.ChangeContext;
-import dev.holdpoint.reconcile.context.PullRequestAuthors;
+import dev.holdpoint.reconcile.edits.PullRequestAuthors;
 import dev.holdpoint.review.scan.StackScope;
 import dev.holdpoint.review.scan.StaticScan;
 import dev.holdpoint.settings.RecordedStack;

@@ -13,7 +13,7 @@ import dev.holdpoint.reconcile.ChangeConditions;
 import dev.holdpoint.reconcile.commits.PullRequestCommits;
 import dev.holdpoint.reconcile.context.ChangeContext;
 import dev.holdpoint.reconcile.context.ChangeGroup;
-import dev.holdpoint.reconcile.context.ParentChanges;
+import dev.holdpoint.reconcile.edits.ParentChanges;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;

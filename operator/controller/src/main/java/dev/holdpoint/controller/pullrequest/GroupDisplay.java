@@ -14,7 +14,7 @@ import dev.holdpoint.reconcile.Changes;
 import dev.holdpoint.reconcile.commits.PullRequestCommits.PreviewFiles;
 import dev.holdpoint.reconcile.context.ChangeContext;
 import dev.holdpoint.reconcile.context.ChangeGroup;
-import dev.holdpoint.reconcile.context.ParentChanges;
+import dev.holdpoint.reconcile.edits.ParentChanges;
 import dev.holdpoint.review.derive.RoundDerivation;
 import dev.holdpoint.review.text.GroupText;
 import dev.holdpoint.review.text.PullRequestText;

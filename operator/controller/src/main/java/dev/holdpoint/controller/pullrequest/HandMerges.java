@@ -5,7 +5,7 @@ import dev.holdpoint.api.PullRequestState;
 import dev.holdpoint.ports.Forge;
 import dev.holdpoint.reconcile.Alarms;
 import dev.holdpoint.reconcile.context.ChangeContext;
-import dev.holdpoint.reconcile.context.UnappliedCommits;
+import dev.holdpoint.reconcile.edits.UnappliedCommits;
 import dev.holdpoint.review.derive.RoundDerivation;
 import java.util.Optional;
 

@@ -9,7 +9,7 @@ import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.ports.Unavailable;
 import dev.holdpoint.reconcile.context.ChangeContext;
 import dev.holdpoint.reconcile.context.ChangeContextLoader;
-import dev.holdpoint.reconcile.context.PullRequestAuthors;
+import dev.holdpoint.reconcile.edits.PullRequestAuthors;
 import dev.holdpoint.reconcile.housekeeping.Throttle;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.time.Duration;

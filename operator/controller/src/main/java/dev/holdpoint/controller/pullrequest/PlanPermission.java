@@ -3,7 +3,7 @@ package dev.holdpoint.controller.pullrequest;
 import dev.holdpoint.controller.pullrequest.CommentCommands.Discussion;
 import dev.holdpoint.core.approval.Roster;
 import dev.holdpoint.ports.Forge;
-import dev.holdpoint.reconcile.context.PullRequestAuthors;
+import dev.holdpoint.reconcile.edits.PullRequestAuthors;
 import dev.holdpoint.settings.RecordedStack;
 import java.util.Collections;
 import java.util.HashSet;

@@ -10,7 +10,7 @@ import dev.holdpoint.ports.Forge;
 import dev.holdpoint.reconcile.BoundedCache;
 import dev.holdpoint.reconcile.Phases;
 import dev.holdpoint.reconcile.context.ChangeContext;
-import dev.holdpoint.reconcile.context.PullRequestAuthors;
+import dev.holdpoint.reconcile.edits.PullRequestAuthors;
 import dev.holdpoint.review.derive.RoundDerivation;
 import dev.holdpoint.review.text.PullRequestText;
 import java.nio.charset.StandardCharsets;

@@ -12,7 +12,7 @@ import dev.holdpoint.ports.Unavailable;
 import dev.holdpoint.reconcile.Phases;
 import dev.holdpoint.reconcile.Withdrawals;
 import dev.holdpoint.reconcile.context.ChangeGroup;
-import dev.holdpoint.reconcile.context.ParentChanges;
+import dev.holdpoint.reconcile.edits.ParentChanges;
 import dev.holdpoint.review.text.GroupText;
 import dev.holdpoint.review.text.PullRequestNotices;
 import dev.holdpoint.review.text.PullRequestNotices.Problem;

@@ -5,7 +5,7 @@ import dev.holdpoint.api.InfrastructureStack;
 import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.ports.Unavailable;
 import dev.holdpoint.reconcile.Ports;
-import dev.holdpoint.reconcile.context.UnappliedCommits;
+import dev.holdpoint.reconcile.edits.UnappliedCommits;
 import dev.holdpoint.reconcile.housekeeping.Throttle;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;

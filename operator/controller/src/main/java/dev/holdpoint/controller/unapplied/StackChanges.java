@@ -5,7 +5,7 @@ import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.UnappliedSource;
 import dev.holdpoint.reconcile.Phases;
 import dev.holdpoint.reconcile.Withdrawals;
-import dev.holdpoint.reconcile.context.UnappliedCommits;
+import dev.holdpoint.reconcile.edits.UnappliedCommits;
 import java.util.List;
 import java.util.Optional;
 

@@ -9,7 +9,7 @@ import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.UnappliedSource;
 import dev.holdpoint.core.intake.Requester;
 import dev.holdpoint.core.text.Excerpt;
-import dev.holdpoint.reconcile.context.UnappliedCommits;
+import dev.holdpoint.reconcile.edits.UnappliedCommits;
 import java.security.SecureRandom;
 import java.util.Arrays;
 import java.util.HexFormat;

@@ -18,7 +18,7 @@ public record AppliedCommit(String changeCommit, Optional<String> mergeCommit) {
     }
 
     /** The same as of an earlier part of the ledger. */
-    static Map<String, AppliedCommit> byStack(History history, List<Proven> entries) {
+    public static Map<String, AppliedCommit> byStack(History history, List<Proven> entries) {
         Map<String, AppliedCommit> last = new HashMap<>();
         for (Proven entry : entries) {
             if (entry.fact() instanceof ChangeEnded ended
@@ -35,7 +35,7 @@ public record AppliedCommit(String changeCommit, Optional<String> mergeCommit) {
     }
 
     /** The change commit if it is in the history of {@code commit}; else the merge commit, as after a squash by hand; else empty. */
-    Optional<String> in(Repository repository, String commit) {
+    public Optional<String> in(Repository repository, String commit) {
         return Stream.concat(Stream.of(changeCommit), mergeCommit.stream())
                 .filter(candidate -> repository.contains(commit, candidate))
                 .findFirst();

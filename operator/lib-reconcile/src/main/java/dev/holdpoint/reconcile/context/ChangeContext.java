@@ -42,7 +42,7 @@ public record ChangeContext(
         ModuleAccess modules) {
 
     /** The same, reading downloaded modules by the pins of this change commit, which the caller has built or verified. */
-    ChangeContext pinnedBy(String commit) {
+    public ChangeContext pinnedBy(String commit) {
         return new ChangeContext(
                 change,
                 settings,

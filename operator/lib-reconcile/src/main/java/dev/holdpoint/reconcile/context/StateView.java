@@ -59,7 +59,7 @@ public final class StateView {
         return YES.equals(status.established);
     }
 
-    ApprovalStatement.State templateState() {
+    public ApprovalStatement.State templateState() {
         return current()
                 .<ApprovalStatement.State>map(v -> new ApprovalStatement.State.At(v.lineage, v.serial))
                 .orElseGet(ApprovalStatement.State.None::new);

@@ -1,5 +1,2 @@
-/**
- * Loads a change's settings, branch, round and state. Controller, attestor and apply pod each run this code on what
- * they read themselves.
- */
+/** Loads a change's settings, ledger and state. Controller, attestor and apply pod each load their own. */
 package dev.holdpoint.reconcile.context;

@@ -8,7 +8,7 @@ import dev.holdpoint.reconcile.BoundedCache;
 import dev.holdpoint.reconcile.Changes;
 import dev.holdpoint.reconcile.Role;
 import dev.holdpoint.reconcile.context.ChangeGroup;
-import dev.holdpoint.reconcile.context.ParentChanges;
+import dev.holdpoint.reconcile.edits.ParentChanges;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;

@@ -5,7 +5,7 @@ import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.ports.RunApi.Assignment;
 import dev.holdpoint.ports.RunKind;
 import dev.holdpoint.ports.SecretValues;
-import dev.holdpoint.reconcile.context.ChangeBranch;
+import dev.holdpoint.reconcile.branch.ChangeBranch;
 import dev.holdpoint.reconcile.context.ChangeContext;
 import dev.holdpoint.review.derive.CloudEnvironment;
 import dev.holdpoint.review.derive.EngineUpgrade;

@@ -2,8 +2,8 @@ package dev.holdpoint.runner.gate;
 
 import dev.holdpoint.ports.Sleeper;
 import dev.holdpoint.reconcile.Changes;
-import dev.holdpoint.reconcile.context.ChangeBranch;
-import dev.holdpoint.reconcile.context.RoundJudge;
+import dev.holdpoint.reconcile.branch.ChangeBranch;
+import dev.holdpoint.reconcile.round.RoundJudge;
 import java.time.Duration;
 
 /**

@@ -6,9 +6,9 @@ import dev.holdpoint.reconcile.Changes;
 import dev.holdpoint.reconcile.Ports;
 import dev.holdpoint.reconcile.RoleDependencies;
 import dev.holdpoint.reconcile.StatusWriter;
-import dev.holdpoint.reconcile.context.ChangeBranch;
-import dev.holdpoint.reconcile.context.IntakeEdits;
-import dev.holdpoint.reconcile.context.RoundJudge;
+import dev.holdpoint.reconcile.branch.ChangeBranch;
+import dev.holdpoint.reconcile.edits.IntakeEdits;
+import dev.holdpoint.reconcile.round.RoundJudge;
 import dev.holdpoint.runner.ApplyGate;
 import java.time.Duration;
 

@@ -1,0 +1,46 @@
+package dev.holdpoint.app.roles;
+
+import dev.holdpoint.app.credentials.ReaderRunApi;
+import dev.holdpoint.app.credentials.RoleCredentials;
+import dev.holdpoint.app.credentials.RoleFiles;
+import dev.holdpoint.controller.ControllerWiring;
+import dev.holdpoint.git.RecentRefs;
+import dev.holdpoint.ports.Repository;
+import dev.holdpoint.ports.RunEndpoint;
+import dev.holdpoint.reconcile.RoleDependencies;
+import java.time.Duration;
+import java.util.Map;
+import picocli.CommandLine.Command;
+
+/** The controller: branches, plans, previews and merges. */
+@Command(
+        name = "operator",
+        mixinStandardHelpOptions = true,
+        description = "The controller: makes branches, plans, previews and merges. Runs in the cluster.")
+public final class OperatorCommand extends RoleCommand {
+    public OperatorCommand() {
+        super(RunEndpoint.OPERATOR);
+    }
+
+    /** A lease guards every push of this role, and the other role and the apply pod look for themselves. */
+    @Override
+    Repository view(Repository source) {
+        return new RecentRefs(source, Duration.ofSeconds(1), System::nanoTime);
+    }
+
+    @Override
+    RoleCredentials credentials(RoleFiles files) {
+        return RoleCredentials.ofOperator(RoleFiles.GIT, files.decryption());
+    }
+
+    @Override
+    Working assemble(RoleDependencies parts, Adapters adapters, RoleFiles files, RoleCredentials credentials) {
+        ControllerWiring controller = new ControllerWiring(parts, files.signer(RoleFiles.KEY));
+        ReaderRunApi desk = ReaderRunApi.of(controller.desk(), parts, credentials);
+        return new Working(
+                Map.of("changes", controller.reconciler(), "pull-requests", controller.pullRequests()),
+                desk,
+                controller.watch(),
+                controller::pollSoon);
+    }
+}

@@ -1,0 +1,23 @@
+package dev.holdpoint.app.roles;
+
+import io.javaoperatorsdk.operator.api.config.ConfigurationService;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+
+/** The SDK's reconcile threads. Its own pool keeps all fifty for good, with their stacks and buffers. */
+final class ReconcileThreads {
+    private static final int IDLE_SECONDS = 20;
+
+    private ReconcileThreads() {}
+
+    /** As many threads as the SDK's pool has, but idle ones end. */
+    static ExecutorService pool() {
+        int size = ConfigurationService.DEFAULT_RECONCILIATION_THREADS_NUMBER;
+        ThreadPoolExecutor pool =
+                new ThreadPoolExecutor(size, size, IDLE_SECONDS, TimeUnit.SECONDS, new LinkedBlockingQueue<>());
+        pool.allowCoreThreadTimeOut(true);
+        return pool;
+    }
+}

@@ -1,0 +1,218 @@
+package dev.holdpoint.app.roles;
+
+import dev.holdpoint.api.InfrastructureStack;
+import dev.holdpoint.api.StackState;
+import dev.holdpoint.app.credentials.RoleCredentials;
+import dev.holdpoint.app.credentials.RoleFiles;
+import dev.holdpoint.app.metrics.RoleMetrics;
+import dev.holdpoint.app.process.EndSignal;
+import dev.holdpoint.app.process.FatalErrorHandler;
+import dev.holdpoint.app.process.HealthServer;
+import dev.holdpoint.app.process.ServerLimits;
+import dev.holdpoint.app.process.SpareHeap;
+import dev.holdpoint.core.digest.Sha256;
+import dev.holdpoint.kubernetes.ApiServerTime;
+import dev.holdpoint.kubernetes.runs.KubePodProof;
+import dev.holdpoint.kubernetes.runs.KubeRuns;
+import dev.holdpoint.kubernetes.runs.OwnJobs;
+import dev.holdpoint.kubernetes.storage.PlanShare;
+import dev.holdpoint.ports.Installation;
+import dev.holdpoint.ports.Repository;
+import dev.holdpoint.ports.RunApi;
+import dev.holdpoint.ports.RunEndpoint;
+import dev.holdpoint.ports.ServerTime;
+import dev.holdpoint.ports.Stalled;
+import dev.holdpoint.providercache.CacheClient;
+import dev.holdpoint.providercache.CacheServer;
+import dev.holdpoint.reconcile.ChangeReconciler;
+import dev.holdpoint.reconcile.PrunedItemStore;
+import dev.holdpoint.reconcile.RoleDependencies;
+import dev.holdpoint.reconcile.RunningTasks;
+import dev.holdpoint.reconcile.runs.ProviderRunApi;
+import dev.holdpoint.reconcile.watch.ChangePoller;
+import dev.holdpoint.runner.transport.RunApiServer;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientBuilder;
+import io.fabric8.kubernetes.client.jdkhttp.JdkHttpClientFactory;
+import io.javaoperatorsdk.operator.Operator;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Starts a long-running role in the cluster: its probes, the API for its run pods, and, once it is elected, its reconcilers and its poller. */
+public abstract class RoleCommand implements Callable<Integer> {
+    private static final Logger LOG = LoggerFactory.getLogger(RoleCommand.class);
+    private static final int PROBES = 8080;
+    private static final int DESK = 8443;
+    private static final Duration FIRST_LIST = Duration.ofMinutes(10);
+    private static final Duration LAST_RECONCILES = Duration.ofSeconds(3);
+    private static final Duration LAST_POLL = Duration.ofSeconds(2);
+    private static final Duration SUPERVISE_EVERY = Duration.ofMillis(200);
+
+    /** These pods get ten seconds to end. */
+    public static final Duration GRACE = Duration.ofSeconds(8);
+
+    private final String asker;
+    private final ApiServerTime time = new ApiServerTime(System::nanoTime);
+
+    private final RoleHealth health = new RoleHealth(System::nanoTime);
+
+    RoleCommand(String asker) {
+        this.asker = asker;
+    }
+
+    /** What a role puts to work; the reconcilers are keyed by name. */
+    record Working(Map<String, ChangeReconciler> reconcilers, RunApi desk, ChangePoller watch, Runnable pollSoon) {
+        ChangeReconciler changes() {
+            return reconcilers.get("changes");
+        }
+
+        List<RunningTasks> loops() {
+            return Stream.concat(
+                            Stream.of(watch.running()),
+                            reconcilers.values().stream().map(ChangeReconciler::running))
+                    .toList();
+        }
+    }
+
+    /** What this role sees of a repository. */
+    abstract Repository view(Repository source);
+
+    /** What time it is at the API server that this role talks to. */
+    ServerTime serverTime() {
+        return time;
+    }
+
+    abstract RoleCredentials credentials(RoleFiles files);
+
+    abstract Working assemble(RoleDependencies parts, Adapters adapters, RoleFiles files, RoleCredentials credentials);
+
+    @Override
+    public Integer call() throws InterruptedException {
+        Thread.setDefaultUncaughtExceptionHandler(new FatalErrorHandler());
+        ServerLimits.set();
+        LeaderElection election = new LeaderElection(asker, podField("POD_NAME", "metadata.name"), System::nanoTime);
+        RoleMetrics metrics = new RoleMetrics(asker);
+        try (EndSignal end = EndSignal.within(GRACE);
+                HealthServer probes = new HealthServer(PROBES, health::notReady, health::notAlive);
+                KubernetesClient client = new KubernetesClientBuilder()
+                        .withHttpClientFactory(new JdkHttpClientFactory())
+                        .withHttpClientBuilderConsumer(http -> http.addOrReplaceInterceptor("time", time)
+                                .addOrReplaceInterceptor("election", election)
+                                .addOrReplaceInterceptor("metrics", metrics.apiRequests()))
+                        .build()) {
+            probes.metrics(metrics::scrape);
+            if (work(client, election, metrics, end)) {
+                election.release(client);
+            }
+        }
+        return 0;
+    }
+
+    /** Returns false if the poller has not stopped. The Lease is then left to expire. */
+    private boolean work(KubernetesClient client, LeaderElection election, RoleMetrics metrics, EndSignal end)
+            throws InterruptedException {
+        Installation installation = Installation.of(System.getenv());
+        RoleFiles files = RoleFiles.of(Installation.value(System.getenv(), Installation.KEYS));
+        RoleCredentials credentials = credentials(files);
+        credentials.checkAtStart();
+        Adapters adapters = new Adapters(
+                client,
+                Sha256.parse(installation.rosterPin()),
+                new Adapters.Git(credentials, Path.of(System.getProperty("java.io.tmpdir"), "git"), this::view),
+                files.cipher(RoleFiles.STATES, installation.statesKey()),
+                PlanShare.of(Installation.stateStore(System.getenv())));
+        try (RunApiServer handover = new RunApiServer(DESK, Instant.now());
+                RoleInformers informers = new RoleInformers(client, asker)) {
+            RunEndpoint desk = handover.desk(asker, podField("POD_IP", "status.podIP"));
+            OwnJobs own = new OwnJobs();
+            RoleDependencies parts = adapters.parts(
+                            new KubeRuns(client, installation, desk, own, informers.jobs()::mayHave), credentials)
+                    .with(new RoleForges(credentials))
+                    .with(informers.settings());
+            Working working = assemble(parts, adapters, files, credentials);
+            // It answers only the Jobs that this process started, and a standby starts none.
+            handover.serve(
+                    new KubePodProof(client, desk, own),
+                    new ProviderRunApi(
+                            working.desk(),
+                            new CacheClient(CacheServer.PORT),
+                            parts.ports(),
+                            working.changes().changes()));
+            informers.start(working.watch()::pollSoon);
+            Thread.ofPlatform().daemon().name("prefetch").start(new LedgerPrefetch(parts, election::isElected));
+            Operator operator = operator(client, election, metrics, working);
+            operator.start();
+            Thread memory = Thread.ofVirtual().name("memory").start(new SpareHeap());
+            // Virtual threads are not preempted, and the proof of a long ledger would starve the others.
+            Thread watch = Thread.ofPlatform().daemon().name("watch").unstarted(working.watch());
+            try (ForgeTasks forges = new ForgeTasks(asker, parts, credentials, working.pollSoon());
+                    NotificationTask notifications = new NotificationTask()) {
+                health.started(() -> informers.disconnected(operator.getRuntimeInfo()), working.loops());
+                LOG.info("role={} endpoint={} ready", asker, desk.address());
+                supervise(election, end, () -> {
+                    LOG.info("role={} leading", asker);
+                    watch.start();
+                    forges.lead();
+                    metrics.leading();
+                    if (asker.equals(RunEndpoint.OPERATOR)) {
+                        notifications.start(parts, working.changes().changes(), files.decryption());
+                        metrics.drift(() -> parts.lister().list(InfrastructureStack.class));
+                        metrics.inventory(
+                                working.changes()::known, () -> parts.lister().list(StackState.class));
+                    }
+                });
+            }
+            watch.interrupt();
+            memory.interrupt();
+            operator.stop();
+            return !watch.isAlive() || watch.join(LAST_POLL);
+        }
+    }
+
+    /** The SDK's informers also run on a standby. Its reconciles start when the replica is elected. */
+    private static Operator operator(
+            KubernetesClient client, LeaderElection election, RoleMetrics metrics, Working working) {
+        Operator operator = new Operator(o -> o.withKubernetesClient(client)
+                .withCloseClientOnStop(false)
+                .withLeaderElectionConfiguration(election.configuration())
+                .withMetrics(metrics.sdk())
+                .withExecutorService(ReconcileThreads.pool())
+                .withCacheSyncTimeout(FIRST_LIST)
+                .withReconciliationTerminationTimeout(LAST_RECONCILES));
+        // The SDK makes one store per class. Informers that share it take each other's new changes for old ones.
+        working.reconcilers()
+                .forEach((name, reconciler) ->
+                        operator.register(reconciler, it -> it.withName(name).withItemStore(new PrunedItemStore())));
+        return operator;
+    }
+
+    /** Returns when the process is asked to end. A leader without its Lease halts, because the other replica may be working. */
+    private void supervise(LeaderElection election, EndSignal end, Runnable lead) throws InterruptedException {
+        boolean leading = false;
+        while (!end.await(SUPERVISE_EVERY)) {
+            election.problem().ifPresent(why -> {
+                LOG.error("role={} exiting: {}", asker, why);
+                Runtime.getRuntime().halt(1);
+            });
+            if (!leading && election.isElected()) {
+                leading = true;
+                lead.run();
+            }
+        }
+    }
+
+    private static String podField(String variable, String field) {
+        String value = System.getenv(variable);
+        if (value == null || value.isEmpty()) {
+            throw new Stalled(variable + " is not set; the Deployment takes it from " + field);
+        }
+        return value;
+    }
+}

@@ -1,0 +1,38 @@
+package dev.holdpoint.app.roles;
+
+import dev.holdpoint.kubernetes.runs.JobInformers;
+import dev.holdpoint.reconcile.watch.InformerCache;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
+import io.javaoperatorsdk.operator.RuntimeInfo;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** The informers that a role runs besides the operator SDK's own, which watch the changes. */
+record RoleInformers(InformerCache settings, JobInformers jobs) implements AutoCloseable {
+    RoleInformers(KubernetesClient client, String role) {
+        this(new InformerCache(client), new JobInformers(client, role));
+    }
+
+    /** @param changed run after settings or a state changed */
+    void start(Runnable changed) {
+        settings.start(changed);
+        jobs.start();
+    }
+
+    /** The kinds whose watch is not connected now. */
+    List<String> disconnected(RuntimeInfo sdk) {
+        Stream<String> own = Stream.<SharedIndexInformer<?>>concat(
+                        settings.informers().stream(), jobs.informers().stream())
+                .filter(informer -> !informer.isRunning() || !informer.isWatching())
+                .map(informer -> informer.getApiTypeClass().getSimpleName());
+        Stream<String> changes = sdk.allEventSourcesAreHealthy() ? Stream.empty() : Stream.of("InfrastructureChange");
+        return Stream.concat(changes, own).distinct().toList();
+    }
+
+    @Override
+    public void close() {
+        settings.close();
+        jobs.close();
+    }
+}

@@ -1,0 +1,2 @@
+/** Connects the operator and the attestor to their adapters. */
+package dev.holdpoint.app.roles;

@@ -1,0 +1,94 @@
+package dev.holdpoint.app.runs;
+
+import dev.holdpoint.app.credentials.GitLogins;
+import dev.holdpoint.app.credentials.ReaderLogin;
+import dev.holdpoint.app.roles.Adapters;
+import dev.holdpoint.core.digest.Sha256;
+import dev.holdpoint.encryption.HybridCipher;
+import dev.holdpoint.git.GitRemote;
+import dev.holdpoint.git.RefScope;
+import dev.holdpoint.kubernetes.storage.PlanShare;
+import dev.holdpoint.ports.GitLogin;
+import dev.holdpoint.ports.Installation;
+import dev.holdpoint.ports.RunApi.Assignment;
+import dev.holdpoint.ports.RunClient;
+import dev.holdpoint.ports.RunLabels;
+import dev.holdpoint.ports.RunPaths;
+import dev.holdpoint.ports.Stalled;
+import dev.holdpoint.providercache.PackageRunClient;
+import dev.holdpoint.runner.ApplyGate;
+import dev.holdpoint.runner.ToolsCheck;
+import dev.holdpoint.runner.gate.GateSubject;
+import dev.holdpoint.runner.gate.GateWiring;
+import dev.holdpoint.runner.transport.RunApiClient;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientBuilder;
+import io.fabric8.kubernetes.client.jdkhttp.JdkHttpClientFactory;
+import java.util.Map;
+import java.util.Optional;
+
+/** The {@link RunDependencies} of a real run pod, configured by the environment variables of its Job. */
+public final class PodDependencies implements RunDependencies {
+    private final Map<String, String> environment;
+
+    public PodDependencies(Map<String, String> environment) {
+        this.environment = environment;
+    }
+
+    @Override
+    public RunClient line(RunPaths paths) {
+        return PackageRunClient.around(new ToolsCheck(RunApiClient.of(environment), environment), paths, environment);
+    }
+
+    /** Its client lives as long as the pod. */
+    @Override
+    public ApplyGate gate(RunPaths paths, Assignment assignment) {
+        KubernetesClient client = new KubernetesClientBuilder()
+                .withHttpClientFactory(new JdkHttpClientFactory())
+                .build();
+        String[] change = value(RunLabels.CHANGE_ENV).split("/", 2);
+        Adapters adapters = new Adapters(
+                client,
+                Sha256.parse(value(Installation.ROSTER_PIN)),
+                git(
+                        new ReaderLogin(assignment.reader(), this::currentReader, System::nanoTime),
+                        paths,
+                        change[0],
+                        change[1]),
+                HybridCipher.toward(Installation.value(environment, Installation.STATES_KEY)),
+                // It stores none.
+                PlanShare.of(0));
+        return GateWiring.gate(
+                adapters.parts(new NoRuns()),
+                new GateSubject(
+                        change[0],
+                        change[1],
+                        value(RunLabels.CHANGE_UID_ENV),
+                        Integer.parseInt(value(RunLabels.ROUND_ENV)),
+                        value(RunLabels.STACK_ENV),
+                        value(RunPaths.POD_UID)),
+                assignment);
+    }
+
+    private Optional<GitLogin> currentReader() {
+        return RunApiClient.of(environment).assignment().flatMap(Assignment::reader);
+    }
+
+    /** Of all that agents push, a run sees its own change alone, in a volume of its own. */
+    public static Adapters.Git git(GitLogins reader, RunPaths paths, String namespace, String change) {
+        return new Adapters.Git(
+                reader,
+                paths.gitObjects(),
+                source -> source,
+                spec -> RefScope.of(spec.getSpec().baseBranch, namespace, change),
+                GitRemote.Limits.USUAL);
+    }
+
+    private String value(String name) {
+        String value = environment.get(name);
+        if (value == null || value.isEmpty()) {
+            throw new Stalled("the run's Job sets no " + name + "; it was not made by this version");
+        }
+        return value;
+    }
+}

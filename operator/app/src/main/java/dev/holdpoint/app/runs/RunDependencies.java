@@ -1,0 +1,18 @@
+package dev.holdpoint.app.runs;
+
+import dev.holdpoint.ports.RunApi.Assignment;
+import dev.holdpoint.ports.RunClient;
+import dev.holdpoint.ports.RunPaths;
+import dev.holdpoint.runner.ApplyGate;
+
+/**
+ * The sidecar's connections to the world outside its pod. Their classes load only in the sidecar, and the gate's only
+ * in apply runs.
+ */
+public interface RunDependencies {
+    /** The line to the role that started the run. */
+    RunClient line(RunPaths paths);
+
+    /** What an apply run must pass before its engine starts. */
+    ApplyGate gate(RunPaths paths, Assignment assignment);
+}

@@ -1,0 +1,2 @@
+/** Connects plan, render and apply pods to their adapters. */
+package dev.holdpoint.app.runs;

@@ -1,0 +1,144 @@
+package dev.holdpoint.cli.adopt;
+
+import dev.holdpoint.cli.Exit;
+import dev.holdpoint.cli.Results;
+import dev.holdpoint.cli.UserError;
+import dev.holdpoint.review.scan.StaticScan;
+import java.io.IOException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code adopt REPO}: drafts the stacks of an existing repository. */
+@Command(
+        mixinStandardHelpOptions = true,
+        description = {
+            "Finds the root modules and Terragrunt units of a checkout, and writes an unsigned stack for each. Runs none of their code.",
+            "Prints what each stack still needs, and the steps of the cutover. Exit 0 when the repository could be read."
+        })
+public final class AdoptCommand implements Callable<Integer> {
+    @Spec
+    private CommandSpec spec;
+
+    @Parameters(paramLabel = "REPO", description = "the root of a checkout of the base branch")
+    private Path checkout;
+
+    @Option(
+            names = "--out",
+            paramLabel = "DIR",
+            required = true,
+            description =
+                    "the folder for the stacks; a file that exists and differs is kept, and the new version is written beside it")
+    private Path out;
+
+    @Option(
+            names = "--offline",
+            description = "fetch nothing; modules from outside the repository are reported as needs")
+    private boolean offline;
+
+    @Option(
+            names = "--engine",
+            paramLabel = "NAME@VERSION",
+            description =
+                    "the engine of all stacks, such as terraform@1.9.8 (default: as the repository pins it, else the bundled OpenTofu)")
+    private String engine;
+
+    @Option(
+            names = "--repository",
+            paramLabel = "NAME",
+            defaultValue = "infra",
+            description = "the name of the ChangeRepository (default: ${DEFAULT-VALUE})")
+    private String repository;
+
+    @Option(
+            names = "--policy",
+            paramLabel = "NAME",
+            defaultValue = "production",
+            description = "a ChangePolicy of the stacks; may be given several times (default: ${DEFAULT-VALUE})")
+    private List<String> policies;
+
+    @Option(
+            names = "--requester",
+            paramLabel = "USER",
+            defaultValue = "system:serviceaccount:holdpoint-agents:*",
+            description =
+                    "a Kubernetes user who may open changes; may be given several times (default: ${DEFAULT-VALUE})")
+    private List<String> requesters;
+
+    @Option(
+            names = "--pull-requests",
+            description =
+                    "plan ordinary pull requests and count their reviews as approvals; the repository needs a forge")
+    private boolean pullRequests;
+
+    @Mixin
+    private Results results;
+
+    @Override
+    public Integer call() {
+        return UserError.reported(spec, () -> {
+            AdoptReport report = adopt();
+            if (results.areJson()) {
+                results.print(report);
+                AdoptText.printRemarks(report, spec.commandLine().getErr());
+            } else {
+                AdoptText.print(report, out, spec.commandLine().getOut());
+            }
+            return Exit.DONE;
+        });
+    }
+
+    private AdoptReport adopt() {
+        if (!Files.isDirectory(checkout)) {
+            throw new UserError(Exit.BAD_INPUT, checkout + " is not a folder; give the root of a checkout");
+        }
+        if (Files.exists(out) && !Files.isDirectory(out)) {
+            throw new UserError(Exit.BAD_INPUT, "--out " + out + " is a file; give a folder");
+        }
+        CheckoutStatus status = CheckoutStatus.of(checkout);
+        RepositoryIndex index = index(status);
+        AdoptOptions options = new AdoptOptions(
+                repository,
+                policies,
+                requesters,
+                pullRequests,
+                Optional.ofNullable(engine),
+                status.head(),
+                offline ? Optional.empty() : Optional.of(downloads()),
+                LocalValues.NONE);
+        try {
+            return Adoption.run(index, options, out, status.notes());
+        } catch (AdoptionException e) {
+            throw new UserError(Exit.BAD_INPUT, e.getMessage());
+        } catch (IOException e) {
+            throw new UserError(Exit.BAD_INPUT, "cannot write the stacks to " + out + ": " + cause(e));
+        }
+    }
+
+    /** Downloads modules with the tokens of the environment. */
+    public static AdoptOptions.OutsideModules downloads() {
+        LocalModuleDownloads downloads = new LocalModuleDownloads(System.getenv());
+        return (own, stack) -> StaticScan.whole(own, stack, listed -> List.of(), downloads.of(stack));
+    }
+
+    private RepositoryIndex index(CheckoutStatus status) {
+        try {
+            return RepositoryIndex.of(checkout, status.ignored());
+        } catch (IOException e) {
+            throw new UserError(Exit.BAD_INPUT, "cannot read " + checkout + ": " + cause(e));
+        }
+    }
+
+    private static String cause(IOException failure) {
+        return failure instanceof AccessDeniedException ? "permission denied" : failure.getMessage();
+    }
+}

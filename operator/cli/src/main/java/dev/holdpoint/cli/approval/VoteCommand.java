@@ -1,0 +1,193 @@
+package dev.holdpoint.cli.approval;
+
+import dev.holdpoint.cli.ChangeName;
+import dev.holdpoint.cli.Exit;
+import dev.holdpoint.cli.UserError;
+import dev.holdpoint.cli.UserSession;
+import dev.holdpoint.cli.clone.ChangeRemote;
+import dev.holdpoint.core.approval.ApprovalStatement;
+import dev.holdpoint.core.approval.CombinedStatement;
+import dev.holdpoint.core.approval.Parsed;
+import dev.holdpoint.core.digest.Sha256;
+import dev.holdpoint.review.text.PlanSummary;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/**
+ * {@code approve}, {@code reject} and {@code withdraw}: fetches, shows the review, asks, types {@code git tag -s} and
+ * pushes. The same can be done with plain git.
+ */
+@Command(
+        mixinStandardHelpOptions = true,
+        description = {
+            "Fetches the change and shows its review, asks which plan you read, signs your vote with your SSH key"
+                    + " (git tag -s) and pushes it. Nothing is pushed that would not count.",
+            "Exit 0 when it was pushed; 2 for bad input or a git that cannot sign; 4 when the plan is refused or you said"
+                    + " no; 5 when the remote is away; 6 when it does not let you push."
+        })
+public final class VoteCommand implements Callable<Integer> {
+    private final UserSession user;
+
+    private final String decision;
+
+    @Spec
+    private CommandSpec spec;
+
+    @Parameters(
+            paramLabel = "CHANGE",
+            arity = "1..*",
+            description = "namespace/name of the change; one signature covers several")
+    private List<String> changes;
+
+    @Mixin
+    private SignerOptions signing = new SignerOptions();
+
+    @Option(
+            names = "--plan",
+            paramLabel = "DIGEST",
+            description =
+                    "the first 12 or more digits of Plan-SHA256 that you read, or for several changes of the digest in their pull request's comment; without it you are asked on the terminal")
+    private String plan;
+
+    @Option(
+            names = "--confirm",
+            paramLabel = "ADDRESS",
+            description =
+                    "to approve a critical plan that destroys data, the address of such a resource; repeat it for each. Without it you are asked on the terminal")
+    private List<String> confirmed = new ArrayList<>();
+
+    /** @param decision approve, reject or withdraw */
+    public VoteCommand(String decision) {
+        this(decision, UserSession.ofProcess());
+    }
+
+    public VoteCommand(String decision, UserSession user) {
+        this.decision = decision;
+        this.user = user;
+    }
+
+    /**
+     * What the operator put before the reviewers.
+     *
+     * @param head the preview commit
+     * @param refusedBy the rules that refuse the plan; empty when people decide
+     */
+    private record Published(String head, String review, ApprovalStatement template, List<String> refusedBy) {}
+
+    @Override
+    public Integer call() {
+        return UserError.reported(spec, this::vote);
+    }
+
+    private int vote() {
+        List<ChangeName> names = parse();
+        TagSigner signer = signing.signer(user);
+        List<CombinedStatement.Section> rounds = new ArrayList<>();
+        for (ChangeName name : names) {
+            Published preview = fetch(name, signer.remote());
+            spec.commandLine().getErr().println(preview.review());
+            if (!preview.refusedBy().isEmpty()) {
+                return stop(
+                        Exit.REFUSED,
+                        "round " + preview.template().round() + " of " + name + " is refused by "
+                                + String.join(", ", preview.refusedBy())
+                                + ". No vote on a refused plan counts, so there is"
+                                + " nothing to " + decision + "; the review above says what the requester does first.");
+            }
+            rounds.add(new CombinedStatement.Section(preview.template(), preview.head()));
+        }
+        Optional<String> unconfirmed =
+                rounds.size() == 1 ? confirm(rounds.getFirst().statement()) : confirm(new CombinedStatement(rounds));
+        if (unconfirmed.isPresent()) {
+            return stop(Exit.REFUSED, unconfirmed.get());
+        }
+        List<String> typed = List.of();
+        if (decision.equals("approve")) {
+            DataLossPrompt prompt = new DataLossPrompt(
+                    rounds.stream().map(CombinedStatement.Section::statement).toList(),
+                    confirmed,
+                    question -> user.ask(spec, question));
+            Optional<String> objection = prompt.objection();
+            if (objection.isPresent()) {
+                return stop(Exit.REFUSED, objection.get());
+            }
+            typed = prompt.addresses();
+        }
+        String pushed =
+                new VoteTag(rounds, decision, typed).cast(signer, user.clock().instant());
+        spec.commandLine().getOut().println(decision + " signed and pushed as tag " + pushed);
+        return Exit.DONE;
+    }
+
+    private Published fetch(ChangeName name, ChangeRemote remote) {
+        String head = remote.fetch(name);
+        ApprovalStatement round = remote.round(name, head);
+        String page = head + ":" + name.folder();
+        return switch (PlanSummary.refusedBy(remote.git().bytes("show", page + "plan.json"))) {
+            case Parsed.Ok<List<String>>(var rules) ->
+                new Published(head, remote.git().run("show", page + "REVIEW.md"), round, rules);
+            case Parsed.Bad<List<String>>(var why) ->
+                throw wrong("the plan.json of " + name + " cannot be read: " + why);
+        };
+    }
+
+    private CommandLine.ParameterException wrong(String why) {
+        return new CommandLine.ParameterException(spec.commandLine(), why);
+    }
+
+    private int stop(int exit, String why) {
+        spec.commandLine().getErr().println(why + "\nnothing was pushed");
+        return exit;
+    }
+
+    private List<ChangeName> parse() {
+
+        if (changes.size() > CombinedStatement.MAX_SECTIONS
+                || changes.stream().map(ChangeName::given).distinct().count() < changes.size()) {
+            throw wrong("name at most " + CombinedStatement.MAX_SECTIONS + " changes, and each of them once");
+        }
+        return changes.stream().map(ChangeName::given).toList();
+    }
+
+    /** Why the voter has not shown that they looked at this plan; empty if they have. */
+    private Optional<String> confirm(ApprovalStatement template) {
+        String prompt = "%s round %d (tier %s) has Plan-SHA256 %s. Type its first 12 digits to %s: "
+                .formatted(
+                        changes.getFirst(),
+                        template.round(),
+                        template.tier(),
+                        template.pins().plan().hex(),
+                        decision);
+        return isTyped(template.pins().plan(), prompt)
+                ? Optional.empty()
+                : Optional.of("what was typed does not begin the Plan-SHA256 of round " + template.round()
+                        + ", the current round; if you reviewed an earlier round, read the review above first");
+    }
+
+    private Optional<String> confirm(CombinedStatement plans) {
+        spec.commandLine()
+                .getErr()
+                .println(new String(plans.render(), StandardCharsets.US_ASCII) + "\nThe digest of these "
+                        + changes.size() + " plans is " + plans.digest() + ".");
+        return isTyped(plans.digest(), "Type its first 12 digits to " + decision + " them all: ")
+                ? Optional.empty()
+                : Optional.of(
+                        "what was typed does not begin the digest of these plans. A stack may have been planned again since you read them: the current reviews are above");
+    }
+
+    /** A bare "yes" is typed blind, so the voter names what they read by its first digits. */
+    private boolean isTyped(Sha256 digest, String prompt) {
+        String typed = plan == null ? user.ask(spec, prompt) : plan;
+        return typed.strip().length() >= 12 && digest.hex().startsWith(typed.strip());
+    }
+}

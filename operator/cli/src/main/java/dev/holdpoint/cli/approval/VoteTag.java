@@ -1,0 +1,56 @@
+package dev.holdpoint.cli.approval;
+
+import dev.holdpoint.cli.clone.GitWork;
+import dev.holdpoint.core.approval.CombinedStatement;
+import dev.holdpoint.core.approval.DataConfirmation;
+import dev.holdpoint.core.approval.Roster;
+import dev.holdpoint.core.approval.VoteFinding;
+import dev.holdpoint.core.approval.VoteVerifier;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The tag of an approval, rejection or withdrawal.
+ *
+ * @param rounds one for a vote of version 1, several for one of version 2
+ * @param decision approve, reject or withdraw
+ * @param typed the addresses that the person typed to confirm the loss of data
+ */
+record VoteTag(List<CombinedStatement.Section> rounds, String decision, List<String> typed) {
+    /** Signs and pushes it under each round's prefix, and returns those names. */
+    String cast(TagSigner signer, Instant now) {
+        CombinedStatement.Section first = rounds.getFirst();
+        byte[] text = rounds.size() == 1 ? first.statement().render() : new CombinedStatement(rounds).render();
+        // A signature of several plans may count for some of them only.
+        Optional<Roster> roster = signer.roster().filter(any -> rounds.size() == 1);
+        VoteVerifier.Known known = new VoteVerifier.Known(
+                first.statement(),
+                roster,
+                Optional.of(first.previewCommit()),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty());
+        return signer.publish(
+                rounds.stream()
+                        .map(round ->
+                                free(signer.remote().git(), round.statement().tagPrefix() + signer.person()))
+                        .toList(),
+                first.previewCommit(),
+                DataConfirmation.fill(new String(text, StandardCharsets.US_ASCII), decision, typed),
+                tag -> VoteVerifier.inspect(known, tag, now).finding().map(VoteFinding::message));
+    }
+
+    /**
+     * Votes of one person in one round are numbered from the first, because Git cannot keep a ref and refs below it
+     * side by side: after {@code r1/ada} there could be no {@code r1/ada/2}.
+     */
+    private static String free(GitWork git, String ref) {
+        int n = 1;
+        while (git.attempt("rev-parse", "-q", "--verify", ref + "/" + n).exit() == 0) {
+            n++;
+        }
+        return ref + "/" + n;
+    }
+}

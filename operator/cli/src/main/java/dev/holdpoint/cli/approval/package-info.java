@@ -1,0 +1,2 @@
+/** Signs approvals, rejections and permissions as Git tags. */
+package dev.holdpoint.cli.approval;

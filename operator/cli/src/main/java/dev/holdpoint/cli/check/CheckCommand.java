@@ -1,0 +1,141 @@
+package dev.holdpoint.cli.check;
+
+import dev.holdpoint.cli.Exit;
+import dev.holdpoint.core.plan.EffectCounts;
+import dev.holdpoint.core.verdict.Verdict;
+import dev.holdpoint.review.text.ReviewModel;
+import dev.holdpoint.review.text.RuleBook;
+import dev.holdpoint.review.text.SarifJson;
+import dev.holdpoint.review.text.Sentences;
+import dev.holdpoint.review.text.VerdictJson;
+import java.io.PrintWriter;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Help.Ansi;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** {@code check PLAN.json}: the verdict, by the same pure code as the operator's. */
+@Command(
+        mixinStandardHelpOptions = true,
+        description = {
+            "Checks a plan without a cluster.",
+            "Exit 0: no approval needed; 3: approval required; 4: refused; 2: bad input."
+        })
+public final class CheckCommand implements Callable<Integer> {
+    /** How results are printed. */
+    enum Output {
+        text,
+        json,
+        sarif
+    }
+
+    @Spec
+    private CommandSpec spec;
+
+    @Mixin
+    private PlanOptions input = new PlanOptions();
+
+    @Option(
+            names = "-o",
+            paramLabel = "text|json|sarif",
+            description = "format of the result (default: ${DEFAULT-VALUE})")
+    private Output output = Output.text;
+
+    @Option(names = "--explain", paramLabel = "RULE", description = "explain a rule instead of checking a plan")
+    private String explain;
+
+    /**
+     * {@code check PLAN.json} and not a word more, as pipelines say it: the parser of options takes longer than the verdict. Any
+     * other words go through the parser.
+     */
+    public static Optional<CheckCommand> literally(String... args) {
+        if (args.length != 2 || !args[0].equals("check") || (args[1].startsWith("-") && !args[1].equals("-"))) {
+            return Optional.empty();
+        }
+        CheckCommand command = new CheckCommand();
+        command.input = new PlanOptions(args[1]);
+        return Optional.of(command);
+    }
+
+    @Override
+    public Integer call() {
+        if (explain != null) {
+            return explained();
+        }
+        ReviewModel model;
+        try {
+            model = input.judge();
+        } catch (PlanOptions.BadInput e) {
+            err().println(e.getMessage());
+            return Exit.BAD_INPUT;
+        }
+        String text = switch (output) {
+            case text -> new VerdictText(colour()).of(model);
+            case json ->
+                VerdictJson.of(
+                        model.verdict(),
+                        model.quorum(),
+                        EffectCounts.of(model.seen().plan()));
+            case sarif -> SarifJson.of(model.verdict(), input.place(), version());
+        };
+        if (output != Output.text) {
+            // These formats have no field for notes, and a guard that matches nothing must not go unseen.
+            model.unmatchedGuards().forEach(note -> err().println("Note: " + Sentences.visible(note) + "."));
+        }
+        PrintWriter out = out();
+        out.print(text);
+        out.flush();
+        return exit(model);
+    }
+
+    /**
+     * Where no terminal is, nobody needs the classes that know about colours; they cost a tenth of the whole run. Java 22 to 24
+     * always have a console, and there these classes find out as before.
+     */
+    @SuppressWarnings("SystemConsoleNull")
+    private static boolean colour() {
+        return System.console() != null && Ansi.AUTO.enabled();
+    }
+
+    private PrintWriter out() {
+        return spec == null
+                ? new PrintWriter(System.out, true, System.out.charset())
+                : spec.commandLine().getOut();
+    }
+
+    private PrintWriter err() {
+        return spec == null
+                ? new PrintWriter(System.err, true, System.err.charset())
+                : spec.commandLine().getErr();
+    }
+
+    private int explained() {
+        Optional<String> page = RuleBook.page(explain);
+        if (page.isEmpty()) {
+            spec.commandLine()
+                    .getErr()
+                    .println("no rule is called '" + explain + "'; these are: " + String.join(", ", RuleBook.names()));
+            return Exit.BAD_INPUT;
+        }
+        spec.commandLine().getOut().print(page.get());
+        spec.commandLine().getOut().flush();
+        return Exit.DONE;
+    }
+
+    private static String version() {
+        return Optional.ofNullable(CheckCommand.class.getPackage().getImplementationVersion())
+                .orElse("0");
+    }
+
+    /** The exit code of a verdict; the same for {@code review}. */
+    static int exit(ReviewModel model) {
+        return switch (model.verdict()) {
+            case Verdict.Refused refused -> Exit.REFUSED;
+            case Verdict.Humans humans -> model.quorum().required() == 0 ? Exit.DONE : Exit.HUMANS;
+        };
+    }
+}

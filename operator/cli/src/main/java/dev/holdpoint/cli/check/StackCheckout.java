@@ -1,0 +1,54 @@
+package dev.holdpoint.cli.check;
+
+import dev.holdpoint.api.StackSpec;
+import dev.holdpoint.cli.Exit;
+import dev.holdpoint.cli.UserError;
+import dev.holdpoint.core.change.EditScope;
+import dev.holdpoint.core.change.TreeEntry;
+import dev.holdpoint.core.scan.InputPaths;
+import dev.holdpoint.core.scan.ScanFinding;
+import dev.holdpoint.review.scan.StackScope;
+import dev.holdpoint.review.scan.StaticScan;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** A stack's files in a checkout, read as the operator would read them. */
+public record StackCheckout(Path root, StackSpec stack) {
+    /** Whether the stack's configuration uses one of these files, or would if it existed. */
+    public boolean usesAny(Collection<String> paths) {
+        InputPaths used = StaticScan.inputs(path -> FolderTree.list(root, path, false), stack)
+                .used();
+        return paths.stream().anyMatch(used::contains);
+    }
+
+    /** The folders in which these edits may be. The base is not at hand, so the operator checks each module's folder again. */
+    public EditScope scope(Collection<String> edited) {
+        Function<String, List<TreeEntry>> files = path -> FolderTree.list(root, path, false);
+        return StackScope.of(stack, edited, files, files);
+    }
+
+    /** What the scan refuses, a line each. Nothing is downloaded, so modules from elsewhere are left to the operator. */
+    public List<String> refusals() {
+        try {
+            return new CheckoutScan(new ModuleFolders(), true)
+                            .of(
+                                    new Checkout(root, Objects.requireNonNullElse(stack.path, "")),
+                                    Optional.of(stack),
+                                    Optional.empty())
+                            .report()
+                            .refused()
+                            .stream()
+                            .map(ScanFinding::text)
+                            .toList();
+        } catch (PlanOptions.BadInput e) {
+            throw new UserError(Exit.BAD_INPUT, e.getMessage());
+        } catch (IOException e) {
+            throw new UserError(Exit.BAD_INPUT, "cannot read the stack's files in " + root + ": " + e.getMessage());
+        }
+    }
+}

@@ -1,0 +1,89 @@
+package dev.holdpoint.cli.check;
+
+import dev.holdpoint.core.text.CommandText;
+import dev.holdpoint.core.verdict.Finding;
+import dev.holdpoint.core.verdict.Severity;
+import dev.holdpoint.core.verdict.Verdict;
+import dev.holdpoint.review.text.ReviewModel;
+import dev.holdpoint.review.text.Sentences;
+import java.util.List;
+
+/** Formats a verdict for a terminal. */
+final class VerdictText {
+    private static final int WIDTH = 96;
+    private static final int MOST = 60;
+
+    private final boolean colour;
+
+    VerdictText(boolean colour) {
+        this.colour = colour;
+    }
+
+    String of(ReviewModel model) {
+        StringBuilder out = new StringBuilder();
+        String headline = Sentences.headline(model);
+        out.append(paint(headline, headlineColour(model))).append('\n');
+        Sentences.summary(model.seen().plan())
+                .ifPresent(summary -> out.append(summary).append('\n'));
+        out.append(plain(model.place().strip())).append('\n');
+        model.notes()
+                .forEach(remark -> out.append("Note: ").append(plain(remark)).append(".\n"));
+        List<Finding> findings = model.verdict().findings().stream()
+                .filter(finding -> finding.notChecked().isEmpty())
+                .toList();
+        findings.stream().limit(MOST).forEach(finding -> finding(finding, out));
+        int all = findings.size();
+        if (all > MOST) {
+            out.append('\n').append(MOST).append(" of ").append(all).append(" findings shown; -o json has all.\n");
+        }
+        Sentences.notChecked(model.verdict())
+                .ifPresent(line -> out.append('\n').append(plain(line)).append('\n'));
+        return out.toString();
+    }
+
+    private static int headlineColour(ReviewModel model) {
+        return switch (model.verdict()) {
+            case Verdict.Refused refused -> 31;
+            case Verdict.Humans humans -> model.quorum().required() == 0 ? 32 : 33;
+        };
+    }
+
+    private void finding(Finding finding, StringBuilder out) {
+        int tone = switch (finding.severity()) {
+            case REFUSE -> 31;
+            case ASK -> 33;
+            case NOTE -> 36;
+        };
+        String where = Sentences.where(finding);
+        String tier = finding.severity() == Severity.NOTE
+                ? ""
+                : " [" + Sentences.word(finding.tier().name()) + "]";
+        out.append('\n')
+                .append(paint(finding.severity().word() + "  " + finding.rule(), tone))
+                .append(tier)
+                .append(where.isEmpty() ? "" : "  " + plain(where))
+                .append('\n');
+        wrap(plain(finding.saw()), "  ", "  ", out);
+        wrap(finding.why(), "  ", "  ", out);
+        int n = 1;
+        for (String step : finding.remedy()) {
+            wrap(plain(step), "  " + n++ + ". ", "     ", out);
+        }
+        out.append("  next: ").append(finding.nextActor()).append('\n');
+    }
+
+    private static void wrap(String text, String first, String rest, StringBuilder out) {
+        out.append(first)
+                .append(String.join("\n" + rest, CommandText.wrap(text, WIDTH - rest.length())))
+                .append('\n');
+    }
+
+    /** Hostile text cannot move the cursor. */
+    private static String plain(String text) {
+        return Sentences.visible(text);
+    }
+
+    private String paint(String text, int tone) {
+        return colour ? "\u001b[1;" + tone + "m" + text + "\u001b[0m" : text;
+    }
+}

@@ -1,0 +1,92 @@
+package dev.holdpoint.cli.clone;
+
+import dev.holdpoint.cli.ChangeName;
+import dev.holdpoint.cli.Exit;
+import dev.holdpoint.cli.UserError;
+import dev.holdpoint.core.approval.ApprovalStatement;
+import dev.holdpoint.core.approval.Parsed;
+import dev.holdpoint.core.approval.Roster;
+import dev.holdpoint.core.approval.SignaturePolicy;
+import dev.holdpoint.core.ledger.LedgerFolder;
+import dev.holdpoint.core.ledger.SettingsRecorded;
+import dev.holdpoint.ports.Unavailable;
+import dev.holdpoint.settings.CanonicalSettings;
+import java.util.Comparator;
+import java.util.Optional;
+
+/** Fetches change branches and the roster into the user's clone. */
+public record ChangeRemote(Clone local, String name) {
+    private static final int NO_SUCH_REF = 2;
+
+    public GitWork git() {
+        return local.git();
+    }
+
+    /** The head of the change's branch. */
+    public String fetch(ChangeName change) {
+        return fetch(change.branch())
+                .orElseThrow(() -> new UserError(
+                        Exit.BAD_INPUT,
+                        "there is no change " + change + " at " + name
+                                + "; it has ended, has no branch yet, or has another name"));
+    }
+
+    private Optional<String> fetch(String branch) {
+        String tracked = "refs/remotes/" + name + "/" + branch;
+        String ref = "refs/heads/" + branch;
+        try {
+            git().run("fetch", "-q", name, "+" + ref + ":" + tracked);
+        } catch (Unavailable e) {
+            if (git().attempt("ls-remote", "-q", "--exit-code", name, ref).exit() == NO_SUCH_REF) {
+                return Optional.empty();
+            }
+            throw e;
+        }
+        return local.commit(tracked);
+    }
+
+    public boolean has(String ref) {
+        return git().attempt("ls-remote", "-q", "--exit-code", name, ref).exit() == 0;
+    }
+
+    /** The statement of the round that is published at this head. */
+    public ApprovalStatement round(ChangeName change, String head) {
+        String file = head + ":" + change.folder() + "APPROVE.txt";
+        if (git().attempt("cat-file", "-e", file).exit() != 0) {
+            throw new UserError(
+                    Exit.BAD_INPUT,
+                    change + " has no plan. Wait for its review; if it has a change per stack, name that of the stack");
+        }
+        return switch (ApprovalStatement.parse(git().bytes("show", file))) {
+            case Parsed.Ok<ApprovalStatement>(var round)
+            when change.equals(
+                    new ChangeName(round.subject().namespace(), round.subject().name())) -> round;
+            case Parsed.Ok<ApprovalStatement> other ->
+                throw new UserError(Exit.BAD_INPUT, "APPROVE.txt of " + change + " names another change");
+            case Parsed.Bad<ApprovalStatement>(var why) ->
+                throw new UserError(Exit.BAD_INPUT, "APPROVE.txt of " + change + " cannot be read: " + why);
+        };
+    }
+
+    /**
+     * The ledger's latest roster. The ledger is not verified, because this roster only selects one of the user's own keys: the
+     * cluster decides whether a signature counts.
+     */
+    public Optional<Roster> roster() {
+        return fetch(LedgerFolder.BRANCH.substring("refs/heads/".length()))
+                .flatMap(commit -> git().attempt(
+                                "grep",
+                                "--no-color",
+                                "--full-name",
+                                "-lE",
+                                "^Settings-Kind: " + SignaturePolicy.ROSTER + "$",
+                                commit,
+                                "--",
+                                ":(top,glob)" + LedgerFolder.ENTRIES + "/*-settings.txt")
+                        .output()
+                        .lines()
+                        .max(Comparator.naturalOrder()))
+                .map(entry -> git().bytes("show", entry.replaceFirst("\\.txt$", "/" + SettingsRecorded.TEXT)))
+                .flatMap(canonical -> new CanonicalSettings().roster(canonical).ok());
+    }
+}

@@ -1,0 +1,2 @@
+/** Runs Git in the user's clone. */
+package dev.holdpoint.cli.clone;

@@ -1,0 +1,175 @@
+package dev.holdpoint.cli.ledger;
+
+import dev.holdpoint.cli.Exit;
+import dev.holdpoint.cli.Results;
+import dev.holdpoint.cli.clone.Clone;
+import dev.holdpoint.cli.settings.SettingsInput;
+import dev.holdpoint.core.digest.Sha256;
+import dev.holdpoint.core.ledger.LedgerFolder;
+import dev.holdpoint.core.ledger.Proven;
+import dev.holdpoint.settings.audit.ApprovalProof;
+import dev.holdpoint.settings.audit.DecisionAudit;
+import dev.holdpoint.settings.audit.LedgerProof;
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** {@code verify}: the ledger and every decision in it, offline, from a clone. */
+@Command(
+        mixinStandardHelpOptions = true,
+        description = {
+            "Verifies the ledger in a clone and every decision in it, without a cluster: links, signatures, settings,",
+            "votes, quorums. Exit 0 if all are valid, 4 if not, 6 if no pinned fingerprint anchors the ledger."
+        })
+public final class VerifyCommand implements Callable<Integer> {
+    @Spec
+    private CommandSpec spec;
+
+    @Option(names = "--repo", paramLabel = "DIR", description = "a clone (default: this folder)")
+    private Path folder = Path.of(".");
+
+    @Option(names = "--remote", description = "the remote whose ledger branch is read (default: ${DEFAULT-VALUE})")
+    private String remote = "origin";
+
+    @Option(
+            names = "--root",
+            paramLabel = "FINGERPRINT",
+            description = "the first roster's fingerprint, as pinned at installation")
+    private String root;
+
+    @Option(names = "--head", paramLabel = "DIGEST", description = "an entry that the ledger must contain")
+    private String head;
+
+    @Mixin
+    private Results results = new Results();
+
+    /**
+     * {@code verify -o json}.
+     *
+     * @param result sound, unanchored or broken
+     * @param entries how many, when they hold
+     * @param head digest of the last one, in hexadecimal
+     * @param brokenAt the first file or entry that does not hold
+     * @param approvals whether each was signed by the person or witnessed by the attestor
+     */
+    record Answer(
+            String format,
+            String result,
+            Long entries,
+            String head,
+            String brokenAt,
+            String why,
+            List<ApprovalProof> approvals) {
+        Answer(String result, Long entries, String head, String brokenAt, String why, List<ApprovalProof> approvals) {
+            this("holdpoint.dev/ledger/v1", result, entries, head, brokenAt, why, approvals);
+        }
+    }
+
+    @Override
+    public Integer call() {
+        SettingsInput input = new SettingsInput(spec);
+        Optional<Sha256> pinned = input.digest("--root", root);
+        Optional<Sha256> noted = input.digest("--head", head);
+        Clone clone = new Clone(folder);
+        String commit = clone.ledger(remote)
+                .orElseThrow(() -> input.wrong("there is no branch holdpoint-ledger in " + folder
+                        + "; fetch it: git fetch " + remote + " holdpoint-ledger"));
+        try {
+            return switch (LedgerFolder.read(clone.files(commit))) {
+                case LedgerFolder.Reading.Broken(var file, var why) -> broken(file, why);
+                case LedgerFolder.Reading.Entries(var entries) ->
+                    switch (new LedgerProof(pinned).prove(entries, noted)) {
+                        case LedgerProof.Result.Broken(var file, var why) -> broken(file, why);
+                        case LedgerProof.Result.Sound sound -> sound(sound, pinned, noted);
+                    };
+            };
+        } catch (Clone.Odd e) {
+            return broken(e.file(), e.getMessage());
+        }
+    }
+
+    private int broken(String file, String why) {
+        if (results.areJson()) {
+            results.print(new Answer("broken", null, null, file, why, null));
+        } else {
+            out().println("BROKEN at " + file + ": " + why);
+            out().flush();
+        }
+        return Exit.REFUSED;
+    }
+
+    private PrintWriter out() {
+        return spec.commandLine().getOut();
+    }
+
+    private int sound(LedgerProof.Result.Sound sound, Optional<Sha256> pinned, Optional<Sha256> noted) {
+        List<DecisionAudit.Objection> objections = DecisionAudit.of(sound.history(), sound.settings());
+        if (!results.areJson()) {
+            rows(sound, objections);
+        }
+        if (!objections.isEmpty()) {
+            DecisionAudit.Objection first = objections.getFirst();
+            return broken("entry " + first.entry(), first.why());
+        }
+        boolean anchored = pinned.isPresent() || noted.isPresent();
+        if (results.areJson()) {
+            results.print(new Answer(
+                    anchored ? "sound" : "unanchored",
+                    sound.history().number(),
+                    sound.history().head().hex(),
+                    null,
+                    null,
+                    ApprovalProof.of(sound.history())));
+        } else {
+            witnessed(ApprovalProof.of(sound.history()));
+            conclude(sound, pinned, noted);
+        }
+        return anchored ? Exit.DONE : Exit.STALLED;
+    }
+
+    private void rows(LedgerProof.Result.Sound sound, List<DecisionAudit.Objection> objections) {
+        for (Proven proven : sound.history().proven()) {
+            out().println(LedgerTable.row(proven));
+            objections.stream()
+                    .filter(objection -> objection.entry() == proven.entry().number())
+                    .forEach(objection -> out().println("       DOES NOT HOLD: " + objection.why()));
+        }
+    }
+
+    private void witnessed(List<ApprovalProof> approvals) {
+        long witnessed = approvals.stream()
+                .filter(it -> it.proof().equals(ApprovalProof.WITNESSED))
+                .count();
+        if (witnessed > 0) {
+            out().println("Approvals: " + (approvals.size() - witnessed) + " signed by the person, " + witnessed
+                    + " given on the forge and proven only by the attestor's signature.");
+        }
+    }
+
+    private void conclude(LedgerProof.Result.Sound sound, Optional<Sha256> pinned, Optional<Sha256> noted) {
+        String what =
+                sound.history().number() + " entries, head " + sound.history().head();
+        if (pinned.isEmpty() && noted.isEmpty()) {
+            out().println("UNANCHORED: every link and decision in " + what
+                    + " holds, but nothing from outside says that this is the ledger: give --root and --head");
+            out().flush();
+            return;
+        }
+        out().println("SOUND: " + what);
+        if (noted.isEmpty()) {
+            out().println(
+                            "  anchored at its root only: that later entries were cut off would be seen with --head alone");
+        }
+        if (pinned.isEmpty()) {
+            out().println("  anchored at the head only: who made the first roster is not compared; give --root");
+        }
+        out().flush();
+    }
+}

@@ -1,0 +1,307 @@
+package dev.holdpoint.cli.ledger;
+
+import dev.holdpoint.core.approval.ApprovalStatement;
+import dev.holdpoint.core.approval.Decision;
+import dev.holdpoint.core.approval.Roster;
+import dev.holdpoint.core.approval.SignedTag;
+import dev.holdpoint.core.approval.VoteFinding;
+import dev.holdpoint.core.approval.VoteVerifier;
+import dev.holdpoint.core.digest.Sha256;
+import dev.holdpoint.core.ledger.ChangeEnded;
+import dev.holdpoint.core.ledger.ChangeRefused;
+import dev.holdpoint.core.ledger.Fact;
+import dev.holdpoint.core.ledger.PlanApproved;
+import dev.holdpoint.core.ledger.PodIntended;
+import dev.holdpoint.core.ledger.Proven;
+import dev.holdpoint.core.ledger.ReviewWitnessed;
+import dev.holdpoint.core.ledger.SettingsRecorded;
+import dev.holdpoint.core.ledger.VoteRecorded;
+import dev.holdpoint.core.text.CommandText;
+import dev.holdpoint.review.text.RuleBook;
+import dev.holdpoint.settings.audit.LedgerProof;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+
+/** Works out what a change is waiting for, from the contents of a clone. It does no I/O. */
+final class Waiting {
+    private final LedgerProof.Result.Sound ledger;
+    private final List<Line> lines = new ArrayList<>();
+    private String next = "holdpoint";
+
+    Waiting(LedgerProof.Result.Sound ledger) {
+        this.ledger = ledger;
+    }
+
+    /**
+     * The preview of the current round.
+     *
+     * @param commit that the branch points at
+     * @param tags of the round
+     */
+    record Round(ApprovalStatement template, byte[] review, String commit, List<SignedTag> tags) {}
+
+    /** What a line is about; the words are those that people and programs read. */
+    enum Kind {
+        SATISFIED("satisfied"),
+        UNSATISFIED("unsatisfied"),
+        TO_DO("to do");
+
+        private final String word;
+
+        Kind(String word) {
+            this.word = word;
+        }
+    }
+
+    /** One thing that is so, is not so yet, or is to be done. */
+    record Line(Kind kind, String text) {
+        @Override
+        public String toString() {
+            return "  %-12s %s".formatted(kind.word, text);
+        }
+    }
+
+    /** @param next who must act */
+    record Answer(List<Line> lines, String next) {
+        List<String> of(Kind kind) {
+            return lines.stream()
+                    .filter(line -> line.kind() == kind)
+                    .map(Line::text)
+                    .toList();
+        }
+    }
+
+    /** Everything that a clone tells of a change. */
+    Answer of(String change, Optional<Round> round, Instant now) {
+        Optional<String> uid = uid(change, round);
+        Optional<ChangeEnded> end = end(uid);
+        Optional<Proven> refusal = refusal(uid, round);
+        if (end.isPresent()) {
+            satisfied("ended as " + end.get().end().phase() + ": " + end.get().message());
+            next = end.get().end() == ChangeEnded.End.FAILED ? "requester" : "nobody";
+        } else if (refusal.isPresent()) {
+            refused(refusal.get(), round);
+            next = "requester";
+        } else if (round.isEmpty()) {
+            unsatisfied("no preview is published on its branch");
+        } else {
+            published(round.get(), now);
+        }
+        return new Answer(List.copyOf(lines), next);
+    }
+
+    private void satisfied(String text) {
+        lines.add(new Line(Kind.SATISFIED, text));
+    }
+
+    private void unsatisfied(String text) {
+        lines.add(new Line(Kind.UNSATISFIED, text));
+    }
+
+    /** A name may be taken again once its change has ended; without a preview the last one in the ledger is meant. */
+    private Optional<String> uid(String change, Optional<Round> round) {
+        return round.map(it -> it.template().subject().uid())
+                .or(() -> ledger.history().proven().stream()
+                        .flatMap(proven -> subject(proven.fact()).stream())
+                        .filter(subject -> subject.change().equals(change))
+                        .map(ChangeEnded.Subject::uid)
+                        .reduce((earlier, later) -> later));
+    }
+
+    /** Of the facts that can be told of a change without a preview. */
+    private static Optional<ChangeEnded.Subject> subject(Fact fact) {
+        return switch (fact) {
+            case ChangeEnded ended -> Optional.of(ended.subject());
+            case ChangeRefused refused -> Optional.of(refused.subject());
+            case VoteRecorded vote -> Optional.empty();
+            case ReviewWitnessed review -> Optional.empty();
+            case PlanApproved approved -> Optional.empty();
+            case PodIntended intended -> Optional.empty();
+            case SettingsRecorded settings -> Optional.empty();
+        };
+    }
+
+    private Optional<ChangeEnded> end(Optional<String> uid) {
+        return facts(ChangeEnded.class).stream()
+                .filter(end -> uid.equals(Optional.of(end.subject().uid())))
+                .reduce((earlier, later) -> later);
+    }
+
+    /** The last refusal, unless a later round is published. */
+    private Optional<Proven> refusal(Optional<String> uid, Optional<Round> round) {
+        int published = round.map(it -> it.template().round()).orElse(0);
+        return ledger.history().proven().stream()
+                .filter(proven -> proven.fact() instanceof ChangeRefused refused
+                        && uid.equals(Optional.of(refused.subject().uid()))
+                        && refused.subject().round() >= published)
+                .reduce((earlier, later) -> later);
+    }
+
+    private void refused(Proven entry, Optional<Round> round) {
+        ChangeRefused refused = (ChangeRefused) entry.fact();
+        unsatisfied("round " + refused.subject().round() + " was refused; nobody can approve it as it is");
+        List<String> remedies = new ArrayList<>();
+        for (String rule : refused.rules()) {
+            Optional<RuleBook.Entry> known = RuleBook.entry(rule);
+            unsatisfied(rule + known.map(it -> ": " + it.when()).orElse(""));
+            known.flatMap(RuleBook.Entry::remedy).ifPresent(remedies::add);
+        }
+        if (refused.review().isPresent()) {
+            remedies.add(round.filter(
+                            it -> it.template().round() == refused.subject().round())
+                    .map(it -> "take the steps of its review: git show " + it.commit() + ":.holdpoint/changes/"
+                            + refused.subject().change() + "/REVIEW.md")
+                    .orElse("take the steps of its review, which entry "
+                            + entry.entry().number() + " of the ledger holds"));
+        }
+        remedies.forEach(remedy -> lines.add(new Line(Kind.TO_DO, remedy)));
+    }
+
+    private <T> List<T> facts(Class<T> kind) {
+        return ledger.history().proven().stream()
+                .map(Proven::fact)
+                .filter(kind::isInstance)
+                .map(kind::cast)
+                .toList();
+    }
+
+    private void published(Round round, Instant now) {
+        ApprovalStatement template = round.template();
+        satisfied("round " + template.round() + " (tier "
+                + template.tier().name().toLowerCase(Locale.ROOT) + ") is published as commit " + round.commit());
+        if (!Sha256.of(round.review()).equals(template.pins().review())) {
+            unsatisfied("REVIEW.md is not the text that APPROVE.txt names: do not vote on it");
+            next = "platform";
+            return;
+        }
+        Optional<PlanApproved> approved = facts(PlanApproved.class).stream()
+                .filter(it -> it.template().equals(template))
+                .findFirst();
+        boolean rejected = votes(round, now);
+        if (approved.isPresent()) {
+            ordered(approved.get());
+        } else if (rejected) {
+            unsatisfied("the round was rejected: correct the change, or let more people overrule it");
+            next = "requester";
+        } else if (!now.isBefore(template.expires())) {
+            unsatisfied("the round expired at " + template.expires());
+            next = "requester";
+        } else {
+            unsatisfied(need(round.review()) + "; until " + template.expires());
+            lines.add(new Line(
+                    Kind.TO_DO,
+                    CommandText.approve(
+                            template.subject().namespace() + "/"
+                                    + template.subject().name(),
+                            template.pins().plan().hex())));
+            next = "approvers";
+        }
+    }
+
+    /** The review's own first line: how many must approve. */
+    private static String need(byte[] review) {
+        return new String(review, StandardCharsets.UTF_8)
+                .lines()
+                .findFirst()
+                .orElse("")
+                .replaceFirst("^#+ *", "")
+                .replaceAll("\\p{Cntrl}", " ");
+    }
+
+    /** @return whether somebody rejected the round */
+    private boolean votes(Round round, Instant now) {
+        Set<Sha256> recorded = new HashSet<>();
+        boolean rejected = false;
+        for (Proven proven : ledger.history().proven()) {
+            if (proven.fact() instanceof VoteRecorded vote
+                    && vote.poll().template().equals(round.template())) {
+                recorded.add(vote.digest());
+                rejected |= vote.decision() == Decision.REJECT;
+                satisfied(vote.person() + ": " + vote.decision().word() + ", recorded as entry "
+                        + proven.entry().number());
+            }
+        }
+        for (ReviewWitnessed seen : ledger.history()
+                .reviews(round.template().subject().uid(), round.template().round())) {
+            rejected |= seen.review().decision() == Decision.REJECT;
+            satisfied(seen.person() + ": " + seen.review().decision().word() + ", by review of pull request "
+                    + seen.review().pullRequest());
+        }
+        Optional<Roster> roster = ledger.settings().rosterAt(Long.MAX_VALUE);
+        for (SignedTag tag : round.tags()) {
+            if (!recorded.contains(Sha256.of(tag.raw()))) {
+                unrecorded(tag, round, roster, now);
+            }
+        }
+        return rejected;
+    }
+
+    private void unrecorded(SignedTag tag, Round round, Optional<Roster> roster, Instant now) {
+        String name = tag.ref().substring("refs/tags/".length());
+        if (roster.isEmpty()) {
+            unsatisfied(name + " is not judged: the ledger has no roster");
+            return;
+        }
+        VoteVerifier.Known known = new VoteVerifier.Known(
+                round.template(),
+                roster,
+                Optional.of(round.commit()),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty());
+        Optional<VoteFinding> finding = VoteVerifier.inspect(known, tag, now).finding();
+        unsatisfied(name
+                + finding.map(why -> " does not count: " + why.message())
+                        .orElse(" is not recorded yet; the attestor judges and records it"));
+    }
+
+    private void ordered(PlanApproved approved) {
+        PlanApproved.Place place = approved.place();
+        satisfied("approved by " + String.join(", ", approved.ballot().approvers()) + " as order " + place.order()
+                + " of " + place.stack());
+        inFront(place)
+                .forEach(it -> unsatisfied("order " + it.place().order() + " ("
+                        + it.template().subject().namespace() + "/"
+                        + it.template().subject().name() + ") is in front"));
+        ledger.history()
+                .intent(place.stack(), place.order())
+                .ifPresentOrElse(
+                        pod -> satisfied("the pod " + pod + " may apply it"),
+                        () -> unsatisfied("no pod was named to apply it yet"));
+        unsatisfied("its end is not recorded yet");
+    }
+
+    /** Approvals that may still be applied before this one. Whoever was approved beside a state that moved is with people again. */
+    private List<PlanApproved> inFront(PlanApproved.Place place) {
+        NavigableMap<Long, PlanApproved> waiting = new TreeMap<>();
+        for (Proven proven : ledger.history().proven()) {
+            if (proven.fact() instanceof PlanApproved approved
+                    && approved.place().stack().equals(place.stack())) {
+                waiting.put(approved.place().order(), approved);
+            } else if (proven.fact() instanceof ChangeEnded end) {
+                waiting.values()
+                        .removeIf(it -> movedState(end, place.stack())
+                                || it.template()
+                                        .subject()
+                                        .uid()
+                                        .equals(end.subject().uid()));
+            }
+        }
+        return List.copyOf(waiting.headMap(place.order()).values());
+    }
+
+    private static boolean movedState(ChangeEnded end, String stack) {
+        return end.order().filter(it -> it.place().stack().equals(stack)).isPresent()
+                && end.state()
+                        .filter(it -> it.serialAfter() > it.serialBefore())
+                        .isPresent();
+    }
+}

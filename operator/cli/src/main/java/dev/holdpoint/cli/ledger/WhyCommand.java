@@ -1,0 +1,183 @@
+package dev.holdpoint.cli.ledger;
+
+import dev.holdpoint.cli.ChangeName;
+import dev.holdpoint.cli.Exit;
+import dev.holdpoint.cli.Results;
+import dev.holdpoint.cli.clone.Clone;
+import dev.holdpoint.cli.settings.SettingsInput;
+import dev.holdpoint.core.approval.ApprovalStatement;
+import dev.holdpoint.core.approval.Parsed;
+import dev.holdpoint.core.approval.SignedTag;
+import dev.holdpoint.core.digest.Sha256;
+import dev.holdpoint.core.flow.Actor;
+import dev.holdpoint.core.ledger.LedgerFolder;
+import dev.holdpoint.settings.audit.LedgerProof;
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code why}: what a change is waiting for, from a clone, in one screen. */
+@Command(
+        mixinStandardHelpOptions = true,
+        description = "Shows what a change is waiting for, and who acts next. Needs a clone, but no cluster.")
+public final class WhyCommand implements Callable<Integer> {
+    @Spec
+    private CommandSpec spec;
+
+    @Parameters(paramLabel = "CHANGE", description = "namespace/name of the change")
+    private String change;
+
+    @Option(
+            names = {"--clone", "--repo"},
+            paramLabel = "DIR",
+            description = "your clone (default: this folder)")
+    private Path folder = Path.of(".");
+
+    @Option(names = "--remote", description = "the remote (default: ${DEFAULT-VALUE})")
+    private String remote = "origin";
+
+    @Option(names = "--offline", description = "do not fetch")
+    private boolean offline;
+
+    @Option(names = "--root", paramLabel = "FINGERPRINT", description = "the pinned fingerprint of the first roster")
+    private String root;
+
+    @Mixin
+    private Results results = new Results();
+
+    /** {@code why -o json}. */
+    record Answer(
+            String format,
+            String change,
+            List<String> satisfied,
+            List<String> unsatisfied,
+            List<String> toDo,
+            String next) {
+        static Answer of(ChangeName change, Waiting.Answer answer) {
+            return new Answer(
+                    "holdpoint.dev/why/v1",
+                    change.toString(),
+                    answer.of(Waiting.Kind.SATISFIED),
+                    answer.of(Waiting.Kind.UNSATISFIED),
+                    answer.of(Waiting.Kind.TO_DO),
+                    answer.next());
+        }
+    }
+
+    @Override
+    public Integer call() {
+        SettingsInput input = new SettingsInput(spec);
+        Optional<Sha256> pinned = input.digest("--root", root);
+        ChangeName name = name(input);
+        Clone clone = new Clone(folder);
+        if (clone.git().attempt("rev-parse", "--git-dir").exit() != 0) {
+            throw input.wrong(folder.toAbsolutePath().normalize() + " is no clone; go to yours, or name it by --repo");
+        }
+        if (!offline) {
+            fetch(clone, name);
+        }
+        try {
+            LedgerProof.Result proof = ledger(clone, pinned);
+            if (proof instanceof LedgerProof.Result.Broken(var file, var why)) {
+                String broken = "the ledger does not hold at " + file + ": " + why;
+                say(
+                        name,
+                        new Waiting.Answer(
+                                List.of(new Waiting.Line(Waiting.Kind.UNSATISFIED, broken)), Actor.PLATFORM.word()));
+                return Exit.STALLED;
+            }
+            say(
+                    name,
+                    new Waiting((LedgerProof.Result.Sound) proof)
+                            .of(name.toString(), round(input, clone, name), Instant.now()));
+            return Exit.DONE;
+        } catch (Clone.Odd e) {
+            throw input.wrong(e.file() + ": " + e.getMessage());
+        }
+    }
+
+    private void say(ChangeName name, Waiting.Answer answer) {
+        if (results.areJson()) {
+            results.print(Answer.of(name, answer));
+            return;
+        }
+        PrintWriter out = spec.commandLine().getOut();
+        out.println(name);
+        answer.lines().forEach(out::println);
+        out.println("next: " + answer.next());
+        out.flush();
+    }
+
+    private ChangeName name(SettingsInput input) {
+        try {
+            return ChangeName.parse(change);
+        } catch (IllegalArgumentException e) {
+            throw input.wrong(e.getMessage());
+        }
+    }
+
+    /** Each alone: a change that has ended has no branch any more, and that is no reason to see nothing. */
+    private void fetch(Clone clone, ChangeName name) {
+        String tags = "refs/tags/" + name.branch() + "/*";
+        boolean any = false;
+        for (String ref : List.of(
+                "+refs/heads/" + name.branch() + ":refs/remotes/" + remote + "/" + name.branch(),
+                "+" + LedgerFolder.BRANCH + ":refs/remotes/" + remote + "/holdpoint-ledger",
+                "+" + tags + ":" + tags)) {
+            any |= clone.git().attempt("fetch", "-q", remote, ref).exit() == 0;
+        }
+        if (!any) {
+            spec.commandLine()
+                    .getErr()
+                    .println("nothing could be fetched from " + remote + "; this is what the clone has");
+        }
+    }
+
+    private LedgerProof.Result ledger(Clone clone, Optional<Sha256> pinned) throws Clone.Odd {
+        Optional<String> commit = clone.ledger(remote);
+        LedgerProof proof = new LedgerProof(pinned);
+        return commit.isEmpty()
+                ? proof.prove(List.of(), Optional.empty())
+                : switch (LedgerFolder.read(clone.files(commit.get()))) {
+                    case LedgerFolder.Reading.Broken(var file, var why) -> new LedgerProof.Result.Broken(file, why);
+                    case LedgerFolder.Reading.Entries(var entries) -> proof.prove(entries, Optional.empty());
+                };
+    }
+
+    private Optional<Waiting.Round> round(SettingsInput input, Clone clone, ChangeName name) throws Clone.Odd {
+        Optional<String> commit = clone.commit("refs/remotes/" + remote + "/" + name.branch());
+        if (commit.isEmpty()) {
+            return Optional.empty();
+        }
+        Optional<byte[]> text = clone.file(commit.get(), name.folder() + "APPROVE.txt");
+        Optional<byte[]> review = clone.file(commit.get(), name.folder() + "REVIEW.md");
+        if (text.isEmpty() || review.isEmpty()) {
+            return Optional.empty();
+        }
+        ApprovalStatement template = switch (ApprovalStatement.parse(text.get())) {
+            case Parsed.Ok<ApprovalStatement>(var value) -> value;
+            case Parsed.Bad<ApprovalStatement>(var reason) ->
+                throw input.wrong("APPROVE.txt of " + name + ": " + reason);
+        };
+        return Optional.of(new Waiting.Round(template, review.get(), commit.get(), tags(clone, template)));
+    }
+
+    private static List<SignedTag> tags(Clone clone, ApprovalStatement template) throws Clone.Odd {
+        List<SignedTag> tags = new ArrayList<>();
+        String refs = clone.git().run("for-each-ref", "--format=%(refname)", template.tagPrefix());
+        for (String ref : refs.lines().toList()) {
+            clone.tag(ref).ifPresent(raw -> tags.add(new SignedTag(ref, raw)));
+        }
+        return tags;
+    }
+}

@@ -1,0 +1,2 @@
+/** Verifies and explains the ledger from a clone. */
+package dev.holdpoint.cli.ledger;

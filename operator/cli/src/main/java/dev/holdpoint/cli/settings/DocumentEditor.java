@@ -1,0 +1,98 @@
+package dev.holdpoint.cli.settings;
+
+import dev.holdpoint.api.ApproverRoster;
+import dev.holdpoint.cli.Exit;
+import dev.holdpoint.cli.TemporaryFolder;
+import dev.holdpoint.cli.UserError;
+import dev.holdpoint.core.approval.Parsed;
+import dev.holdpoint.core.approval.Roster;
+import dev.holdpoint.settings.CanonicalSettings;
+import dev.holdpoint.settings.SettingsRevision;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeSet;
+
+/**
+ * Edits and signs one document of a settings file for a command, as {@code settings edit} does for a person.
+ *
+ * @param index of the document in the file, from 0
+ * @param people the roster in force
+ */
+public record DocumentEditor(SettingsInput input, Path file, int index, ApproverRoster people) {
+    /** As the file has it now. */
+    public HasMetadata object() {
+        return input.objects(file).get(index);
+    }
+
+    public Roster roster() {
+        return input.read(file, people);
+    }
+
+    /** The signatures that the document lacks; empty if it has enough. */
+    public List<String> missing() {
+        return signers().missing(new CanonicalSettings().document(object()));
+    }
+
+    public boolean isSignedBy(UserKey key) {
+        return SettingsSigner.signedBy(new CanonicalSettings().document(object()), key.key());
+    }
+
+    /** The named key, or else the one in {@code ~/.ssh}, with which the user may sign settings. */
+    public UserKey key(Optional<Path> named, Map<String, String> environment) {
+        Optional<UserKey> found = named.isEmpty()
+                ? signers().ownKey(environment)
+                : switch (UserKey.read(named.get())) {
+                    case Parsed.Ok<UserKey>(var own) ->
+                        Optional.of(own).filter(it -> signers().accepts(it.key()));
+                    case Parsed.Bad<UserKey>(var why) -> throw new UserError(Exit.BAD_INPUT, "--key: " + why);
+                };
+        return found.orElseThrow(() -> new UserError(
+                Exit.BAD_INPUT,
+                named.map(it -> "the key " + it + " may not").orElse("no key in ~/.ssh may")
+                        + " sign settings. Name yours with --key, or ask "
+                        + String.join(" or ", new TreeSet<>(roster().content().settingsSigners()))
+                        + " to run this command"));
+    }
+
+    public void sign(UserKey key) {
+        write(input.text(file), key);
+    }
+
+    /**
+     * Sets the version and one field, and replaces all signatures by the user's.
+     *
+     * @param yaml as {@link SettingsRevision#withField} takes it
+     */
+    public void revise(long version, String field, String yaml, UserKey key) {
+        write(
+                SettingsRevision.revise(input.text(file), index, version)
+                        .flatMap(text -> SettingsRevision.withField(text, index, field, yaml))
+                        .orElseThrow(() -> new UserError(
+                                Exit.BAD_INPUT,
+                                file + " cannot be edited line by line; write its spec as indented lines")),
+                key);
+    }
+
+    /** Signs a copy, so that a wrong passphrase leaves the file as it was. */
+    private void write(String text, UserKey key) {
+        SettingsSigner signer = new SettingsSigner(input, key.file());
+        try (TemporaryFolder folder = TemporaryFolder.create()) {
+            Path copy =
+                    Files.writeString(folder.path().resolve(file.getFileName().toString()), text);
+            new PartialSigner(input, signer).sign(copy, List.of(index), any -> {});
+            signer.write(file, input.text(copy));
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot write a copy of " + file + " to sign", e);
+        }
+    }
+
+    private EditSigners signers() {
+        return new EditSigners(new CanonicalSettings().document(people), roster(), EditSigners.Basis.IN_FORCE);
+    }
+}

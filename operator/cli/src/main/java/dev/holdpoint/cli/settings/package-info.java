@@ -1,0 +1,2 @@
+/** Edits, signs and verifies settings. */
+package dev.holdpoint.cli.settings;

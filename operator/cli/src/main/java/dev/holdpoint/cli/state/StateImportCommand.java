@@ -1,0 +1,79 @@
+package dev.holdpoint.cli.state;
+
+import dev.holdpoint.api.InfrastructureChange;
+import dev.holdpoint.cli.ClusterOptions;
+import dev.holdpoint.cli.UserError;
+import dev.holdpoint.kubernetes.Namespaces;
+import dev.holdpoint.kubernetes.storage.StateClient;
+import java.io.PrintWriter;
+import java.time.Duration;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code state import}: uploads a state and opens the change that imports it. */
+@Command(
+        name = "import",
+        mixinStandardHelpOptions = true,
+        description = {
+            "Opens a change that imports a state into a stack that has none. It requires approval at tier high.",
+            "Example: terraform state pull | holdpoint state import prod -",
+            "Exit 0 when the change is open; 2 for bad input; 4 when it is refused; 6 without permission."
+        })
+public final class StateImportCommand implements Callable<Integer> {
+
+    @Spec
+    private CommandSpec spec;
+
+    @Mixin
+    private ClusterOptions options = new ClusterOptions();
+
+    @Parameters(index = "0", paramLabel = "STACK", description = "name of the stack")
+    private String stack;
+
+    @Parameters(
+            index = "1",
+            paramLabel = "FILE",
+            description = "output of `terraform state pull` or `tofu state pull`; - for standard input")
+    private String file;
+
+    @Option(
+            names = {"-n", "--namespace"},
+            description = "namespace of the change (default: ${DEFAULT-VALUE})")
+    private String namespace = Namespaces.AGENTS;
+
+    @Option(names = "--name", description = "name of the change (default: import-STACK-DIGEST)")
+    private String name;
+
+    @Option(
+            names = "--reason",
+            paramLabel = "TEXT",
+            description = "for the reviewers, such as where the state comes from")
+    private String reason = StateImport.DEFAULT_REASON;
+
+    @Option(
+            names = "--wait",
+            paramLabel = "SECONDS",
+            description = "how long to wait for the review to be published (default: ${DEFAULT-VALUE})")
+    private int wait = 300;
+
+    @Override
+    public Integer call() {
+        return UserError.reported(spec, () -> {
+            StateFile state = StateFile.read(file);
+            out().println("State: " + state.summary());
+            try (StateClient cluster = options.connect()) {
+                InfrastructureChange change = new StateImport(stack, namespace, name, reason).open(cluster, state);
+                return new ImportProgress(cluster, out()).follow(change, Duration.ofSeconds(wait));
+            }
+        });
+    }
+
+    private PrintWriter out() {
+        return spec.commandLine().getOut();
+    }
+}

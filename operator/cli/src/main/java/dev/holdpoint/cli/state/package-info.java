@@ -1,0 +1,2 @@
+/** Reads, imports, restores and unlocks states. */
+package dev.holdpoint.cli.state;

@@ -1,0 +1,85 @@
+package dev.holdpoint.cli.adopt;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.holdpoint.cli.adopt.AdoptReport.AdoptedStack;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** What {@code adopt} reports about provider blocks and the caller's identity. */
+final class AdoptCloudTest {
+    @TempDir
+    private Path repository;
+
+    @TempDir
+    private Path out;
+
+    private AdoptedStack adopt(String text) throws IOException {
+        AdoptRun.write(repository, "prod/main.tf", text + "\nresource \"aws_sqs_queue\" \"a\" {}\n");
+        AdoptOptions options = new AdoptOptions(
+                "infra",
+                List.of("production"),
+                List.of("ada"),
+                false,
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                LocalValues.NONE);
+        List<AdoptedStack> stacks = Adoption.run(RepositoryIndex.of(repository, Set.of()), options, out, List.of())
+                .stacks();
+        assertThat(stacks).hasSize(1);
+        assertThat(stacks.getFirst().reasons()).isEmpty();
+        return stacks.getFirst();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        region = "eu-west-1"                                    | aws
+        profile = var.name                                      | AWS_REGION,aws,profile shop
+        region = "eu-west-1";profile = var.none                 | aws
+        region = "eu-west-1";profile = lower(var.name)          | aws,profile
+        region = "eu-west-1";assume_role { role_arn = "arn" }   | assume_role,aws
+        region = "eu-west-1";assume_role { role_arn = var.none }| aws
+        """)
+    void provider_settings(String settings, String needs) throws IOException {
+        AdoptedStack stack = adopt("""
+            variable "name" { default = "shop" }
+            variable "none" { default = null }
+            provider "aws" {
+            %s
+            }""".formatted(settings.replace(';', '\n')));
+
+        assertThat(stack.needs()).extracting(AdoptReport.Need::name).containsExactly(needs.split(","));
+        assertThat(stack.notes().toString().contains("Do not let the plan role assume"))
+                .isEqualTo(needs.contains("assume_role"));
+    }
+
+    @Test
+    void the_callers_arn_is_reported_but_not_its_account() throws IOException {
+        AdoptedStack stack = adopt("""
+            variable "kms_key_administrators" { default = [] }
+            data "aws_caller_identity" "me" { count = 1 }
+            data "aws_iam_session_context" "me" { arn = try(data.aws_caller_identity.me[0].arn, "") }
+            locals { account = data.aws_caller_identity.me[0].account_id }""");
+
+        assertThat(stack.notes())
+                .filteredOn(note -> note.contains("plan identity"))
+                .singleElement()
+                .asString()
+                .contains("data.aws_caller_identity.me.arn", "set kms_key_administrators");
+    }
+
+    @Test
+    void the_roles_module_of_init_gets_no_stack() throws IOException {
+        AdoptRun.write(repository, "holdpoint/settings/10-roster.yaml", "");
+        AdoptRun.write(repository, "holdpoint/aws-roles/main.tf", "resource \"aws_iam_role\" \"a\" {}\n");
+        assertThat(adopt("").path()).isEqualTo("prod");
+    }
+}

@@ -1,0 +1,90 @@
+package dev.holdpoint.cli.guard;
+
+import dev.holdpoint.api.DeletionGuard;
+import dev.holdpoint.attestor.housekeeping.SettingsRecorder;
+import dev.holdpoint.cli.Cli;
+import dev.holdpoint.cli.Pause;
+import dev.holdpoint.cli.TestUser;
+import dev.holdpoint.cli.adopt.SettingsYaml;
+import dev.holdpoint.cli.install.InstallFolder;
+import dev.holdpoint.cli.state.StateCli;
+import dev.holdpoint.controller.settings.SettingsReporter;
+import dev.holdpoint.git.ledger.GitLedger;
+import dev.holdpoint.reconcile.Lister;
+import dev.holdpoint.reconcile.ShopWorld;
+import dev.holdpoint.settings.CanonicalSettings;
+import dev.holdpoint.settings.PendingSettings;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+/** A shop with a guard, and the settings folder of the person who lifts it. The real attestor and operator bring lifts into force. */
+public record GuardedShop(ShopWorld world, TestUser user) {
+    /** Installs the guard, and writes {@code ~/holdpoint}. */
+    public GuardedShop install(DeletionGuard guard) throws IOException {
+        world.install(guard);
+        Files.createDirectories(folder().guards());
+        Files.writeString(folder().values(), "");
+        Files.writeString(
+                folder().roster(),
+                SettingsYaml.document(
+                        List.of(),
+                        "ApproverRoster",
+                        "people",
+                        world.shop.roster(1).getSpec()));
+        Files.writeString(
+                file(),
+                SettingsYaml.document(
+                        List.of("Our data."),
+                        "DeletionGuard",
+                        guard.getMetadata().getName(),
+                        guard.getSpec()));
+        reconcile();
+        return this;
+    }
+
+    InstallFolder folder() {
+        return new InstallFolder(user.home().resolve("holdpoint"));
+    }
+
+    Path file() {
+        return folder().guards().resolve("shop.yaml");
+    }
+
+    /** Runs {@code guard lift} with these arguments and this input. */
+    public Cli lift(String typed, String... arguments) throws IOException {
+        List<String> words = new ArrayList<>(List.of(arguments));
+        if (!words.contains("--kubeconfig")) {
+            words.addAll(List.of(
+                    "--kubeconfig",
+                    StateCli.on(world.kube, user.home()).kubeconfig().toString()));
+        }
+        CompletableFuture<Cli> command = CompletableFuture.supplyAsync(
+                () -> Cli.run(new GuardLiftCommand(user.at(world.now, typed)), words.toArray(String[]::new)));
+
+        while (!command.isDone()) {
+            Pause.of(Duration.ofMillis(50));
+            if (!world.kube.writes().isEmpty()) {
+                reconcile();
+            }
+        }
+        return command.join();
+    }
+
+    private void reconcile() {
+        new SettingsRecorder(
+                        world.kube.client(),
+                        world.ports(),
+                        repository -> new GitLedger(
+                                world.ports().repositories().apply(repository),
+                                world.shop.root(),
+                                world.shop.key("attestor")),
+                        new PendingSettings(new CanonicalSettings(), world.shop.root()))
+                .record();
+        new SettingsReporter(world.kube.client(), Lister.uncached(world.kube.client()), world.ports()).report();
+    }
+}

@@ -1,0 +1,129 @@
+package dev.holdpoint.reconcile.branch;
+
+import dev.holdpoint.api.StackSpec;
+import dev.holdpoint.core.change.Tree;
+import dev.holdpoint.core.flow.Objection;
+import dev.holdpoint.core.scan.ScanFinding;
+import dev.holdpoint.ports.ChangeOrigin;
+import dev.holdpoint.ports.Repository;
+import dev.holdpoint.ports.Unavailable;
+import dev.holdpoint.reconcile.BoundedCache;
+import dev.holdpoint.reconcile.context.AppliedCommit;
+import dev.holdpoint.reconcile.context.ChangeContext;
+import dev.holdpoint.reconcile.context.ChangeGroup;
+import dev.holdpoint.reconcile.edits.ChangeDiff;
+import dev.holdpoint.reconcile.edits.UnappliedCommits;
+import dev.holdpoint.review.scan.StaticScan;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Chooses the tree that a change is compared with. That is its base commit, unless the stack has the trigger {@code BaseBranch} and the
+ * base commit has unapplied edits: then it is the commit last applied. A follow-up is compared in the same way, because some of its
+ * edits were merged with other stacks.
+ */
+public final class Baselines {
+    private final BaseTrees trees = new BaseTrees();
+    private final BoundedCache<UnappliedCommits> found = new BoundedCache<>();
+
+    /** The unapplied commits up to a commit of the base branch. None on a stack without the trigger or without an apply. */
+    public UnappliedCommits unapplied(ChangeContext context, String base) {
+        Optional<AppliedCommit> last = last(context);
+        if (last.isEmpty()) {
+            return UnappliedCommits.NONE;
+        }
+        String key = context.settings().digest().hex() + " " + last.get() + " " + base;
+        UnappliedCommits commits = found.get(key)
+                .orElseGet(() -> new InputHistory(context.repository(), stack(context), base)
+                        .since(last.get(), context.history()));
+        // The ledger is read after the refs, so it may name a merge that they lack.
+        if (!commits.isEmpty()
+                && commits.applied().isEmpty()
+                && context.repository()
+                        .fetch()
+                        .at(context.baseRef())
+                        .flatMap(head -> last.get().in(context.repository(), head))
+                        .isPresent()) {
+            throw new Unavailable("the base branch moved while it was read");
+        }
+        found.put(key, commits);
+        return commits;
+    }
+
+    /** Whether the stack was applied after this base commit. Even an apply without edits changes which commits are unapplied. */
+    boolean isOutdated(ChangeContext context, String base, String baseHead) {
+        return last(context)
+                .filter(last -> last.in(context.repository(), base).isEmpty()
+                        && last.in(context.repository(), baseHead).isPresent())
+                .isPresent();
+    }
+
+    private static Optional<AppliedCommit> last(ChangeContext context) {
+        return UnappliedCommits.areTracked(stack(context)) || ChangeGroup.isFollowUp(context.change())
+                ? Optional.ofNullable(AppliedCommit.byStack(context.history()).get(context.stack()))
+                : Optional.empty();
+    }
+
+    /** Empty if it cannot be read. */
+    Optional<Tree> tree(ChangeContext context, ChangeDiff diff, UnappliedCommits unapplied) {
+        return unapplied.isEmpty() ? diff.baseTree() : unapplied.applied().flatMap(commit -> tree(context, commit));
+    }
+
+    private Optional<Tree> tree(ChangeContext context, String commit) {
+        return ChangeDiff.files(trees.of(context, commit, () -> ChangeDiff.inputs(context, stack(context), commit)));
+    }
+
+    /** Why the change may not be planned with the stack's secrets. */
+    List<ScanFinding> secretChanges(ChangeContext context, ChangeDiff diff, UnappliedCommits unapplied) {
+        StackSpec stack = stack(context);
+        Optional<Tree> after = ChangeDiff.files(diff.after());
+        List<ScanFinding> findings = StaticScan.secretChanges(tree(context, diff, unapplied), after, stack);
+        if (findings.isEmpty() || unapplied.isEmpty()) {
+            return findings;
+        }
+        if (isReviewed(context, diff.base(), unapplied)) {
+            findings = StaticScan.secretChanges(tree(context, stack.reviewedCommit), after, stack);
+            if (findings.isEmpty()) {
+                return findings;
+            }
+        }
+        List<ScanFinding> own = StaticScan.secretChanges(diff.baseTree(), after, stack);
+        String remedy =
+                "The cause is an unapplied commit on the base branch, and a plan runs with the stack's secrets before"
+                        + " review. Revert that commit, or review it and sign the InfrastructureStack with `reviewedCommit: "
+                        + unapplied.commits().getFirst().id() + "`.";
+        return own.isEmpty()
+                ? findings.stream()
+                        .map(it -> new ScanFinding(
+                                it.rule(), it.file(), it.line(), it.column(), it.saw(), remedy, it.weight()))
+                        .toList()
+                : own;
+    }
+
+    /** A reviewed commit stops counting once it is applied, so it cannot bring back a use of a secret that was removed since. */
+    private static boolean isReviewed(ChangeContext context, String base, UnappliedCommits unapplied) {
+        Repository repository = context.repository();
+        String reviewed = stack(context).reviewedCommit;
+        return reviewed != null
+                && repository.contains(base, reviewed)
+                && unapplied
+                        .applied()
+                        .filter(applied -> repository.contains(applied, reviewed))
+                        .isEmpty();
+    }
+
+    /** Checks the operator's claim that there are unapplied commits. */
+    static List<Objection> objections(ChangeContext context, UnappliedCommits unapplied) {
+        return ChangeOrigin.of(context.change()) instanceof ChangeOrigin.Unapplied && unapplied.isEmpty()
+                ? List.of(new Objection(
+                        "source-missing",
+                        "source.unapplied",
+                        "the base branch has no unapplied commits for the stack " + context.stack() + ".",
+                        "Nothing needs to be done: Holdpoint withdraws this change."))
+                : List.of();
+    }
+
+    private static StackSpec stack(ChangeContext context) {
+        return context.settings().stack().getSpec();
+    }
+}

@@ -1,0 +1,51 @@
+package dev.holdpoint.reconcile.edits;
+
+import dev.holdpoint.core.change.EditScope;
+import dev.holdpoint.ports.ChangeOrigin;
+import dev.holdpoint.reconcile.commits.BaseBranch;
+import dev.holdpoint.reconcile.commits.BuildResult;
+import dev.holdpoint.reconcile.commits.ChangeBuilder;
+import dev.holdpoint.reconcile.commits.PreviewCommit;
+import dev.holdpoint.reconcile.context.ChangeContext;
+import dev.holdpoint.review.scan.StackScope;
+import java.util.HashSet;
+import java.util.Set;
+
+/** Builds the change commit without a signature, so that every role can rebuild it and compare. */
+public final class IntakeEdits implements EditsOfChange {
+    private final ModulePinning modules = new ModulePinning();
+
+    @Override
+    public Building build(ChangeContext context, String base) {
+        BaseBranch target = new BaseBranch(context.settings().repository().getSpec().baseBranch, base, scope(context));
+        boolean downloads = context.settings().stack().getSpec().moduleDownloads != null;
+        BuildResult built = new ChangeBuilder(
+                        context.repository(),
+                        PreviewCommit.OPERATOR,
+                        context.settings().stack().getSpec())
+                .build(context.change(), target, context.refs());
+        return switch (built) {
+            case BuildResult.Refused refused -> new Building.Refused(refused.findings());
+            case BuildResult.Ready ready -> {
+                Building.Ready edits =
+                        new Building.Ready(ready.draft(), ready.source(), authors(context, ready.emails()));
+                yield downloads ? modules.pin(context, edits) : edits;
+            }
+        };
+    }
+
+    private static Set<String> authors(ChangeContext context, Set<String> emails) {
+        if (!(ChangeOrigin.of(context.change()) instanceof ChangeOrigin.PullRequest)) {
+            return emails;
+        }
+        Set<String> authors = new HashSet<>(emails);
+        authors.addAll(PullRequestAuthors.inherited(context));
+
+        return authors;
+    }
+
+    /** The folders that the change's stack names. */
+    static EditScope scope(ChangeContext context) {
+        return StackScope.signed(context.settings().stack().getSpec());
+    }
+}

@@ -1,0 +1,89 @@
+package dev.holdpoint.reconcile.edits;
+
+import dev.holdpoint.core.ledger.ChangeEnded;
+import dev.holdpoint.core.ledger.PlanApproved;
+import dev.holdpoint.core.ledger.Proven;
+import dev.holdpoint.ports.Repository;
+import dev.holdpoint.reconcile.commits.CommitText;
+import dev.holdpoint.reconcile.context.ChangeContext;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * Whether the edits of a change commit are on the base branch: by history, or by content when a person merged them by
+ * hand in a way that leaves the commit itself out (squash, rebase).
+ */
+public final class OnBase {
+    private OnBase() {}
+
+    /** @param changeCommit that is in no fetched history is on no branch */
+    public static boolean holds(ChangeContext context, String changeCommit) {
+        return since(context, changeCommit, false).isPresent();
+    }
+
+    /** Where they reached it: of the base branch's own line of commits the first that holds them; empty when none does. */
+    public static Optional<String> since(ChangeContext context, String changeCommit) {
+        return since(context, changeCommit, true);
+    }
+
+    /** The commits with edits that were approved in this round, in the ledger's words. */
+    public static Stream<String> approved(ChangeContext context, int round) {
+        return context.history().proven().stream()
+                .map(Proven::fact)
+                .filter(PlanApproved.class::isInstance)
+                .map(PlanApproved.class::cast)
+                .map(PlanApproved::template)
+                .filter(t -> t.subject().uid().equals(context.uid()) && t.round() == round)
+                .map(t -> t.subject().changeCommit());
+    }
+
+    /** Where the edits of a change reached the base branch, in the ledger's words. */
+    public static Optional<String> mergedAs(ChangeContext context) {
+        return context.history().proven().stream()
+                .map(Proven::fact)
+                .filter(ChangeEnded.class::isInstance)
+                .map(ChangeEnded.class::cast)
+                .filter(end -> end.subject().uid().equals(context.uid()))
+                .findFirst()
+                .flatMap(ChangeEnded::mergeCommit);
+    }
+
+    private static Optional<String> since(ChangeContext context, String changeCommit, boolean toTheFirst) {
+        Repository repository = context.repository();
+        Optional<String> head = context.refs().at(context.baseRef());
+        Predicate<String> holds =
+                head.filter(it -> repository.contains(it, changeCommit)).isPresent()
+                        ? commit -> repository.contains(commit, changeCommit)
+                        : commit -> sameContent(repository, commit, changeCommit);
+        Optional<String> found = head.filter(holds);
+        Optional<String> before = found.filter(it -> toTheFirst);
+        while (before.isPresent()) {
+            found = before;
+            before = firstParent(repository, before.get()).filter(holds);
+        }
+        return found;
+    }
+
+    private static Optional<String> firstParent(Repository repository, String commit) {
+        return CommitText.parents(repository.commit(commit)).stream().findFirst();
+    }
+
+    private static boolean sameContent(Repository repository, String base, String changeCommit) {
+        if (!repository.contains(changeCommit, changeCommit)) {
+            return false;
+        }
+        Optional<String> parent = firstParent(repository, changeCommit);
+        if (parent.isEmpty()) {
+            return false;
+        }
+        Set<String> edited = repository.touched(parent.get(), changeCommit).keySet();
+        Set<String> apart = repository.touched(base, changeCommit).keySet();
+        // Of more than that some are missing, and what is not told may differ.
+        return !edited.isEmpty()
+                && edited.size() <= Repository.MAX_TOUCHED
+                && apart.size() <= Repository.MAX_TOUCHED
+                && edited.stream().noneMatch(apart::contains);
+    }
+}

@@ -1,0 +1,71 @@
+package dev.holdpoint.reconcile.edits;
+
+import dev.holdpoint.api.ChangeSpec;
+import dev.holdpoint.api.PullRequestSource;
+import dev.holdpoint.api.StackSpec;
+import dev.holdpoint.api.StackTrigger;
+import dev.holdpoint.core.approval.ForgeAccount;
+import dev.holdpoint.core.approval.Roster;
+import dev.holdpoint.core.approval.VoteContext;
+import dev.holdpoint.core.ledger.Proven;
+import dev.holdpoint.core.ledger.ReviewWitnessed;
+import dev.holdpoint.core.ledger.VoteRecorded;
+import dev.holdpoint.reconcile.context.ChangeContext;
+import java.util.HashSet;
+import java.util.Optional;
+import java.util.Set;
+
+/** Decides whose pull requests are planned, and who counts as an author of one. */
+public final class PullRequestAuthors {
+    private PullRequestAuthors() {}
+
+    public static boolean arePlanned(StackSpec stack) {
+        return stack.triggers != null && stack.triggers.contains(StackTrigger.PullRequest);
+    }
+
+    /** Whether an account's commits are planned without permission: a person on the roster, or an agent that the stack lists. */
+    public static boolean isTrusted(Roster roster, StackSpec stack, ForgeAccount account) {
+        return roster.holderOf(account).isPresent()
+                || roster.agentOf(account)
+                        .filter(agent -> OtherStacks.allows(stack, agent.account()))
+                        .isPresent();
+    }
+
+    /** Whether the change's pull request may edit the inputs of a stack: its own, or one that shares a file with it. */
+    static boolean mayEdit(ChangeContext context, String name, StackSpec stack) {
+        ChangeSpec spec = context.change().getSpec();
+        Roster roster = context.settings().roster();
+        return arePlanned(stack)
+                && ForgeAccount.ofUserName(spec.requester)
+                        .filter(author -> isTrusted(roster, stack, author)
+                                || Optional.ofNullable(spec.source.pullRequest.allowedBy)
+                                        .flatMap(id -> roster.holderOf(new ForgeAccount(author.forge(), id)))
+                                        .filter(person -> person.mayVoteOn(name))
+                                        .isPresent())
+                        .isPresent();
+    }
+
+    /** The requester and authors of the split change or, from the ledger, the failed change whose branch a pull request has. */
+    static Set<String> inherited(ChangeContext context) {
+        PullRequestSource pull = context.change().getSpec().source.pullRequest;
+        Set<String> authors = new HashSet<>();
+        ParentChanges.of(context.change()).map(ParentChanges::authors).ifPresent(authors::addAll);
+        if (pull == null || pull.branch == null || !pull.branch.startsWith("holdpoint/")) {
+            return authors;
+        }
+        for (Proven entry : context.history().proven()) {
+            Optional<VoteContext> round = entry.fact() instanceof VoteRecorded vote
+                    ? Optional.of(vote.poll())
+                    : entry.fact() instanceof ReviewWitnessed review ? Optional.of(review.poll()) : Optional.empty();
+            round.filter(it -> pull.branch.equals(
+                            "holdpoint/" + it.template().subject().namespace() + "/"
+                                    + it.template().subject().name()))
+                    .map(VoteContext::origin)
+                    .ifPresent(origin -> {
+                        authors.add(origin.requester());
+                        authors.addAll(origin.emails());
+                    });
+        }
+        return authors;
+    }
+}

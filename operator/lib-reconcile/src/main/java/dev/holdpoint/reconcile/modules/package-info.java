@@ -1,0 +1,2 @@
+/** Downloaded modules: their pinned versions, and their copies in Git. */
+package dev.holdpoint.reconcile.modules;

@@ -1,0 +1,121 @@
+package dev.holdpoint.reconcile.round;
+
+import dev.holdpoint.api.InfrastructurePlan;
+import dev.holdpoint.api.StateVersion;
+import dev.holdpoint.core.digest.Sha256;
+import dev.holdpoint.core.flow.Basis;
+import dev.holdpoint.ports.ChangeOperation;
+import dev.holdpoint.reconcile.MemoryBudget;
+import dev.holdpoint.reconcile.Ports;
+import dev.holdpoint.reconcile.branch.ChangeBranch;
+import dev.holdpoint.reconcile.context.ChangeContext;
+import dev.holdpoint.reconcile.context.StateView;
+import dev.holdpoint.reconcile.state.StateImports;
+import dev.holdpoint.reconcile.state.StateRestores;
+import dev.holdpoint.reconcile.state.UpstreamOutputs;
+import dev.holdpoint.review.derive.Preview;
+import dev.holdpoint.review.derive.RoundDerivation;
+import dev.holdpoint.review.derive.RoundSources;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * Loads a round's inputs and derives its preview. Derivation is pure, so recent previews are cached by the digests of
+ * all their inputs.
+ */
+public final class RoundReader {
+    private static final int KEPT = 64;
+
+    /** Bytes of the files in all of these; the newest is kept in any case. */
+    private static final long MOST = 8 << 20;
+
+    /** So many times its size may be in a plan file: configuration and two states, compressed. */
+    private static final int PACKED = 8;
+
+    private final Ports ports;
+    private final RenderCache renders;
+    private final UpstreamOutputs upstreams;
+    private final MemoryBudget memoryBudget = new MemoryBudget();
+    private final Map<String, Preview> previews = new LinkedHashMap<>();
+
+    public RoundReader(Ports ports, RenderCache renders) {
+        this.ports = ports;
+        this.renders = renders;
+        this.upstreams = new UpstreamOutputs(ports);
+    }
+
+    /** Whether a plan's upstreams still have the outputs that it was made with. */
+    public Basis upstreams(ChangeContext context, InfrastructurePlan plan) {
+        return upstreams.basis(context, plan);
+    }
+
+    /** What passes hold of sources; each gives it back at its end. */
+    public MemoryBudget memoryBudget() {
+        return memoryBudget;
+    }
+
+    /** A round's sources, when its plan is rendered and its state is still the registered one. */
+    public Optional<RoundSources> sources(
+            ChangeContext context, ChangeBranch.Standing standing, InfrastructurePlan plan) {
+        Optional<Integer> length = renders.length(context.uid(), plan.getSpec().round, plan.getSpec().digest);
+        if (length.isEmpty()) {
+            return Optional.empty();
+        }
+        Optional<StateVersion> current = new StateView(context.state()).current();
+        memoryBudget.enter(length.get()
+                + PACKED * Objects.requireNonNullElse(plan.getSpec().size, 0L)
+                + (ChangeOperation.of(context.change()) instanceof ChangeOperation.Restore ? 2 : 1)
+                        * current.map(version -> version.size).orElse(0L));
+        Optional<byte[]> json = renders.find(context.uid(), plan.getSpec().round, plan.getSpec().digest);
+        if (json.isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(standing.sources(
+                context,
+                plan,
+                ports.plans().bytes(plan),
+                json.get(),
+                StateImports.plannedState(context, ports.stateStore()),
+                StateRestores.replaced(context, ports.stateStore())));
+    }
+
+    /** What is put before the reviewers, derived from these sources. */
+    public Preview preview(ChangeContext context, RoundSources sources) {
+        String key = sources.plan().getMetadata().getUid() + "/"
+                + Sha256.of(sources.planJson()).hex() + "/"
+                + context.settings().digest().hex()
+                + new TreeMap<>(sources.lifts().byGuard()) + "/" + sources.standing() + "/"
+                + sources.tree().digest().hex() + "/" + sources.base() + "/"
+                + sources.state().map(Sha256::of).map(Sha256::hex).orElse("none") + sources.established();
+        synchronized (previews) {
+            Preview kept = previews.get(key);
+            if (kept != null) {
+                return kept;
+            }
+        }
+        Preview fresh = ports.rounds().derive(sources);
+        synchronized (previews) {
+            previews.put(key, fresh);
+            long size = previews.values().stream().mapToLong(RoundReader::size).sum();
+            var oldest = previews.values().iterator();
+            while (previews.size() > 1 && (previews.size() > KEPT || size > MOST)) {
+                size -= size(oldest.next());
+                oldest.remove();
+            }
+        }
+        return fresh;
+    }
+
+    private static long size(Preview preview) {
+        return preview.files().values().stream().mapToLong(file -> file.length).sum();
+    }
+
+    /** Digest of what the plan of this round is made from, as this role reads it. */
+    public static Sha256 inputs(ChangeContext context, ChangeBranch.Standing standing, InfrastructurePlan plan) {
+        String lock = plan.getSpec().lockFile;
+        return RoundDerivation.inputs(context.change(), context.settings(), standing.tree(), lock == null ? "" : lock);
+    }
+}

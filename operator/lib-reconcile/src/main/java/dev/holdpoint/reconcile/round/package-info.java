@@ -1,0 +1,2 @@
+/** Reads a round's plan, and derives its review and its ballot. */
+package dev.holdpoint.reconcile.round;

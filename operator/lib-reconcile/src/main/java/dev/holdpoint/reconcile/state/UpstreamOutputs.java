@@ -1,0 +1,186 @@
+package dev.holdpoint.reconcile.state;
+
+import dev.holdpoint.api.ChangeRepository;
+import dev.holdpoint.api.InfrastructurePlan;
+import dev.holdpoint.api.InfrastructureStack;
+import dev.holdpoint.api.StackSpec;
+import dev.holdpoint.core.digest.Sha256;
+import dev.holdpoint.core.flow.Basis;
+import dev.holdpoint.core.ledger.History;
+import dev.holdpoint.ports.PlanBundle;
+import dev.holdpoint.ports.RunApi.Delivery;
+import dev.holdpoint.ports.RunApi.Diagnostic;
+import dev.holdpoint.ports.RunKind;
+import dev.holdpoint.ports.Stalled;
+import dev.holdpoint.ports.StateOutputs;
+import dev.holdpoint.ports.UpstreamStates;
+import dev.holdpoint.reconcile.BoundedCache;
+import dev.holdpoint.reconcile.Ports;
+import dev.holdpoint.reconcile.context.ChangeContext;
+import dev.holdpoint.reconcile.context.LedgerHeads;
+import dev.holdpoint.review.derive.SettingsInForce;
+import dev.holdpoint.review.derive.StackSecretValues;
+import dev.holdpoint.review.derive.StackUpstreams;
+import dev.holdpoint.review.scan.RemoteStateOverride;
+import dev.holdpoint.review.text.SecretParts;
+import dev.holdpoint.settings.SettingsVerifier;
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+
+/** Reads the outputs of a stack's upstreams for a plan run, and compares those in a stored plan with the current ones. */
+public final class UpstreamOutputs {
+    /** The summary of the engines' error for a state that does not exist. */
+    public static final String NO_STATE = "Unable to find remote state";
+
+    private final Ports ports;
+
+    /** Digest of the outputs, by the digests of the states that they come from. */
+    private final BoundedCache<Sha256> ofState = new BoundedCache<>();
+
+    /** Digest of each upstream's outputs, by the digest of the plan that was made with them. */
+    private final BoundedCache<Map<String, Sha256>> ofPlan = new BoundedCache<>();
+
+    public UpstreamOutputs(Ports ports) {
+        this.ports = ports;
+    }
+
+    /**
+     * The current outputs.
+     *
+     * @throws Stalled with what an administrator must correct
+     */
+    public UpstreamStates read(ChangeContext context) {
+        Map<String, String> outputs = new HashMap<>();
+        long bytes = 0;
+        for (String name : StackUpstreams.names(context.settings().stack().getSpec())) {
+            StackSpec upstream = demandConsent(context, name);
+            UpstreamChain.of(ports, name)
+                    .ifPresent(chain -> outputs.put(
+                            name, StateOutputs.withSecretMarks(chain.outputs(), secretVariables(name, upstream))));
+            bytes += outputs.getOrDefault(name, "").getBytes(StandardCharsets.UTF_8).length;
+            if (bytes > UpstreamStates.MAX_BYTES) {
+                throw stalled(
+                        context,
+                        name,
+                        "the outputs of its upstreams exceed " + (UpstreamStates.MAX_BYTES >> 20) + " MiB in all",
+                        "remove large outputs or list fewer upstreams");
+            }
+        }
+        return new UpstreamStates(outputs);
+    }
+
+    private Set<String> secretVariables(String name, StackSpec stack) {
+        return stack.secrets == null || stack.secrets.variables == null
+                ? Set.of()
+                : SecretParts.ofGiven(Set.copyOf(StackSecretValues.read(ports.secrets(), name, stack, RunKind.PLAN)
+                        .variables()
+                        .values()));
+    }
+
+    /** Why no plan run should start; empty if one can. */
+    public Optional<String> problem(ChangeContext context) {
+        try {
+            RemoteStateOverride.addresses(context.settings().stack().getSpec());
+            read(context);
+            return Optional.empty();
+        } catch (Stalled e) {
+            return Optional.of(e.getMessage());
+        }
+    }
+
+    /** Whether a plan's upstreams still have the outputs that it was made with. */
+    public Basis basis(ChangeContext context, InfrastructurePlan plan) {
+        for (String name : StackUpstreams.names(context.settings().stack().getSpec())) {
+            Optional<Sha256> now = UpstreamChain.of(ports, name)
+                    .map(chain -> cached(ofState, chain.key(), () -> digest(chain.outputs())));
+            if (!now.equals(Optional.ofNullable(
+                    cached(ofPlan, plan.getSpec().digest, () -> pinned(plan)).get(name)))) {
+                return Basis.changed("the outputs of the stack " + name + " changed since it was planned");
+            }
+        }
+        return Basis.STANDS;
+    }
+
+    /** Names the upstreams without a state in the engine's error about one, because the engine knows only a file. */
+    public Delivery.Unplanned explained(ChangeContext context, Delivery.Unplanned failure) {
+        List<String> empty = StackUpstreams.names(context.settings().stack().getSpec()).stream()
+                .filter(name -> UpstreamChain.current(ports, name).isEmpty())
+                .toList();
+        String detail = "These upstream stacks have no state yet: " + String.join(", ", empty)
+                + ". Import or apply them first.";
+        return new Delivery.Unplanned(failure.diagnostics().stream()
+                .map(said -> !empty.isEmpty() && said.summary().equals(NO_STATE)
+                        ? new Diagnostic(said.severity(), said.summary(), said.file(), said.line(), detail)
+                        : said)
+                .toList());
+    }
+
+    /** Anyone with RBAC can edit the upstream's object, so only its signed settings count. */
+    private StackSpec demandConsent(ChangeContext context, String name) {
+        if (name.equals(context.stack())) {
+            throw stalled(context, name, "a stack cannot read itself", "remove it from `upstreams`");
+        }
+        InfrastructureStack upstream = ports.settings()
+                .stack(name)
+                .orElseThrow(() -> stalled(
+                        context, name, "there is no such InfrastructureStack", "install it or correct `upstreams`"));
+        switch (ports.settingsVerifier().settings(name, history(context, upstream)::settings)) {
+            case SettingsVerifier.Finding.Missing<SettingsInForce>(var why) ->
+                throw stalled(context, name, why, "correct and sign the settings of " + name);
+            case SettingsVerifier.Finding.InForce<SettingsInForce>(var settings) -> {
+                List<String> consumers = settings.stack().getSpec().outputConsumers;
+                if (consumers == null || !consumers.contains(context.stack())) {
+                    throw stalled(
+                            context,
+                            name,
+                            name + " does not list it in `outputConsumers`",
+                            "add it there and sign " + name + " again");
+                }
+                return settings.stack().getSpec();
+            }
+        }
+    }
+
+    /** The ledger of the upstream's repository, which records the newest version of its settings. */
+    private History history(ChangeContext context, InfrastructureStack upstream) {
+        String repository = upstream.getSpec().repository;
+        if (repository.equals(context.settings().stack().getSpec().repository)) {
+            return context.history();
+        }
+        String name = upstream.getMetadata().getName();
+        ChangeRepository spec = ports.settings()
+                .repository(repository)
+                .orElseThrow(() ->
+                        stalled(context, name, "its ChangeRepository " + repository + " does not exist", "install it"));
+        ports.repositories().apply(spec).fetch();
+        return ports.ledgers().apply(spec).read(ports.stateStore().find(name).flatMap(LedgerHeads::of));
+    }
+
+    private Map<String, Sha256> pinned(InfrastructurePlan plan) {
+        Map<String, Sha256> digests = new HashMap<>();
+        PlanBundle.read(ports.plans().bytes(plan))
+                .ifPresent(bundle ->
+                        bundle.upstreams().outputs().forEach((name, outputs) -> digests.put(name, digest(outputs))));
+        return digests;
+    }
+
+    private static Sha256 digest(String outputs) {
+        return Sha256.of(StateOutputs.withoutSecretMarks(outputs).getBytes(StandardCharsets.UTF_8));
+    }
+
+    private static <V> V cached(BoundedCache<V> cache, String key, Supplier<V> compute) {
+        V value = cache.get(key).orElseGet(compute);
+        cache.put(key, value);
+        return value;
+    }
+
+    private static Stalled stalled(ChangeContext context, String upstream, String why, String remedy) {
+        return new Stalled("stack " + context.stack() + " reads the outputs of stack " + upstream + ", but " + why
+                + ". An administrator must " + remedy);
+    }
+}

@@ -1,0 +1,2 @@
+/** State imports and restores, and the outputs of upstream stacks. */
+package dev.holdpoint.reconcile.state;

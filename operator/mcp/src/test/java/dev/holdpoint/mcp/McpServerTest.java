@@ -1,0 +1,249 @@
+package dev.holdpoint.mcp;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.holdpoint.api.ChangeRepository;
+import dev.holdpoint.api.InfrastructureChange;
+import dev.holdpoint.api.InfrastructureStack;
+import dev.holdpoint.api.RepositorySpec;
+import dev.holdpoint.api.StackSpec;
+import dev.holdpoint.cli.clone.GitWork;
+import dev.holdpoint.cli.state.StateCli;
+import dev.holdpoint.kubernetes.storage.StateClient;
+import dev.holdpoint.testing.KubeServer;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.channels.Channels;
+import java.nio.channels.Pipe;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.FutureTask;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import picocli.CommandLine;
+
+/** Speaks the protocol to {@code holdpoint mcp} over pipes. */
+@Timeout(90)
+@Tag("slow")
+final class McpServerTest {
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    private final KubeServer cluster = new KubeServer();
+    private OutputStream requests;
+    private BufferedReader answers;
+    private FutureTask<Integer> server;
+    private int id;
+
+    @TempDir
+    Path folder;
+
+    @BeforeEach
+    void start() throws IOException {
+        Path checkout = Files.createDirectory(folder.resolve("infra"));
+        Pipe in = Pipe.open();
+        Pipe out = Pipe.open();
+        requests = Channels.newOutputStream(in.sink());
+        answers = new BufferedReader(Channels.newReader(out.source(), UTF_8));
+        McpCommand command = new McpCommand(Channels.newInputStream(in.source()), Channels.newOutputStream(out.sink()));
+        server = new FutureTask<>(() -> new CommandLine(command)
+                .execute("--kubeconfig", folder.resolve("kubeconfig").toString(), "-C", checkout.toString()));
+        Thread.ofPlatform().daemon().start(server);
+        ask(
+                "initialize",
+                Map.of(
+                        "protocolVersion",
+                        "2025-06-18",
+                        "capabilities",
+                        Map.of(),
+                        "clientInfo",
+                        Map.of("name", "test", "version", "1")));
+        send(Map.of("jsonrpc", "2.0", "method", "notifications/initialized"));
+    }
+
+    @AfterEach
+    void the_server_ends_with_its_input() throws Exception {
+        requests.close();
+        assertThat(server.get()).isZero();
+        cluster.close();
+    }
+
+    @Test
+    void tools_are_listed_without_a_cluster() throws IOException {
+        List<String> tools = new ArrayList<>();
+        for (JsonNode tool : ask("tools/list", Map.of()).path("tools")) {
+            assertThat(tool.at("/outputSchema/properties")).isNotEmpty();
+            tools.add(tool.path("name").asText() + " " + tool.at("/annotations/readOnlyHint") + " "
+                    + tool.at("/annotations/destructiveHint"));
+        }
+        assertThat(tools)
+                .containsExactly(
+                        "list_stacks true false",
+                        "check_plan true false",
+                        "propose_change false false",
+                        "get_change true false",
+                        "wait_for_change true false",
+                        "revise_change false true",
+                        "withdraw_change false true");
+        assertThat(error("list_stacks", Map.of())).contains("cannot read the kubeconfig");
+        assertThat(error("get_change", Map.of())).contains("change");
+    }
+
+    @Test
+    void parallel_calls_are_all_answered() throws IOException {
+        for (int i = 0; i < 40; i++) {
+            send(Map.of("jsonrpc", "2.0", "id", ++id, "method", "tools/call", "params", Map.of("name", "list_stacks")));
+        }
+        Set<Integer> answered = new HashSet<>();
+        for (int i = 0; i < 40; i++) {
+            answered.add(JSON.readTree(answers.readLine()).path("id").asInt());
+        }
+        assertThat(answered).hasSize(40);
+    }
+
+    @Test
+    void a_plan_is_checked_and_no_other_file_is_quoted() throws IOException {
+        Files.writeString(folder.resolve("plan.json"), "\uFEFF" + """
+                {"format_version": "1.2", "terraform_version": "1.9.0", "planned_values": {}, "configuration": {}, "resource_changes": [
+                  {"address": "aws_db_instance.main", "mode": "managed", "type": "aws_db_instance", "name": "main",
+                   "provider_name": "registry.terraform.io/hashicorp/aws",
+                   "change": {"actions": ["delete"], "before": {"password": "hunter2hunter2"}, "after": null,
+                              "after_unknown": {}, "before_sensitive": {"password": true}, "after_sensitive": false}}]}
+                """.replace("\n", "\r\n"));
+        JsonNode checked = call("check_plan", Map.of("planFile", "../plan.json"));
+        assertThat(checked.at("/counts/delete").asInt()).isOne();
+        assertThat(checked.toString()).contains("aws_db_instance.main").doesNotContain("hunter2");
+        Files.writeString(folder.resolve("other.json"), "{\"format_version\": hunter2}");
+        assertThat(error("check_plan", Map.of("planFile", "../other.json")))
+                .contains("not a readable plan")
+                .doesNotContain("hunter2");
+        assertThat(error("check_plan", Map.of("planFile", "-"))).contains("there is no file");
+    }
+
+    @Test
+    void a_refused_change_is_revised_and_withdrawn() throws IOException {
+        install();
+        assertThat(call("list_stacks", Map.of()).at("/stacks/0/path").asText()).isEqualTo("shop");
+        Map<String, Object> proposal = Map.of("title", "Größe", "reason", "Unused.", "directory", "shop");
+        assertThat(error("propose_change", proposal)).contains("no edits", "`reapply`");
+
+        new GitWork(folder).run("init", "-q", "other");
+        assertThat(error("propose_change", Map.of("title", "A", "reason", "B.", "directory", "../other")))
+                .contains("must be in the checkout in which the server runs");
+
+        Files.writeString(folder.resolve("infra/shop/main.tf"), "locals {\n  size = 2\n}\n");
+        JsonNode refused = call("propose_change", proposal);
+        assertThat(refused.at("/status/state").asText()).isEqualTo("needs_revision");
+        assertThat(refused.at("/status/findings/0/remedy/0").asText()).isEqualTo("Declare it.");
+        String first = refused.at("/status/change").asText();
+
+        JsonNode revised =
+                call("revise_change", Map.of("change", first, "expect", List.of("delete=1"), "directory", "shop"));
+        String second = revised.at("/status/change").asText();
+        assertThat(revised.at("/status/title").asText()).isEqualTo("Größe");
+        assertThat(stored(second).getSpec().supersedes)
+                .isEqualTo(stored(first).getMetadata().getName());
+        assertThat(stored(second).getSpec().source.files.getFirst().content).contains("size = 2");
+        assertThat(call("wait_for_change", Map.of("change", second, "waitSeconds", 0))
+                        .at("/status/state")
+                        .asText())
+                .isEqualTo("needs_approval");
+
+        call("withdraw_change", Map.of("change", second, "reason", "Not now."));
+        assertThat(stored(second).getSpec().withdrawal.reason).isEqualTo("Not now.");
+        assertThat(error("revise_change", Map.of("change", second, "directory", "shop")))
+                .contains("cannot be revised");
+    }
+
+    private InfrastructureChange stored(String change) {
+        return new StateClient(cluster.client())
+                .change(change.substring(0, change.indexOf('/')), change.substring(change.indexOf('/') + 1))
+                .orElseThrow();
+    }
+
+    /** A checkout that is its own remote, and a cluster that refuses changes without an intent. */
+    private void install() throws IOException {
+        StateCli.on(cluster, folder);
+        Path checkout = folder.resolve("infra");
+        Files.writeString(Files.createDirectories(checkout.resolve("shop")).resolve("main.tf"), "locals {}\n");
+        GitWork git = new GitWork(checkout);
+        git.run("init", "-q", "-b", "main");
+        git.run("add", "-A");
+        git.run(
+                "-c",
+                "user.name=a",
+                "-c",
+                "user.email=a@example.com",
+                "-c",
+                "commit.gpgsign=false",
+                "commit",
+                "-qm",
+                "Start");
+        git.run("remote", "add", "origin", checkout.toString());
+
+        ChangeRepository repository = new ChangeRepository();
+        repository.getMetadata().setName("infra");
+        repository.setSpec(new RepositorySpec());
+        repository.getSpec().url = checkout.toString();
+        repository.getSpec().baseBranch = "main";
+        cluster.client().resource(repository).create();
+        InfrastructureStack stack = new InfrastructureStack();
+        stack.getMetadata().setName("shop");
+        stack.setSpec(new StackSpec());
+        stack.getSpec().repository = "infra";
+        stack.getSpec().path = "shop";
+        cluster.client().resource(stack).create();
+
+        cluster.whenCreated(object -> {
+            var status = object.putObject("status");
+            if (object.path("kind").asText().equals("SelfSubjectReview")) {
+                status.putObject("userInfo").put("username", "agent");
+            } else if (object.path("spec").has("intent")) {
+                status.put("phase", "AwaitingApproval").put("nextActor", "approvers");
+            } else {
+                status.put("phase", "Refused").put("nextActor", "requester");
+                status.putArray("findings")
+                        .addObject()
+                        .put("severity", "refuse")
+                        .putArray("remedy")
+                        .add("Declare it.");
+            }
+            return object;
+        });
+    }
+
+    private JsonNode call(String tool, Map<String, ?> arguments) throws IOException {
+        JsonNode result = ask("tools/call", Map.of("name", tool, "arguments", arguments));
+        assertThat(result.path("isError").asBoolean(true)).as(result.toString()).isFalse();
+        return result.path("structuredContent");
+    }
+
+    private String error(String tool, Map<String, ?> arguments) throws IOException {
+        JsonNode result = ask("tools/call", Map.of("name", tool, "arguments", arguments));
+        assertThat(result.path("isError").asBoolean()).as(result.toString()).isTrue();
+        return result.at("/content/0/text").asText();
+    }
+
+    private JsonNode ask(String method, Map<String, ?> params) throws IOException {
+        send(Map.of("jsonrpc", "2.0", "id", ++id, "method", method, "params", params));
+        JsonNode answer = JSON.readTree(answers.readLine());
+        assertThat(answer.has("result")).as(answer.toString()).isTrue();
+        return answer.path("result");
+    }
+
+    private void send(Map<String, ?> message) throws IOException {
+        requests.write((JSON.writeValueAsString(message) + "\n").getBytes(UTF_8));
+    }
+}
