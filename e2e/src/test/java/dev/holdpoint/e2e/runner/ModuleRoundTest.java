@@ -306,7 +306,11 @@ final class ModuleRoundTest {
 
         operator.empty();
         shop.world.runs.sights.clear();
-        assertThat(new ChangeBranch(new IntakeEdits(), OperatorSignatures::good, shop.world.ports())
+        assertThat(new ChangeBranch(
+                                new IntakeEdits(),
+                                OperatorSignatures::good,
+                                shop.world.ports().settings(),
+                                shop.world.ports().rounds())
                         .of(context())
                         .source()
                         .toString())

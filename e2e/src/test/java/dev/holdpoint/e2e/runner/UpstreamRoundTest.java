@@ -212,7 +212,7 @@ final class UpstreamRoundTest {
         network(Shop.STACK);
         ChangePoller.Eyes eyes = new PollSources(
                         shop.world.kube.client(), Lister.uncached(shop.world.kube.client()), () -> {})
-                .of(shop.world.ports(), shop.roles.controller().reconciler());
+                .of(shop.world.ports().repositories(), shop.roles.controller().reconciler());
         assertThat(eyes.settings().get()).isNotEmpty();
         String before = eyes.states().get().get(Shop.STACK);
 

@@ -3,10 +3,10 @@ package dev.holdpoint.attestor;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.InfrastructurePlan;
 import dev.holdpoint.api.Phase;
+import dev.holdpoint.ports.Plans;
 import dev.holdpoint.ports.RunApi;
 import dev.holdpoint.ports.RunKind;
 import dev.holdpoint.reconcile.Changes;
-import dev.holdpoint.reconcile.Ports;
 import dev.holdpoint.reconcile.context.ChangeContextLoader;
 import dev.holdpoint.reconcile.round.RenderCache;
 import dev.holdpoint.reconcile.runs.Assignments;
@@ -17,14 +17,16 @@ import java.util.function.Consumer;
 
 /** Serves assignments to the attestor's own render runs and accepts their results. */
 final class AttestorRunApi implements RunApi {
-    private final Ports ports;
+    private final Plans plans;
+    private final ChangeContextLoader contexts;
     private final Changes changes;
     private final RenderCache renders;
     private final RunReports reports;
     private final Consumer<InfrastructureChange> wake;
 
-    AttestorRunApi(Ports ports, Changes changes, RunApiDependencies parts) {
-        this.ports = ports;
+    AttestorRunApi(Plans plans, ChangeContextLoader contexts, Changes changes, RunApiDependencies parts) {
+        this.plans = plans;
+        this.contexts = contexts;
         this.changes = changes;
         this.renders = parts.renders();
         this.reports = parts.reports();
@@ -34,14 +36,12 @@ final class AttestorRunApi implements RunApi {
     @Override
     public Optional<Assignment> assignment(RunPod pod) {
         Optional<InfrastructureChange> change = wanted(pod);
-        if (change.isEmpty()
-                || !(new ChangeContextLoader(ports).of(change.get())
-                        instanceof ChangeContextLoader.Found.Set(var context))) {
+        if (change.isEmpty() || !(contexts.of(change.get()) instanceof ChangeContextLoader.Found.Set(var context))) {
             return Optional.empty();
         }
-        return ports.plans().find(context.uid(), pod.round()).map(plan -> {
+        return plans.find(context.uid(), pod.round()).map(plan -> {
             String lock = plan.getSpec().lockFile == null ? "" : plan.getSpec().lockFile;
-            return Assignments.render(context, ports.plans().bytes(plan), lock);
+            return Assignments.render(context, plans.bytes(plan), lock);
         });
     }
 
@@ -59,7 +59,7 @@ final class AttestorRunApi implements RunApi {
     @Override
     public Receipt deliver(RunPod pod, Delivery delivery) {
         Optional<InfrastructureChange> change = wanted(pod);
-        Optional<InfrastructurePlan> plan = ports.plans().find(pod.changeUid(), pod.round());
+        Optional<InfrastructurePlan> plan = plans.find(pod.changeUid(), pod.round());
         if (change.isEmpty() || plan.isEmpty()) {
             return Receipt.UNWANTED;
         }

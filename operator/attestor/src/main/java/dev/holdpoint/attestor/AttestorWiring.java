@@ -23,6 +23,7 @@ import dev.holdpoint.reconcile.Role;
 import dev.holdpoint.reconcile.RoleDependencies;
 import dev.holdpoint.reconcile.StatusWriter;
 import dev.holdpoint.reconcile.branch.ChangeBranch;
+import dev.holdpoint.reconcile.context.ChangeContextLoader;
 import dev.holdpoint.reconcile.edits.IntakeEdits;
 import dev.holdpoint.reconcile.housekeeping.Housekeeping;
 import dev.holdpoint.reconcile.housekeeping.OrphanedRunCollector;
@@ -62,7 +63,8 @@ public final class AttestorWiring {
             Optional<CopyDependencies> copies) {
         Ports ports = parts.ports();
         Changes changes = new Changes(parts.client());
-        ChangeBranch branches = new ChangeBranch(new IntakeEdits(), parts.signatures(), ports);
+        ChangeBranch branches =
+                new ChangeBranch(new IntakeEdits(), parts.signatures(), ports.settings(), ports.rounds());
         RenderCache renders = new RenderCache();
         RunReports reports = new RunReports();
         RoundReader rounds = new RoundReader(ports, renders);
@@ -88,7 +90,11 @@ public final class AttestorWiring {
 
         this.reconciler = new ChangeReconciler(
                 new GroupWakes(new BudgetedRole(role, rounds.memoryBudget()), changes, this::wake), changes);
-        this.desk = new AttestorRunApi(ports, changes, new RunApiDependencies(renders, reports, this::wake));
+        this.desk = new AttestorRunApi(
+                ports.plans(),
+                new ChangeContextLoader(ports),
+                changes,
+                new RunApiDependencies(renders, reports, this::wake));
         SettingsRecorder recorder =
                 new SettingsRecorder(parts.client(), Optional.of(parts.lister()), ports, ledgers, pendingSettings);
         SettingsTask recording = new SettingsTask(parts.lister(), ports.steady(), recorder::record);
@@ -132,7 +138,8 @@ public final class AttestorWiring {
                 new Housekeeping.Task("ends", ends),
                 new Housekeeping.Task("orphans", orphans::runsAndGrants));
         this.watch = new ChangePoller(
-                new PollSources(parts.client(), parts.lister(), recording::settingsMoved).of(ports, reconciler),
+                new PollSources(parts.client(), parts.lister(), recording::settingsMoved)
+                        .of(ports.repositories(), reconciler),
                 this::wake,
                 housekeeping,
                 parts.watchInterval());

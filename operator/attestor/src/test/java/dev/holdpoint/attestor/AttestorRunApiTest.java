@@ -7,6 +7,7 @@ import dev.holdpoint.ports.RunApi.Delivery;
 import dev.holdpoint.ports.RunApi.RunPod;
 import dev.holdpoint.ports.RunKind;
 import dev.holdpoint.reconcile.ShopWorld;
+import dev.holdpoint.reconcile.context.ChangeContextLoader;
 import dev.holdpoint.reconcile.round.RenderCache;
 import dev.holdpoint.reconcile.runs.RunApiContract;
 import dev.holdpoint.reconcile.runs.RunApiDependencies;
@@ -38,7 +39,10 @@ class AttestorRunApiTest implements RunApiContract {
         world.branch(change);
         plan = world.plan(change, "a plan");
         desk = new AttestorRunApi(
-                world.ports(), world.changes(), new RunApiDependencies(renders, new RunReports(), woken -> {}));
+                world.ports().plans(),
+                new ChangeContextLoader(world.ports()),
+                world.changes(),
+                new RunApiDependencies(renders, new RunReports(), woken -> {}));
     }
 
     @AfterEach

@@ -1,24 +1,25 @@
 package dev.holdpoint.controller;
 
 import dev.holdpoint.api.ChangeStatus;
-import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.controller.pullrequest.ChangeSplitter;
 import dev.holdpoint.controller.pullrequest.HeadWait;
+import dev.holdpoint.controller.runs.RunDriver;
 import dev.holdpoint.core.approval.SshSigner;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.flow.FlowPhase;
 import dev.holdpoint.core.flow.SourceStatus;
 import dev.holdpoint.core.flow.Step;
 import dev.holdpoint.ports.ChangeOrigin;
+import dev.holdpoint.ports.Plans;
 import dev.holdpoint.ports.PushResult;
 import dev.holdpoint.ports.RefMove;
 import dev.holdpoint.ports.RunKind;
 import dev.holdpoint.ports.RunRequest;
+import dev.holdpoint.ports.Runs;
 import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.reconcile.Outcome;
 import dev.holdpoint.reconcile.Phases;
-import dev.holdpoint.reconcile.Ports;
 import dev.holdpoint.reconcile.branch.ChangeBranch;
 import dev.holdpoint.reconcile.commits.PreviewCommit;
 import dev.holdpoint.reconcile.context.ChangeContext;
@@ -26,13 +27,8 @@ import dev.holdpoint.reconcile.edits.EditsOfChange;
 import dev.holdpoint.reconcile.edits.PlaceholderCommit;
 import dev.holdpoint.reconcile.modules.ModuleStore;
 import dev.holdpoint.reconcile.runs.RunReports;
-import dev.holdpoint.reconcile.runs.RunRoles;
-import dev.holdpoint.reconcile.state.UpstreamOutputs;
-import dev.holdpoint.review.derive.CloudEnvironment;
 import dev.holdpoint.review.derive.RoundDerivation;
 import dev.holdpoint.review.derive.RoundSources;
-import dev.holdpoint.review.derive.StackLock;
-import dev.holdpoint.review.derive.StackSecretValues;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -47,7 +43,9 @@ final class ControllerPerformer {
     /** Bytes that must be free before a plan run starts: those under way will want some as well. */
     private static final long UNDER_WAY = 4 << 20;
 
-    private final Ports ports;
+    private final Runs runs;
+    private final Plans plans;
+    private final RunDriver driver;
     private final ChangeBranch branches;
     private final RunReports reports;
     private final MergeOfChange merges;
@@ -57,14 +55,18 @@ final class ControllerPerformer {
     private final ChangeSplitter splitter;
 
     ControllerPerformer(
-            Ports ports,
+            Runs runs,
+            Plans plans,
+            RunDriver driver,
             ControllerDependencies parts,
             MergeOfChange merges,
             WarmPoolRefill next,
             HeadWait heads,
             ChangeSplitter splitter) {
         this.splitter = splitter;
-        this.ports = ports;
+        this.runs = runs;
+        this.plans = plans;
+        this.driver = driver;
         this.branches = parts.branches();
         this.reports = parts.reports();
         this.merges = merges;
@@ -83,9 +85,9 @@ final class ControllerPerformer {
             case Step.BuildBranch build -> buildBranch(context(seen), seen);
             case Step.MarkOpen open -> Outcome.status(s -> s.phase = Phase.Open);
             case Step.BeginPlanning begin -> beginPlanning(begin, seen);
-            case Step.StartPlan start -> missingSecrets(RunKind.PLAN, seen).orElseGet(() -> startPlan(start, seen));
+            case Step.StartPlan start -> missingInput(RunKind.PLAN, seen).orElseGet(() -> startPlan(start, seen));
             case Step.StartRender start -> {
-                ports.runs().start(order(RunKind.RENDER, start.attempt(), seen));
+                runs.start(order(RunKind.RENDER, start.attempt(), seen));
                 yield Outcome.DONE;
             }
             case Step.PublishPreview publish -> publish(seen);
@@ -103,7 +105,7 @@ final class ControllerPerformer {
                     PlanReport.refuse(s, seen, refuse.findings());
                 });
             }
-            case Step.StartApply apply -> missingSecrets(RunKind.APPLY, seen).orElseGet(() -> startApply(seen));
+            case Step.StartApply apply -> missingInput(RunKind.APPLY, seen).orElseGet(() -> startApply(seen));
             case Step.Merge merge -> merge(context(seen));
             case Step.CleanUp clean -> cleanUp(context(seen));
             case Step.End end -> end(end, seen.split());
@@ -131,36 +133,25 @@ final class ControllerPerformer {
         return Outcome.status(ended);
     }
 
-    /** A missing Secret stalls the change with a message, instead of failing a pod. */
-    private Optional<Outcome> missingSecrets(RunKind kind, ControllerObservation seen) {
-        ChangeContext context = context(seen);
-        return StackSecretValues.problem(
-                        ports.secrets(),
-                        context.stack(),
-                        context.settings().stack().getSpec(),
-                        kind)
-                .map(Outcome::stalled);
+    private Optional<Outcome> missingInput(RunKind kind, ControllerObservation seen) {
+        return driver.missingInput(context(seen), kind).map(Outcome::stalled);
     }
 
     private Outcome startApply(ControllerObservation seen) {
         RunRequest order = order(RunKind.APPLY, 1, seen);
         next.giveWay(order.stack());
-        ports.runs().start(order);
+        runs.start(order);
         return Outcome.DONE;
     }
 
     /** Where a plan would find no place, none is made. */
     private Outcome startPlan(Step.StartPlan start, ControllerObservation seen) {
-        Optional<String> upstream = new UpstreamOutputs(ports).problem(context(seen));
-        if (upstream.isPresent()) {
-            return Outcome.stalled(upstream.get());
-        }
-        Optional<String> full = ports.plans()
-                .full(Math.max(UNDER_WAY, reports.wanted(context(seen).uid())));
+        Optional<String> full =
+                plans.full(Math.max(UNDER_WAY, reports.wanted(context(seen).uid())));
         if (full.isPresent()) {
             return Outcome.stalled("no plan is made: " + full.get());
         }
-        ports.runs().start(order(RunKind.PLAN, start.attempt(), seen));
+        runs.start(order(RunKind.PLAN, start.attempt(), seen));
         return Outcome.DONE;
     }
 
@@ -205,7 +196,7 @@ final class ControllerPerformer {
     private Outcome beginPlanning(Step.BeginPlanning begin, ControllerObservation seen) {
         if (seen.snapshot().stage() != FlowPhase.OPEN) {
             // Before the first round nothing was ever started, and whoever just asked waits for the two lists.
-            ports.runs().discard(context(seen).uid());
+            runs.discard(context(seen).uid());
         }
         return Outcome.status(s -> {
             s.phase = Phase.Planning;
@@ -234,23 +225,15 @@ final class ControllerPerformer {
         return push(context, moves);
     }
 
-    private RunRequest order(RunKind kind, int attempt, ControllerObservation seen) {
+    private static RunRequest order(RunKind kind, int attempt, ControllerObservation seen) {
         ChangeContext context = context(seen);
-        // settings that no run could work with stall here, before there is a pod
-        StackLock.of(context.stack(), context.settings().stack().getSpec());
-        CloudEnvironment.of(context.stack(), kind, context.settings().stack().getSpec());
-        InfrastructureChange change = context.change();
-        return new RunRequest(
+        return RunDriver.request(
+                context,
                 kind,
-                RunRoles.OPERATOR,
-                context.changeRef(),
-                context.stack(),
-                context.settings().stack().getSpec(),
                 context.settings().digest(),
-                change.getStatus().round,
+                context.change().getStatus().round,
                 attempt,
-                kind == RunKind.PLAN ? Optional.empty() : seen.plan().map(p -> Sha256.parse(p.getSpec().digest)),
-                kind == RunKind.APPLY ? Optional.of(change.getStatus().approval.order) : Optional.empty());
+                seen.plan().map(plan -> Sha256.parse(plan.getSpec().digest)));
     }
 
     private Outcome merge(ChangeContext context) {
@@ -286,8 +269,8 @@ final class ControllerPerformer {
     }
 
     private Outcome cleanUp(ChangeContext context) {
-        ports.runs().discard(context.uid());
-        ports.runs().discardEndedApply(context.uid());
+        runs.discard(context.uid());
+        runs.discardEndedApply(context.uid());
         List<RefMove> moves = new ArrayList<>();
         context.refs()
                 .at(context.branchRef())

@@ -4,15 +4,13 @@ import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.InfrastructurePlan;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.PlanSpec;
-import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.api.StateVersion;
+import dev.holdpoint.controller.runs.RunDriver;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.ports.ChangeOperation;
 import dev.holdpoint.ports.NotYet;
 import dev.holdpoint.ports.RunApi;
 import dev.holdpoint.ports.RunKind;
-import dev.holdpoint.ports.SecretValues;
-import dev.holdpoint.ports.UpstreamStates;
 import dev.holdpoint.reconcile.BoundedCache;
 import dev.holdpoint.reconcile.Changes;
 import dev.holdpoint.reconcile.Ports;
@@ -23,21 +21,15 @@ import dev.holdpoint.reconcile.context.StateView;
 import dev.holdpoint.reconcile.runs.Assignments;
 import dev.holdpoint.reconcile.runs.RunApiDependencies;
 import dev.holdpoint.reconcile.runs.RunRoles;
-import dev.holdpoint.reconcile.runs.Scrubbed;
 import dev.holdpoint.reconcile.state.StateImports;
 import dev.holdpoint.reconcile.state.StateRestores;
-import dev.holdpoint.reconcile.state.UpstreamOutputs;
 import dev.holdpoint.review.derive.EngineUpgrade;
-import dev.holdpoint.review.derive.KnownSecrets;
 import dev.holdpoint.review.derive.RoundDerivation;
 import dev.holdpoint.review.derive.StackEngine;
-import dev.holdpoint.review.derive.StackSecretValues;
-import dev.holdpoint.review.scan.StaticScan;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -50,6 +42,7 @@ final class ControllerRunApi implements RunApi {
     private static final Logger LOG = LoggerFactory.getLogger(ControllerRunApi.class);
 
     private final Ports ports;
+    private final RunDriver driver;
     private final Changes changes;
     private final ChangeContextLoader contextLoader;
     private final ChangeBranch branches;
@@ -64,6 +57,7 @@ final class ControllerRunApi implements RunApi {
 
     ControllerRunApi(Ports ports, Changes changes, ChangeBranch branches, RunApiDependencies parts, Arrivals arrivals) {
         this.ports = ports;
+        this.driver = RunDriver.of(ports);
         this.changes = changes;
         this.contextLoader = new ChangeContextLoader(ports);
         this.branches = branches;
@@ -100,19 +94,13 @@ final class ControllerRunApi implements RunApi {
     }
 
     private Optional<Assignment> assignment(RunPod pod, ChangeContext context, ChangeBranch.Standing standing) {
-        StackSpec stack = context.settings().stack().getSpec();
-        SecretValues values = StackSecretValues.read(ports.secrets(), context.stack(), stack, pod.kind());
-        UpstreamStates upstreams =
-                pod.kind() == RunKind.PLAN ? new UpstreamOutputs(ports).read(context) : UpstreamStates.NONE;
-        Optional<Assignment> assignment = withoutSecrets(pod, context, standing)
-                .map(it -> it.with(it.inputs().withSecrets(values).withUpstreams(upstreams)));
-        Set<String> masked = values.and(upstreams.secrets(
-                assignment.filter(it -> pod.kind() == RunKind.PLAN).flatMap(Assignment::state)));
-        // What the engine says of this tree comes when the branch may be another one.
-        StaticScan.sensitive(standing.tree(), stack).ifPresent(texts -> {
-            masked.addAll(texts);
-            secrets.put(pod.job(), masked);
-        });
+        RunDriver.Supplies supplies = driver.supplies(context, pod.kind());
+        Optional<Assignment> assignment = withoutSecrets(pod, context, standing).map(supplies::addTo);
+        Optional<byte[]> state =
+                assignment.filter(it -> pod.kind() == RunKind.PLAN).flatMap(Assignment::state);
+        // Kept now, because the branch may have other files when the engine's errors arrive.
+        supplies.masked(standing.tree(), context.settings().stack().getSpec(), state)
+                .ifPresent(masked -> secrets.put(pod.job(), masked));
         return assignment;
     }
 
@@ -211,7 +199,7 @@ final class ControllerRunApi implements RunApi {
 
     private Delivery explained(RunPod pod, Delivery.Unplanned failure) {
         return given.get(pod.job())
-                .map(from -> new UpstreamOutputs(ports).explained(from.context(), failure))
+                .map(from -> driver.upstreams().explained(from.context(), failure))
                 .orElse(failure);
     }
 
@@ -224,9 +212,7 @@ final class ControllerRunApi implements RunApi {
         if (ChangeOperation.of(change).storesState()) {
             states.add(ports.stateStore().uploaded(change.getSpec().stacks.getFirst(), change.getSpec().source.state));
         }
-        UnaryOperator<String> scrub =
-                ports.rounds().scrub(new KnownSecrets(states, Optional.empty(), secrets.get(pod.job())));
-        parts.reports().note(pod, Scrubbed.of(delivery, scrub));
+        parts.reports().note(pod, driver.redacted(delivery, states, secrets.get(pod.job())));
         return Receipt.STORED;
     }
 

@@ -7,6 +7,7 @@ import dev.holdpoint.controller.housekeeping.StaleRefCollector;
 import dev.holdpoint.controller.pullrequest.ChangeSplitter;
 import dev.holdpoint.controller.pullrequest.HeadWait;
 import dev.holdpoint.controller.pullrequest.PullRequestRole;
+import dev.holdpoint.controller.runs.RunDriver;
 import dev.holdpoint.controller.settings.RecentSettings;
 import dev.holdpoint.controller.settings.SettingsReporter;
 import dev.holdpoint.controller.unapplied.BaseBranchWatcher;
@@ -22,6 +23,7 @@ import dev.holdpoint.reconcile.Role;
 import dev.holdpoint.reconcile.RoleDependencies;
 import dev.holdpoint.reconcile.StatusWriter;
 import dev.holdpoint.reconcile.branch.ChangeBranch;
+import dev.holdpoint.reconcile.context.ChangeContextLoader;
 import dev.holdpoint.reconcile.edits.IntakeEdits;
 import dev.holdpoint.reconcile.housekeeping.Housekeeping;
 import dev.holdpoint.reconcile.housekeeping.OrphanedRunCollector;
@@ -54,7 +56,8 @@ public final class ControllerWiring {
         RecentSettings recent = new RecentSettings(parts.ports().settings(), System::nanoTime);
         Ports ports = parts.ports().with(recent);
         Changes changes = new Changes(parts.client());
-        ChangeBranch branches = new ChangeBranch(new IntakeEdits(), parts.signatures(), ports);
+        ChangeBranch branches =
+                new ChangeBranch(new IntakeEdits(), parts.signatures(), ports.settings(), ports.rounds());
         RenderCache renders = new RenderCache();
         RunReports reports = new RunReports();
         Successions successions = new Successions(changes, this::wake);
@@ -71,14 +74,21 @@ public final class ControllerWiring {
         GroupMerges merges = new GroupMerges(new IntakeMerges(new IntakeEdits(), operator, ports.clock()), changes);
         EventRecorder eventRecorder = new EventRecorder(parts.client(), ports.clock(), parts.beside());
         StatusWriter reporter = new StatusWriter(parts.client(), ports.clock(), eventRecorder::announce);
-        UnappliedChanges unapplied = new UnappliedChanges(parts.client(), parts.ports());
+        UnappliedChanges unapplied = new UnappliedChanges(parts.client(), new ChangeContextLoader(parts.ports()));
         this.poller = new ForgePoller(this::wakePullRequest, ports.steady());
         PullRequestRole pullRequestRole = new PullRequestRole(parts, ports, operator, poller, unapplied);
         ChangeSplitter splitter = pullRequestRole.splitter();
         Role role = new ControllerRole(
                 new ControllerObserver(ports, shared, changes, splitter::observe),
                 new ControllerPerformer(
-                        ports, shared, merges, next, new HeadWait(parts.forges(), ports.steady()), splitter),
+                        ports.runs(),
+                        ports.plans(),
+                        RunDriver.of(ports),
+                        shared,
+                        merges,
+                        next,
+                        new HeadWait(parts.forges(), ports.steady()),
+                        splitter),
                 reporter,
                 successions,
                 ports.clock());
@@ -122,7 +132,7 @@ public final class ControllerWiring {
             baseBranches.settingsMoved();
         };
         this.watch = new ChangePoller(
-                new PollSources(parts.client(), parts.lister(), settingsMoved).of(ports, reconciler),
+                new PollSources(parts.client(), parts.lister(), settingsMoved).of(ports.repositories(), reconciler),
                 this::wake,
                 housekeeping,
                 parts.watchInterval());

@@ -187,7 +187,7 @@ public final class ShopWorld implements AutoCloseable {
     }
 
     public ChangeBranch branches() {
-        return new ChangeBranch(new IntakeEdits(), OperatorSignatures::good, ports);
+        return new ChangeBranch(new IntakeEdits(), OperatorSignatures::good, ports.settings(), ports.rounds());
     }
 
     /** The operator's key is ada's: see the shop's repository. */

@@ -7,6 +7,7 @@ import dev.holdpoint.api.InfrastructureStack;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.core.intake.Requester;
 import dev.holdpoint.reconcile.BaseBranchShop;
+import dev.holdpoint.reconcile.context.ChangeContextLoader;
 import dev.holdpoint.testing.Shop;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -77,7 +78,7 @@ final class BaseBranchWatcherTest extends OnBaseBranch {
         assertThat(shop.phase()).isEqualTo(Phase.Rejected);
         assertThat(afterRestart()).hasSize(1);
 
-        UnappliedChanges changes = new UnappliedChanges(world.kube.client(), world.ports());
+        UnappliedChanges changes = new UnappliedChanges(world.kube.client(), new ChangeContextLoader(world.ports()));
         InfrastructureChange next = changes.reopen(rejected).orElseThrow();
         assertThat(next.getSpec().supersedes).isEqualTo(rejected.getMetadata().getName());
         assertThat(changes.reopen(rejected).orElseThrow().getMetadata().getUid())
@@ -194,7 +195,9 @@ final class BaseBranchWatcherTest extends OnBaseBranch {
 
     private BaseBranchWatcher watcher() {
         return new BaseBranchWatcher(
-                world.kube.client(), world.ports(), new UnappliedChanges(world.kube.client(), world.ports()));
+                world.kube.client(),
+                world.ports(),
+                new UnappliedChanges(world.kube.client(), new ChangeContextLoader(world.ports())));
     }
 
     /** All changes after a new process has looked at the base branch. */

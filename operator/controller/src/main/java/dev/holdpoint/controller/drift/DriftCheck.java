@@ -2,41 +2,32 @@ package dev.holdpoint.controller.drift;
 
 import dev.holdpoint.api.DriftReport;
 import dev.holdpoint.api.StackSpec;
+import dev.holdpoint.controller.runs.RunDriver;
 import dev.holdpoint.core.digest.Sha256;
-import dev.holdpoint.ports.EngineReport;
+import dev.holdpoint.core.flow.Run;
 import dev.holdpoint.ports.RunApi;
 import dev.holdpoint.ports.RunKind;
-import dev.holdpoint.ports.RunRequest;
 import dev.holdpoint.ports.Runs;
-import dev.holdpoint.ports.SecretValues;
 import dev.holdpoint.ports.Stalled;
-import dev.holdpoint.ports.UpstreamStates;
 import dev.holdpoint.reconcile.MemoryBudget;
 import dev.holdpoint.reconcile.Ports;
 import dev.holdpoint.reconcile.branch.AppliedInputs;
 import dev.holdpoint.reconcile.context.ChangeContext;
 import dev.holdpoint.reconcile.context.StateView;
 import dev.holdpoint.reconcile.runs.Assignments;
+import dev.holdpoint.reconcile.runs.RunReports;
 import dev.holdpoint.reconcile.runs.RunRoles;
-import dev.holdpoint.reconcile.runs.Scrubbed;
-import dev.holdpoint.reconcile.state.UpstreamOutputs;
-import dev.holdpoint.review.derive.CloudEnvironment;
-import dev.holdpoint.review.derive.KnownSecrets;
 import dev.holdpoint.review.derive.PlanDrift;
-import dev.holdpoint.review.derive.StackLock;
-import dev.holdpoint.review.derive.StackSecretValues;
-import dev.holdpoint.review.scan.StaticScan;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.Comparator;
-import java.util.EnumMap;
+import java.time.Instant;
 import java.util.EnumSet;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * One drift check: a plan run, then a render run. The plan stays in this object and is never stored, so nothing can approve or apply
@@ -47,24 +38,26 @@ final class DriftCheck implements RunApi {
     private static final Duration LONGEST_WITHOUT_NODE = Duration.ofMinutes(10);
 
     private final Ports ports;
+    private final RunDriver driver;
     private final ChangeContext context;
     private final AppliedInputs inputs;
-    private final StackSpec stack;
-    private final SecretValues secrets;
-    private final UpstreamStates upstreams;
-    private final Set<RunKind> started = EnumSet.noneOf(RunKind.class);
-    private final Map<RunKind, Delivery> delivered = new EnumMap<>(RunKind.class);
+    private final RunDriver.Supplies supplies;
 
-    /** @throws Stalled if no run could work with the stack's settings */
+    /** The warm pool matches runs by this digest, and its pods are kept for changes. */
+    private final Sha256 settings;
+
+    private final RunReports reports = new RunReports();
+    private final Set<RunKind> started = EnumSet.noneOf(RunKind.class);
+    private final Map<RunKind, Delivery> products = new ConcurrentHashMap<>();
+
+    /** @throws Stalled if a Secret or an upstream output is missing */
     DriftCheck(Ports ports, ChangeContext context, AppliedInputs inputs) {
         this.ports = ports;
+        this.driver = RunDriver.of(ports);
         this.context = context;
         this.inputs = inputs;
-        this.stack = context.settings().stack().getSpec();
-        StackLock.of(context.stack(), stack);
-        CloudEnvironment.of(context.stack(), RunKind.PLAN, stack);
-        this.secrets = StackSecretValues.read(ports.secrets(), context.stack(), stack, RunKind.PLAN);
-        this.upstreams = new UpstreamOutputs(ports).read(context);
+        this.supplies = driver.supplies(context, RunKind.PLAN);
+        this.settings = Sha256.of(("drift " + context.settings().digest()).getBytes(StandardCharsets.UTF_8));
     }
 
     ChangeContext context() {
@@ -78,7 +71,7 @@ final class DriftCheck implements RunApi {
      * @throws Stalled if the check has failed
      */
     Optional<DriftReport> advance(MemoryBudget memory) {
-        if (!(await(RunKind.PLAN).orElse(null) instanceof Delivery.Plan)
+        if (await(RunKind.PLAN).isEmpty()
                 || !(await(RunKind.RENDER).orElse(null) instanceof Delivery.Rendered(var json))) {
             return Optional.empty();
         }
@@ -98,8 +91,8 @@ final class DriftCheck implements RunApi {
                         new PlanDrift(
                                 json,
                                 state,
-                                secrets.and(upstreams.secrets(state)),
-                                Objects.requireNonNullElse(stack.drift.ignore, List.of())),
+                                supplies.values().and(supplies.upstreams().secrets(state)),
+                                Objects.requireNonNullElse(stack().drift.ignore, List.of())),
                         context.settings().policySpecs());
         report.commit = inputs.commit();
         report.unappliedCommits = inputs.unapplied().commits().size();
@@ -107,87 +100,43 @@ final class DriftCheck implements RunApi {
     }
 
     private Optional<Delivery> await(RunKind kind) {
-        if (!started.contains(kind)) {
-            ports.runs().start(request(kind));
-            started.add(kind);
-        } else if (delivery(kind).isEmpty()) {
-            Optional<String> lost = whyLost(ports.runs().find(kind, RunRoles.OPERATOR, context.uid(), ROUND));
-            // The pod may have delivered and ended while its Job was read.
-            if (lost.isPresent() && delivery(kind).isEmpty()) {
-                throw failed(kind, lost.get());
+        if (started.add(kind)) {
+            ports.runs()
+                    .start(RunDriver.request(
+                            context, kind, settings, ROUND, 1, plan().map(it -> Sha256.of(it.plan()))));
+        } else {
+            // The product is checked last, because the pod may deliver and end while its Job is read.
+            Optional<String> failure = failure(kind).filter(any -> !products.containsKey(kind));
+            if (failure.isPresent()) {
+                throw new Stalled("the " + kind.word() + " run failed: " + failure.get());
             }
         }
-        return delivery(kind).map(delivery -> product(kind, delivery));
+        return Optional.ofNullable(products.get(kind));
     }
 
-    private Optional<String> whyLost(Optional<Runs.Observation> found) {
-        if (found.isEmpty()) {
-            return Optional.of("its Job was deleted");
-        }
-        Runs.Observation run = found.get();
-        return run.uncopied()
-                .or(run::ended)
-                .or(() -> run.unplaced()
-                        .filter(any ->
-                                ports.clock().instant().isAfter(run.made().plus(LONGEST_WITHOUT_NODE)))
-                        .map(waiting -> ("its pod found no node in " + LONGEST_WITHOUT_NODE.toMinutes() + " minutes. "
-                                        + waiting.why())
-                                .strip()));
+    /** Unlike a change's run, a failed one is not retried: the next check starts anew. */
+    private Optional<String> failure(RunKind kind) {
+        Instant now = ports.clock().instant();
+        Optional<Runs.Observation> job = ports.runs().find(kind, RunRoles.OPERATOR, context.uid(), ROUND);
+        return switch (reports.undelivered(job, kind, settings, now)) {
+            case Run.NotStarted gone -> Optional.of("its Job was deleted");
+            case Run.Queued queued ->
+                Optional.of(("its pod found no node in " + LONGEST_WITHOUT_NODE.toMinutes() + " minutes. "
+                                        + queued.why())
+                                .strip())
+                        .filter(any -> now.isAfter(queued.since().plus(LONGEST_WITHOUT_NODE)));
+            case Run.Running running -> Optional.empty();
+            case Run.Delivered delivered -> Optional.empty();
+            case Run.Rejected rejected ->
+                Optional.of(rejected.diagnostics().getFirst().saw());
+            case Run.Vanished vanished -> Optional.of(vanished.why());
+            case Run.Resting resting -> Optional.of(resting.why());
+            case Run.Stalled stalled -> Optional.of(stalled.why());
+        };
     }
 
-    private Delivery product(RunKind kind, Delivery delivery) {
-        if (delivery instanceof Delivery.Plan || delivery instanceof Delivery.Rendered) {
-            return delivery;
-        }
-        throw failed(
-                kind,
-                switch (scrubbed(delivery)) {
-                    case Delivery.Rejected(var diagnostics) -> firstError(diagnostics);
-                    case Delivery.Unplanned(var diagnostics) -> firstError(diagnostics);
-                    case Delivery.Failed(var why) -> why;
-                    case Delivery.Stalled(var why) -> why;
-                    case Delivery.Plan plan -> throw new IllegalStateException("a plan is no failure");
-                    case Delivery.Rendered rendered -> throw new IllegalStateException("a rendering is no failure");
-                });
-    }
-
-    private Delivery scrubbed(Delivery failure) {
-        Optional<byte[]> state = state();
-        Optional<Set<String>> masked = StaticScan.sensitive(inputs.tree(), stack)
-                .map(texts -> {
-                    Set<String> all = new HashSet<>(secrets.and(upstreams.secrets(state)));
-                    all.addAll(texts);
-                    return all;
-                });
-        return Scrubbed.of(
-                failure, ports.rounds().scrub(new KnownSecrets(state.stream().toList(), Optional.empty(), masked)));
-    }
-
-    private static String firstError(List<Diagnostic> diagnostics) {
-        return diagnostics.stream()
-                .min(Comparator.comparing(one -> !one.severity().equals(EngineReport.ERROR)))
-                .map(Diagnostic::text)
-                .orElse("the engine gave no reason");
-    }
-
-    private static Stalled failed(RunKind kind, String why) {
-        return new Stalled("the " + kind.word() + " run failed: " + why);
-    }
-
-    private RunRequest request(RunKind kind) {
-        // The warm pool matches runs by this digest, and its pods are kept for changes.
-        Sha256 settings = Sha256.of(("drift " + context.settings().digest()).getBytes(StandardCharsets.UTF_8));
-        return new RunRequest(
-                kind,
-                RunRoles.OPERATOR,
-                context.changeRef(),
-                context.stack(),
-                stack,
-                settings,
-                ROUND,
-                1,
-                plan().map(plan -> Sha256.of(plan.plan())),
-                Optional.empty());
+    private StackSpec stack() {
+        return context.settings().stack().getSpec();
     }
 
     private Optional<byte[]> state() {
@@ -195,27 +144,20 @@ final class DriftCheck implements RunApi {
     }
 
     private Optional<Delivery.Plan> plan() {
-        return delivery(RunKind.PLAN).filter(Delivery.Plan.class::isInstance).map(Delivery.Plan.class::cast);
-    }
-
-    private synchronized Optional<Delivery> delivery(RunKind kind) {
-        return Optional.ofNullable(delivered.get(kind));
+        return Optional.ofNullable((Delivery.Plan) products.get(RunKind.PLAN));
     }
 
     @Override
     public Optional<Assignment> assignment(RunPod pod) {
         return switch (pod.kind()) {
-            case PLAN -> {
-                Assignment plan = Assignments.plan(context, inputs.asBranch(), state());
-                yield Optional.of(plan.with(plan.inputs().withSecrets(secrets).withUpstreams(upstreams)));
-            }
+            case PLAN -> Optional.of(supplies.addTo(Assignments.plan(context, inputs.asBranch(), state())));
             case RENDER -> plan().map(plan -> Assignments.render(context, plan.plan(), plan.lockFile()));
             case APPLY -> Optional.empty();
         };
     }
 
     @Override
-    public synchronized Receipt deliver(RunPod pod, Delivery delivery) {
+    public Receipt deliver(RunPod pod, Delivery delivery) {
         boolean fits = switch (pod.kind()) {
             case PLAN -> !(delivery instanceof Delivery.Rendered);
             case RENDER -> !(delivery instanceof Delivery.Plan);
@@ -224,6 +166,13 @@ final class DriftCheck implements RunApi {
         if (!fits) {
             return Receipt.UNWANTED;
         }
-        return delivered.putIfAbsent(pod.kind(), delivery) == null ? Receipt.STORED : Receipt.STORED_ALREADY;
+        if (delivery instanceof Delivery.Plan || delivery instanceof Delivery.Rendered) {
+            return products.putIfAbsent(pod.kind(), delivery) == null ? Receipt.STORED : Receipt.STORED_ALREADY;
+        }
+        Optional<byte[]> state = state();
+        reports.note(
+                pod,
+                driver.redacted(delivery, state.stream().toList(), supplies.masked(inputs.tree(), stack(), state)));
+        return Receipt.STORED;
     }
 }

@@ -8,7 +8,6 @@ import dev.holdpoint.ports.ChangeOrigin;
 import dev.holdpoint.ports.Pages;
 import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.ports.Unavailable;
-import dev.holdpoint.reconcile.Ports;
 import dev.holdpoint.reconcile.branch.Baselines;
 import dev.holdpoint.reconcile.context.ChangeContext;
 import dev.holdpoint.reconcile.context.ChangeContextLoader;
@@ -36,9 +35,9 @@ public final class UnappliedChanges {
     /** The watcher and a comment command must not both create a change. */
     private final ReentrantLock lock = new ReentrantLock();
 
-    public UnappliedChanges(KubernetesClient client, Ports ports) {
+    public UnappliedChanges(KubernetesClient client, ChangeContextLoader contexts) {
         this.client = client;
-        this.contextLoader = new ChangeContextLoader(ports);
+        this.contextLoader = contexts;
     }
 
     /**

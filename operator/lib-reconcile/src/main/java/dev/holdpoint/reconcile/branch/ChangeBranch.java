@@ -12,8 +12,8 @@ import dev.holdpoint.core.scan.ModulePin;
 import dev.holdpoint.core.scan.ModuleUpdates;
 import dev.holdpoint.core.scan.ScanFinding;
 import dev.holdpoint.core.verdict.Tier;
+import dev.holdpoint.ports.SettingsSource;
 import dev.holdpoint.reconcile.CommitSignatures;
-import dev.holdpoint.reconcile.Ports;
 import dev.holdpoint.reconcile.commits.CommitText;
 import dev.holdpoint.reconcile.context.ChangeContext;
 import dev.holdpoint.reconcile.context.StateView;
@@ -23,6 +23,7 @@ import dev.holdpoint.reconcile.edits.RequesterChecks;
 import dev.holdpoint.reconcile.edits.SharedEdits;
 import dev.holdpoint.reconcile.edits.UnappliedCommits;
 import dev.holdpoint.reconcile.modules.ModulePins;
+import dev.holdpoint.review.derive.RoundDerivation;
 import dev.holdpoint.review.derive.RoundSources;
 import dev.holdpoint.settings.AutoApprovalHistory;
 import java.util.ArrayList;
@@ -43,10 +44,14 @@ public final class ChangeBranch {
     private final CommitSignatures signatures;
     private final ChangeChecks checks;
 
-    public ChangeBranch(EditsOfChange edits, CommitSignatures signatures, Ports ports) {
+    public ChangeBranch(
+            EditsOfChange edits,
+            CommitSignatures signatures,
+            SettingsSource settingsSource,
+            RoundDerivation derivation) {
         this.edits = edits;
         this.signatures = signatures;
-        this.checks = new ChangeChecks(ports.settings(), ports.rounds());
+        this.checks = new ChangeChecks(settingsSource, derivation);
     }
 
     /** What was found: how it stands, and the commit when it stands. */

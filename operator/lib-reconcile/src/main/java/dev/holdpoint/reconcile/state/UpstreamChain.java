@@ -1,9 +1,10 @@
 package dev.holdpoint.reconcile.state;
 
 import dev.holdpoint.api.StateVersion;
+import dev.holdpoint.ports.SettingsSource;
 import dev.holdpoint.ports.StateOutputs;
+import dev.holdpoint.ports.StateStore;
 import dev.holdpoint.ports.UpstreamStates;
-import dev.holdpoint.reconcile.Ports;
 import dev.holdpoint.reconcile.context.StateView;
 import dev.holdpoint.review.derive.StackUpstreams;
 import java.util.ArrayDeque;
@@ -21,34 +22,36 @@ import java.util.TreeMap;
  * sensitive mark of a remote output, so an upstream can pass on another stack's secret as a plain output.
  */
 final class UpstreamChain {
-    private final Ports ports;
+    private final SettingsSource settings;
+    private final StateStore states;
     private final StateVersion own;
     private final SortedMap<String, StateVersion> sources = new TreeMap<>();
 
-    private UpstreamChain(Ports ports, StateVersion own) {
-        this.ports = ports;
+    private UpstreamChain(SettingsSource settings, StateStore states, StateVersion own) {
+        this.settings = settings;
+        this.states = states;
         this.own = own;
     }
 
     /** Empty if the upstream has no state. */
-    static Optional<UpstreamChain> of(Ports ports, String upstream) {
-        return current(ports, upstream).map(own -> new UpstreamChain(ports, own).withSourcesOf(upstream));
+    static Optional<UpstreamChain> of(SettingsSource settings, StateStore states, String upstream) {
+        return current(states, upstream).map(own -> new UpstreamChain(settings, states, own).withSourcesOf(upstream));
     }
 
-    static Optional<StateVersion> current(Ports ports, String stack) {
-        return ports.stateStore().find(stack).flatMap(state -> new StateView(state).current());
+    static Optional<StateVersion> current(StateStore states, String stack) {
+        return states.find(stack).flatMap(state -> new StateView(state).current());
     }
 
     private UpstreamChain withSourcesOf(String upstream) {
         Set<String> seen = new HashSet<>(Set.of(upstream));
         Deque<String> open = new ArrayDeque<>(seen);
         while (!open.isEmpty()) {
-            ports.settings().stack(open.remove()).stream()
+            settings.stack(open.remove()).stream()
                     .flatMap(stack -> StackUpstreams.names(stack.getSpec()).stream())
                     .filter(seen::add)
                     .forEach(name -> {
                         open.add(name);
-                        current(ports, name).ifPresent(version -> sources.put(name, version));
+                        current(states, name).ifPresent(version -> sources.put(name, version));
                     });
         }
         return this;
@@ -64,19 +67,16 @@ final class UpstreamChain {
 
     /** The upstream's outputs. Those that contain a secret of one of its sources are marked for masking. */
     String outputs() {
-        byte[] state = ports.stateStore().bytes(own);
+        byte[] state = states.bytes(own);
         if (sources.isEmpty()) {
             return StateOutputs.of(state);
         }
         Map<String, String> outputs = new HashMap<>();
-        sources.forEach((name, version) ->
-                outputs.put(name, StateOutputs.of(ports.stateStore().bytes(version))));
+        sources.forEach((name, version) -> outputs.put(name, StateOutputs.of(states.bytes(version))));
         UpstreamStates read = new UpstreamStates(outputs);
         // Until a stack is applied again, its outputs contain the values that it read last.
         Set<String> secrets = new HashSet<>(read.secrets(Optional.of(state)));
-        sources.values()
-                .forEach(version -> secrets.addAll(
-                        read.secrets(Optional.of(ports.stateStore().bytes(version)))));
+        sources.values().forEach(version -> secrets.addAll(read.secrets(Optional.of(states.bytes(version)))));
         return StateOutputs.of(state, secrets);
     }
 }

@@ -59,7 +59,7 @@ public final class UpstreamOutputs {
         long bytes = 0;
         for (String name : StackUpstreams.names(context.settings().stack().getSpec())) {
             StackSpec upstream = demandConsent(context, name);
-            UpstreamChain.of(ports, name)
+            UpstreamChain.of(ports.settings(), ports.stateStore(), name)
                     .ifPresent(chain -> outputs.put(
                             name, StateOutputs.withSecretMarks(chain.outputs(), secretVariables(name, upstream))));
             bytes += outputs.getOrDefault(name, "").getBytes(StandardCharsets.UTF_8).length;
@@ -96,7 +96,7 @@ public final class UpstreamOutputs {
     /** Whether a plan's upstreams still have the outputs that it was made with. */
     public Basis basis(ChangeContext context, InfrastructurePlan plan) {
         for (String name : StackUpstreams.names(context.settings().stack().getSpec())) {
-            Optional<Sha256> now = UpstreamChain.of(ports, name)
+            Optional<Sha256> now = UpstreamChain.of(ports.settings(), ports.stateStore(), name)
                     .map(chain -> cached(ofState, chain.key(), () -> digest(chain.outputs())));
             if (!now.equals(Optional.ofNullable(
                     cached(ofPlan, plan.getSpec().digest, () -> pinned(plan)).get(name)))) {
@@ -109,7 +109,7 @@ public final class UpstreamOutputs {
     /** Names the upstreams without a state in the engine's error about one, because the engine knows only a file. */
     public Delivery.Unplanned explained(ChangeContext context, Delivery.Unplanned failure) {
         List<String> empty = StackUpstreams.names(context.settings().stack().getSpec()).stream()
-                .filter(name -> UpstreamChain.current(ports, name).isEmpty())
+                .filter(name -> UpstreamChain.current(ports.stateStore(), name).isEmpty())
                 .toList();
         String detail = "These upstream stacks have no state yet: " + String.join(", ", empty)
                 + ". Import or apply them first.";

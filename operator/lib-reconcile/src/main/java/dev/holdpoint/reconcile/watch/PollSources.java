@@ -7,9 +7,9 @@ import dev.holdpoint.api.DeletionGuard;
 import dev.holdpoint.api.InfrastructureStack;
 import dev.holdpoint.api.StackState;
 import dev.holdpoint.api.StackStateStatus;
+import dev.holdpoint.ports.Repository;
 import dev.holdpoint.reconcile.ChangeReconciler;
 import dev.holdpoint.reconcile.Lister;
-import dev.holdpoint.reconcile.Ports;
 import dev.holdpoint.review.derive.StackUpstreams;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -17,6 +17,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -41,10 +42,10 @@ public final class PollSources {
     }
 
     /** What a role's watch sees; whom it wakes, the reconciler knows. */
-    public ChangePoller.Eyes of(Ports ports, ChangeReconciler reconciler) {
+    public ChangePoller.Eyes of(Function<ChangeRepository, Repository> repositories, ChangeReconciler reconciler) {
         return new ChangePoller.Eyes(
                 () -> lister.list(ChangeRepository.class),
-                ports.repositories(),
+                repositories,
                 this::settings,
                 this::states,
                 reconciler::known,

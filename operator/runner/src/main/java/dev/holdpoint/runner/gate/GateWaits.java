@@ -3,12 +3,13 @@ package dev.holdpoint.runner.gate;
 import dev.holdpoint.api.ChangePolicy;
 import dev.holdpoint.core.apply.ApplyOrder;
 import dev.holdpoint.core.approval.Approval;
+import dev.holdpoint.ports.AdmissionHealth;
 import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.ports.Unavailable;
-import dev.holdpoint.reconcile.Ports;
 import dev.holdpoint.reconcile.Withdrawals;
 import dev.holdpoint.reconcile.context.ChangeContextLoader;
 import dev.holdpoint.settings.ApplyPreconditions;
+import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -31,13 +32,23 @@ final class GateWaits {
     /** The attestor names the pod only after reading the reviews again, and a forge's rate limit can last an hour. */
     private static final int FORGE_PATIENCE = 35;
 
-    private final Ports ports;
+    private final Clock steady;
+    private final AdmissionHealth admissionHealth;
+    private final ChangeContextLoader contexts;
     private final GateDependencies parts;
     private final GateSubject subject;
     private final OrderObservation observation;
 
-    GateWaits(Ports ports, GateDependencies parts, GateSubject subject, OrderObservation observation) {
-        this.ports = ports;
+    GateWaits(
+            Clock steady,
+            AdmissionHealth admissionHealth,
+            ChangeContextLoader contexts,
+            GateDependencies parts,
+            GateSubject subject,
+            OrderObservation observation) {
+        this.steady = steady;
+        this.admissionHealth = admissionHealth;
+        this.contexts = contexts;
         this.parts = parts;
         this.subject = subject;
         this.observation = observation;
@@ -48,10 +59,10 @@ final class GateWaits {
      * API server that was just started permits nothing until it has read its roles.
      */
     <T> T retry(Supplier<T> look) {
-        Instant end = ports.steady().instant().plus(LONGEST);
+        Instant end = steady.instant().plus(LONGEST);
         int refused = 0;
         for (int left = TRIES;
-                left > 1 && refused < REFUSALS && ports.steady().instant().isBefore(end);
+                left > 1 && refused < REFUSALS && steady.instant().isBefore(end);
                 left--) {
             try {
                 return look.get();
@@ -75,7 +86,7 @@ final class GateWaits {
 
     private Optional<String> unmetPrecondition(List<ChangePolicy> policies) {
         try {
-            return ApplyPreconditions.seen(ports.admissionHealth()).problem(policies);
+            return ApplyPreconditions.seen(admissionHealth).problem(policies);
         } catch (Unavailable | Stalled e) {
             return Optional.of(e.getMessage());
         }
@@ -83,9 +94,9 @@ final class GateWaits {
 
     /** The attestor names the pod in the ledger when it exists; only then may it claim. Null when it never does. */
     ApplyOrder awaitIntent(Approval approval, boolean readsForge) {
-        Instant end = ports.steady().instant().plus(parts.intentLimit().multipliedBy(readsForge ? FORGE_PATIENCE : 1));
+        Instant end = steady.instant().plus(parts.intentLimit().multipliedBy(readsForge ? FORGE_PATIENCE : 1));
         Stalled refused = null;
-        while (ports.steady().instant().isBefore(end)) {
+        while (steady.instant().isBefore(end)) {
             try {
                 Optional<Intent> intent = intent(approval);
                 refused = null;
@@ -118,8 +129,7 @@ final class GateWaits {
     private record Intent(long order, String pod) {}
 
     private Optional<Intent> intent(Approval approval) {
-        if (!(new ChangeContextLoader(ports).of(observation.change())
-                instanceof ChangeContextLoader.Found.Set(var context))) {
+        if (!(contexts.of(observation.change()) instanceof ChangeContextLoader.Found.Set(var context))) {
             return Optional.empty();
         }
         return context.history()

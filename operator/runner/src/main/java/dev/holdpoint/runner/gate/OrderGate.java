@@ -18,6 +18,7 @@ import dev.holdpoint.ports.StateHead;
 import dev.holdpoint.ports.StateStore;
 import dev.holdpoint.ports.Unavailable;
 import dev.holdpoint.reconcile.Ports;
+import dev.holdpoint.reconcile.context.ChangeContextLoader;
 import dev.holdpoint.reconcile.context.StateView;
 import dev.holdpoint.reconcile.runs.Scrubbed;
 import dev.holdpoint.review.derive.Calendars;
@@ -66,7 +67,8 @@ final class OrderGate implements ApplyGate {
         this.subject = subject;
         this.assignment = assignment;
         this.observation = new OrderObservation(ports, parts, subject, assignment);
-        this.waits = new GateWaits(ports, parts, subject, observation);
+        this.waits = new GateWaits(
+                ports.steady(), ports.admissionHealth(), new ChangeContextLoader(ports), parts, subject, observation);
     }
 
     @Override
