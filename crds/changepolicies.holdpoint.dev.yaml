@@ -101,6 +101,17 @@ spec:
                 minItems: 1
                 type: array
                 x-kubernetes-list-type: atomic
+              keepApprovals:
+                description: "Tiers at which approvals are kept when a change is planned again with the same edits and effects: Low, Normal or both."
+                items:
+                  enum:
+                  - Low
+                  - Normal
+                  type: string
+                maxItems: 2
+                minItems: 1
+                type: array
+                x-kubernetes-list-type: atomic
               massDestroy:
                 description: Limits on how much one plan may destroy.
                 properties:
@@ -419,7 +430,7 @@ spec:
             - version
             type: object
             x-kubernetes-validations:
-            - rule: self.version == oldSelf.version + 1 || (self.version == oldSelf.version && has(self.catalog) == has(oldSelf.catalog) && (!has(self.catalog) || self.catalog == oldSelf.catalog) && has(self.freezes) == has(oldSelf.freezes) && (!has(self.freezes) || self.freezes == oldSelf.freezes) && has(self.massDestroy) == has(oldSelf.massDestroy) && (!has(self.massDestroy) || self.massDestroy == oldSelf.massDestroy) && has(self.releases) == has(oldSelf.releases) && (!has(self.releases) || self.releases == oldSelf.releases) && has(self.roundHours) == has(oldSelf.roundHours) && (!has(self.roundHours) || self.roundHours == oldSelf.roundHours) && has(self.rules) == has(oldSelf.rules) && (!has(self.rules) || self.rules == oldSelf.rules) && has(self.standing) == has(oldSelf.standing) && (!has(self.standing) || self.standing == oldSelf.standing) && has(self.stateRetention) == has(oldSelf.stateRetention) && (!has(self.stateRetention) || self.stateRetention == oldSelf.stateRetention) && has(self.tiers) == has(oldSelf.tiers) && (!has(self.tiers) || self.tiers == oldSelf.tiers) && has(self.windows) == has(oldSelf.windows) && (!has(self.windows) || self.windows == oldSelf.windows))
+            - rule: self.version == oldSelf.version + 1 || (self.version == oldSelf.version && has(self.catalog) == has(oldSelf.catalog) && (!has(self.catalog) || self.catalog == oldSelf.catalog) && has(self.freezes) == has(oldSelf.freezes) && (!has(self.freezes) || self.freezes == oldSelf.freezes) && has(self.keepApprovals) == has(oldSelf.keepApprovals) && (!has(self.keepApprovals) || self.keepApprovals == oldSelf.keepApprovals) && has(self.massDestroy) == has(oldSelf.massDestroy) && (!has(self.massDestroy) || self.massDestroy == oldSelf.massDestroy) && has(self.releases) == has(oldSelf.releases) && (!has(self.releases) || self.releases == oldSelf.releases) && has(self.roundHours) == has(oldSelf.roundHours) && (!has(self.roundHours) || self.roundHours == oldSelf.roundHours) && has(self.rules) == has(oldSelf.rules) && (!has(self.rules) || self.rules == oldSelf.rules) && has(self.standing) == has(oldSelf.standing) && (!has(self.standing) || self.standing == oldSelf.standing) && has(self.stateRetention) == has(oldSelf.stateRetention) && (!has(self.stateRetention) || self.stateRetention == oldSelf.stateRetention) && has(self.tiers) == has(oldSelf.tiers) && (!has(self.tiers) || self.tiers == oldSelf.tiers) && has(self.windows) == has(oldSelf.windows) && (!has(self.windows) || self.windows == oldSelf.windows))
               message: "holdpoint/S1: raise spec.version by one with every edit; within a version only signatures may change"
               reason: FieldValueForbidden
           status:
@@ -602,6 +613,9 @@ spec:
                         properties:
                           beforeProduction:
                             description: "True if changes work despite this fatal problem, with less protection."
+                            type: boolean
+                          blocksMerge:
+                            description: True if the forge would refuse the merge of an applied change because of this problem.
                             type: boolean
                           fatal:
                             description: True if doctor --strict fails because of this problem; false for a warning.

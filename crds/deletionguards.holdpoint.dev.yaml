@@ -345,6 +345,9 @@ spec:
                           beforeProduction:
                             description: "True if changes work despite this fatal problem, with less protection."
                             type: boolean
+                          blocksMerge:
+                            description: True if the forge would refuse the merge of an applied change because of this problem.
+                            type: boolean
                           fatal:
                             description: True if doctor --strict fails because of this problem; false for a warning.
                             type: boolean

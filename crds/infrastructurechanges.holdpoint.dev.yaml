@@ -784,6 +784,15 @@ spec:
                     maxLength: 64
                     pattern: "^[0-9a-f]{64}$"
                     type: string
+                  effects:
+                    description: SHA-256 of the effects as the review shows them.
+                    maxLength: 64
+                    pattern: "^[0-9a-f]{64}$"
+                    type: string
+                  effectsSince:
+                    description: The round in which these effects replaced other ones; absent if every round showed the same.
+                    minimum: 1.0
+                    type: integer
                   expires:
                     description: "When the round expires if it is undecided, in RFC 3339."
                     maxLength: 40
@@ -1004,10 +1013,46 @@ spec:
                     description: The last change commit that a comment allowed to be planned.
                     maxLength: 40
                     type: string
+                  branch:
+                    description: "Its branch, if Holdpoint opened it. A revision keeps the branch of the change that it supersedes."
+                    maxLength: 255
+                    type: string
                   comment:
                     description: The id of the comment that shows the plan.
                     minimum: 1.0
                     type: integer
+                  feedback:
+                    description: "The newest reviews and comments by people on the roster, oldest first."
+                    items:
+                      properties:
+                        kind:
+                          description: "One of approval, request-changes and comment."
+                          maxLength: 16
+                          type: string
+                        line:
+                          description: "The line in that file, when the comment was written."
+                          minimum: 1.0
+                          type: integer
+                        path:
+                          description: The file that a line comment is on.
+                          maxLength: 1024
+                          type: string
+                        person:
+                          description: Name of the person on the roster.
+                          maxLength: 63
+                          type: string
+                        text:
+                          description: "The person's text, cut at 2,000 characters."
+                          maxLength: 2000
+                          type: string
+                        time:
+                          description: "When it was written, in RFC 3339."
+                          maxLength: 40
+                          type: string
+                      type: object
+                    maxItems: 20
+                    type: array
+                    x-kubernetes-list-type: atomic
                   linked:
                     description: "True if Holdpoint could not push to the source pull request, and opened its own instead."
                     type: boolean
@@ -1216,6 +1261,10 @@ spec:
                       description: Why the vote does not count.
                       maxLength: 512
                       type: string
+                    keptFrom:
+                      description: "The earlier round in which this approval was given, if the policy keeps it."
+                      minimum: 1.0
+                      type: integer
                     object:
                       description: Object ID of the Git tag.
                       maxLength: 40

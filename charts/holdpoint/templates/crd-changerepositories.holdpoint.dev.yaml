@@ -52,6 +52,18 @@ spec:
               forge:
                 description: "The forge that hosts the repository. With it, every change gets a pull request."
                 properties:
+                  branchRules:
+                    description: "The base branch's rules that an approved change waits for. Checks (the default): required checks that are red or pending. All: also missing checks, required reviews, requests for changes, drafts and any other reason to refuse the merge."
+                    enum:
+                    - All
+                    - Checks
+                    type: string
+                  merge:
+                    description: "How applied edits reach the base branch. Push (the default): the operator pushes a merge commit. PullRequest: the forge merges the pull request with the repository's own method."
+                    enum:
+                    - PullRequest
+                    - Push
+                    type: string
                   type:
                     description: The forge's software.
                     enum:
@@ -385,6 +397,9 @@ spec:
                         properties:
                           beforeProduction:
                             description: "True if changes work despite this fatal problem, with less protection."
+                            type: boolean
+                          blocksMerge:
+                            description: True if the forge would refuse the merge of an applied change because of this problem.
                             type: boolean
                           fatal:
                             description: True if doctor --strict fails because of this problem; false for a warning.

@@ -13,6 +13,9 @@ public final class ForgeProblemStatus {
     @JsonPropertyDescription("True if changes work despite this fatal problem, with less protection.")
     public Boolean beforeProduction;
 
+    @JsonPropertyDescription("True if the forge would refuse the merge of an applied change because of this problem.")
+    public Boolean blocksMerge;
+
     @Size(max = 1024)
     @JsonPropertyDescription("The problem.")
     public String message;

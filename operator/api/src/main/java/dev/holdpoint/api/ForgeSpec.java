@@ -18,4 +18,12 @@ public final class ForgeSpec {
     @JsonPropertyDescription(
             "The repository's web page. Needed when spec.url is an ssh URL, and for a GitLab under a path, whose end is marked by two slashes: https://HOST/PATH//GROUP/NAME.")
     public String url;
+
+    @JsonPropertyDescription(
+            "The base branch's rules that an approved change waits for. Checks (the default): required checks that are red or pending. All: also missing checks, required reviews, requests for changes, drafts and any other reason to refuse the merge.")
+    public BranchRules branchRules;
+
+    @JsonPropertyDescription(
+            "How applied edits reach the base branch. Push (the default): the operator pushes a merge commit. PullRequest: the forge merges the pull request with the repository's own method.")
+    public MergeMode merge;
 }

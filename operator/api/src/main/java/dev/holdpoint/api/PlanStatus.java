@@ -44,6 +44,16 @@ public final class PlanStatus {
     @JsonPropertyDescription("The preview commit.")
     public String head;
 
+    @Pattern("^[0-9a-f]{64}$")
+    @Size(max = 64)
+    @JsonPropertyDescription("SHA-256 of the effects as the review shows them.")
+    public String effects;
+
+    @Min(1)
+    @JsonPropertyDescription(
+            "The round in which these effects replaced other ones; absent if every round showed the same.")
+    public Integer effectsSince;
+
     @Size(max = 64)
     @JsonPropertyDescription("Lineage of the state that the plan was made on; empty before the first apply.")
     public String lineage;

@@ -26,6 +26,11 @@ public final class PolicySpec {
     @JsonPropertyDescription("Required approvals per tier. Tiers that are not listed keep their default.")
     public List<TierRule> tiers;
 
+    @Size(min = 1, max = 2)
+    @JsonPropertyDescription(
+            "Tiers at which approvals are kept when a change is planned again with the same edits and effects: Low, Normal or both.")
+    public List<KeptTier> keepApprovals;
+
     @JsonPropertyDescription("Limits on how much one plan may destroy.")
     public MassDestroySpec massDestroy;
 

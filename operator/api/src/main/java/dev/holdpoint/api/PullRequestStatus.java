@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Min;
 import io.fabric8.generator.annotation.Size;
+import java.util.List;
 
 /** The pull request of a change. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -15,6 +16,11 @@ public final class PullRequestStatus {
     @Size(max = 1024)
     @JsonPropertyDescription("Its web page.")
     public String url;
+
+    @Size(max = 255)
+    @JsonPropertyDescription(
+            "Its branch, if Holdpoint opened it. A revision keeps the branch of the change that it supersedes.")
+    public String branch;
 
     @JsonPropertyDescription("Open until Holdpoint has made its last update to the pull request.")
     public PullRequestState state;
@@ -50,4 +56,8 @@ public final class PullRequestStatus {
     @Size(max = 63)
     @JsonPropertyDescription("The person who wrote that comment.")
     public String allowedBy;
+
+    @Size(max = 20)
+    @JsonPropertyDescription("The newest reviews and comments by people on the roster, oldest first.")
+    public List<FeedbackStatus> feedback;
 }

@@ -35,4 +35,8 @@ public final class VoteStatus {
     @Size(max = 512)
     @JsonPropertyDescription("Why the vote does not count.")
     public String finding;
+
+    @Min(1)
+    @JsonPropertyDescription("The earlier round in which this approval was given, if the policy keeps it.")
+    public Integer keptFrom;
 }
