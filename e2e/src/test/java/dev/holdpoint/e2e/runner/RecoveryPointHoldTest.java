@@ -122,7 +122,7 @@ class RecoveryPointHoldTest {
     }
 
     private String comment() {
-        return new PullRequestText(roles.change()).comment("", Optional.empty(), "", 60_000);
+        return new PullRequestText(roles.change()).comment("", Optional.empty(), "", "", 60_000);
     }
 
     private void assertHeld(RecoveryPointState state, String nextActor, String words) {

@@ -115,7 +115,7 @@ final class CapabilityGateTest {
         assertThat(status().message)
                 .contains("holdpoint allow agents/more-memory --commit " + status().branch.changeCommit)
                 .doesNotContain("/holdpoint allow");
-        assertThat(new PullRequestText(roles.change()).comment("", Optional.empty(), "", 60_000))
+        assertThat(new PullRequestText(roles.change()).comment("", Optional.empty(), "", "", 60_000))
                 .contains(
                         "Waiting for permission to plan",
                         "shop/read.tf:1",

@@ -26,7 +26,7 @@ class ConfirmedApprovalTest {
     Path folder;
 
     private static String comment(ShopAtWork shop) {
-        return new PullRequestText(shop.change()).comment("", Optional.empty(), "", 60_000);
+        return new PullRequestText(shop.change()).comment("", Optional.empty(), "", "", 60_000);
     }
 
     @Test

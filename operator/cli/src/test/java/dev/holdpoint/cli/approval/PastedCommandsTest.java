@@ -68,7 +68,7 @@ final class PastedCommandsTest {
     }
 
     private String comment(Optional<String> review, int limit) {
-        return new PullRequestText(roles.change()).comment("", review, "", limit);
+        return new PullRequestText(roles.change()).comment("", review, "", "", limit);
     }
 
     private Cli allow(String printed, String typed) {

@@ -150,8 +150,8 @@ final class GroupDisplay {
                     group.find(member.stack()).filter(it -> it.getStatus() != null && it.getStatus().phase != null);
             sections.add(change.map(it -> section(
                             context.with(it), forge, member, member.stack().equals(context.stack()) ? note : ""))
-                    .orElseGet(
-                            () -> new GroupText.Section(member, change, "", Optional.empty(), "", Optional.empty())));
+                    .orElseGet(() ->
+                            new GroupText.Section(member, change, "", Optional.empty(), "", "", Optional.empty())));
         }
         int followUp = followUp(context.change());
         // The first plans of a split change take the place of its own comment.
@@ -175,6 +175,7 @@ final class GroupDisplay {
                 head.flatMap(it -> context.repository().file(it, folder + "REVIEW.md"))
                         .map(bytes -> new String(bytes, StandardCharsets.UTF_8)),
                 head.map(it -> forge.fileUrl(it, folder + "REVIEW.md")).orElse(""),
+                "",
                 head.filter(it -> change.getStatus().phase == Phase.AwaitingApproval)
                         .flatMap(it -> context.repository()
                                 .file(it, folder + "APPROVE.txt")

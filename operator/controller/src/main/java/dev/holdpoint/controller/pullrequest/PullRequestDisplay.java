@@ -125,7 +125,7 @@ final class PullRequestDisplay {
             review = existing.flatMap(comment -> PullRequestText.reviewIn(comment.text()));
         }
         String wanted = text.comment(
-                note, review, plan.map(it -> forge.fileUrl(it.head, path)).orElse(""), forge.commentLimit());
+                note, review, plan.map(it -> forge.fileUrl(it.head, path)).orElse(""), "", forge.commentLimit());
         return existing.filter(comment -> comment.text().strip().equals(wanted.strip()))
                 .map(Forge.Comment::id)
                 .orElseGet(() -> forge.writeComment(number, existing.map(Forge.Comment::id), wanted));

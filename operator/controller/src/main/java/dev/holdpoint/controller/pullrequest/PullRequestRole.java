@@ -152,7 +152,7 @@ public final class PullRequestRole implements Role {
                 RoundDerivation.branch(context.change()),
                 context.settings().repository().getSpec().baseBranch,
                 text.title(),
-                text.description());
+                text.description(context.settings().roster()));
         if (!pull.own() || !pull.body().startsWith(text.marker().strip())) {
             // Somebody else opened it from our branch, or it belongs to a deleted change of the same name.
             forge.close(pull.number());

@@ -33,6 +33,7 @@ public record GroupText(String marker, int followUp, String commit, List<Section
      * @param note a sentence of our own; may be empty
      * @param review REVIEW.md, if this round has one
      * @param fullReview the URL of REVIEW.md
+     * @param diff the unified diff of the commit that waits for permission; empty otherwise
      * @param open the round, if it waits for approvals
      */
     public record Section(
@@ -41,6 +42,7 @@ public record GroupText(String marker, int followUp, String commit, List<Section
             String note,
             Optional<String> review,
             String fullReview,
+            String diff,
             Optional<CombinedStatement.Section> open) {
 
         /** Whether its plan is put off until the stacks that it reads are applied. */
@@ -206,7 +208,7 @@ public record GroupText(String marker, int followUp, String commit, List<Section
                 ? "This stack may need an output that does not exist yet. It is planned again after the stacks that it reads are applied."
                 : section.note();
         return heading
-                + text.comment(note, section.review(), section.fullReview(), limit - HEADING)
+                + text.comment(note, section.review(), section.fullReview(), section.diff(), limit - HEADING)
                         .replace(text.marker(), "");
     }
 }

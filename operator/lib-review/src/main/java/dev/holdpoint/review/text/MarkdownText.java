@@ -119,10 +119,16 @@ final class MarkdownText {
      * GitLab quick action or with a heading at which the review could be cut.
      */
     static String fenced(String text) {
-        String safe = lines(text)
-                .lines()
-                .flatMap(line -> CommandText.wrap(line, FENCE_WIDTH).stream())
-                .collect(Collectors.joining("\n"));
+        return fence(
+                "text",
+                lines(text)
+                        .lines()
+                        .flatMap(line -> CommandText.wrap(line, FENCE_WIDTH).stream())
+                        .collect(Collectors.joining("\n")));
+    }
+
+    /** The same for lines that are already wrapped and have no hidden characters. */
+    static String fence(String language, String safe) {
         int longest = 2;
         int run = 0;
         for (int i = 0; i < safe.length(); i++) {
@@ -130,7 +136,7 @@ final class MarkdownText {
             longest = Math.max(longest, run);
         }
         String fence = "`".repeat(longest + 1);
-        return (fence + "text\n" + safe.stripTrailing() + "\n" + fence).indent(2);
+        return (fence + language + "\n" + safe.stripTrailing() + "\n" + fence).indent(2);
     }
 
     /** One of our own commands, in a block that forges give a copy button. */

@@ -22,11 +22,16 @@ public final class PermissionText {
                 .filter(it -> status.branch != null && it.commit.equals(status.branch.changeCommit));
     }
 
-    /** Empty unless the change is waiting for a permission, or had one for its commit. */
-    static String of(InfrastructureChange change) {
+    /**
+     * Empty unless the change is waiting for a permission, or had one for its commit.
+     *
+     * @param diff of the commit that waits
+     * @param room the most characters; the diff is cut to fit
+     */
+    static String of(InfrastructureChange change, String diff, int room) {
         ChangeStatus status = change.getStatus();
         return awaited(status)
-                .map(it -> request(change, it))
+                .map(it -> request(change, it, diff, room))
                 .orElseGet(() -> Optional.ofNullable(status.permission)
                         .filter(it -> it.allowedBy != null
                                 && status.branch != null
@@ -36,28 +41,35 @@ public final class PermissionText {
                         .orElse(""));
     }
 
-    private static String request(InfrastructureChange change, PermissionStatus permission) {
+    private static String request(InfrastructureChange change, PermissionStatus permission, String diff, int room) {
         String list = permission.capabilities.stream()
                 .limit(MAX_LISTED)
                 .map(it -> it.address + ": " + it.saw)
                 .collect(Collectors.joining("\n"));
-        String signed = MarkdownText.command(CommandText.allow(
-                change.getMetadata().getNamespace() + "/" + change.getMetadata().getName(), permission.commit));
-        return "\nA plan would run code with the stack's credentials that nobody has reviewed. These capabilities differ from the baseline:\n\n"
-                + MarkdownText.fenced(list
-                        + (permission.capabilities.size() > MAX_LISTED ? "\n(more are in the change's status)" : ""))
-                + "\nRead them in commit " + permission.commit
-                + ". They may also come from the base branch, and then the diff does not show them."
-                + (permission.eligible.isEmpty()
+        String id =
+                change.getMetadata().getNamespace() + "/" + change.getMetadata().getName();
+        String signed = MarkdownText.command(CommandText.allow(id, permission.commit));
+        String before =
+                "\nA plan would run code with the stack's credentials that nobody has reviewed. These capabilities differ from the baseline:\n\n"
+                        + MarkdownText.fenced(list
+                                + (permission.capabilities.size() > MAX_LISTED
+                                        ? "\n(more are in the change's status)"
+                                        : ""))
+                        + "\nRead them in commit " + permission.commit
+                        + ". They may also come from the base branch, and then its diff does not show them."
+                        + " Holdpoint keeps the commit off its branches, so that no CI runs it. Fetch it with `git fetch origin refs/holdpoint/"
+                        + id + "`.\n";
+        String after = (permission.eligible.isEmpty()
                         ? ""
-                        : " May allow it: "
+                        : "\nMay allow it: "
                                 + permission.eligible.stream()
                                         .map(MarkdownText::code)
-                                        .collect(Collectors.joining(", ")) + ".")
+                                        .collect(Collectors.joining(", ")) + ".\n")
                 + (permission.byComment
-                        ? "\n\nTo allow the plan, comment:\n\n`/holdpoint allow " + permission.commit
+                        ? "\nTo allow the plan, comment:\n\n`/holdpoint allow " + permission.commit
                                 + "`\n\nOr run this in a clone:\n\n" + signed
-                        : "\n\nTo allow the plan, run this in a clone:\n\n" + signed)
+                        : "\nTo allow the plan, run this in a clone:\n\n" + signed)
                 + "\nThis is not an approval.\n";
+        return before + CommitDiffText.of(diff, room - before.length() - after.length()) + after;
     }
 }

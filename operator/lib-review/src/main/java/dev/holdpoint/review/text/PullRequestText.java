@@ -8,6 +8,7 @@ import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.PullRequestSource;
 import dev.holdpoint.api.VoteStatus;
 import dev.holdpoint.core.approval.DataConfirmation;
+import dev.holdpoint.core.approval.Roster;
 import dev.holdpoint.core.text.Excerpt;
 import dev.holdpoint.core.text.ForgeReferences;
 import dev.holdpoint.ports.ChangeOrigin;
@@ -28,6 +29,9 @@ public final class PullRequestText {
     private static final String END_OF_REVIEW = "\n<!-- holdpoint:end -->\n";
     private static final Set<Phase> ENDS =
             EnumSet.of(Phase.Applied, Phase.Failed, Phase.Withdrawn, Phase.Superseded, Phase.Expired);
+    /** A title that starts with one of these makes a draft on Gitea, Forgejo or GitLab. Stack names are in lower case. */
+    private static final Set<String> DRAFT_PREFIXES = Set.of("wip: ", "draft: ");
+
     private static final int MAX_TITLE = 160;
     private static final int MAX_FINDINGS = 20;
     private static final int MAX_IGNORED = 10;
@@ -54,17 +58,20 @@ public final class PullRequestText {
         return "<!-- holdpoint:change  " + uid + " -->\n";
     }
 
-    /** Starts with our own word, so that no title can make the pull request a draft. */
+    /** {@code STACK: title}, which becomes the subject of a squash commit. */
     public String title() {
+        String stack = MarkdownText.line(change.getSpec().stacks.getFirst()) + ": ";
         String title = MarkdownText.line(change.getSpec().title)
                 .replace('[', '(')
                 .replace(']', ')')
                 .replace('`', '\'');
-        return ForgeReferences.disarm("Change "
-                + MarkdownText.line(change.getSpec().stacks.getFirst()) + ": " + Excerpt.marked(title, MAX_TITLE));
+        return ForgeReferences.disarm((DRAFT_PREFIXES.contains(stack) ? "Stack " : "")
+                + (title.startsWith(stack) ? "" : stack)
+                + Excerpt.marked(title, MAX_TITLE));
     }
 
-    public String description() {
+    /** @param roster names the requester */
+    public String description(Roster roster) {
         if (ChangeOrigin.of(change) instanceof ChangeOrigin.PullRequest) {
             return marker() + "Holdpoint cannot push to the branch of #" + change.getSpec().source.pullRequest.number
                     + ", so its plan is here. Review this pull request. Do not merge by hand: Holdpoint applies the approved plan, then merges both.\n";
@@ -76,7 +83,8 @@ public final class PullRequestText {
                     + block(change.getSpec().reasoning)
                     + "\nDo not merge by hand: Holdpoint applies the approved plan, then merges. Closing this pull request leaves the commits unapplied until the next change of the stack.\n";
         }
-        return marker() + MarkdownText.code(change.getSpec().requester) + " asks to change the stack "
+        return marker() + MarkdownText.code(RosterNames.of(roster, change.getSpec().requester))
+                + " asks to change the stack "
                 + MarkdownText.code(change.getSpec().stacks.getFirst()) + ":\n\n" + block(change.getSpec().reasoning)
                 + "\nDo not merge by hand: Holdpoint applies the approved plan, then merges. Close this pull request to withdraw "
                 + MarkdownText.code(change.getMetadata().getNamespace() + "/"
@@ -109,12 +117,13 @@ public final class PullRequestText {
      * @param note a sentence of our own; may be empty
      * @param review REVIEW.md, if this round has one
      * @param fullReview the URL of REVIEW.md, for when it must be cut
+     * @param diff the unified diff of the commit that waits for permission; empty otherwise
      * @param limit the most characters
      */
-    public String comment(String note, Optional<String> review, String fullReview, int limit) {
-        String head = marker()
-                + state()
-                + PermissionText.of(change)
+    public String comment(String note, Optional<String> review, String fullReview, String diff, int limit) {
+        String state = marker() + state();
+        String head = state
+                + PermissionText.of(change, diff, limit - state.length() - note.length())
                 + StagingText.of(change)
                 + ApplyProgressText.of(change)
                 + RecoveryPointText.of(status)

@@ -10,18 +10,52 @@ import dev.holdpoint.api.Phase;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class PullRequestTextTest {
     private static final String REVIEW = "## One person must approve this plan.\n\n" + "A line.\n".repeat(200);
 
-    private static String comment(Phase phase, String review, int limit) {
+    static InfrastructureChange change(String stack, Phase phase) {
         InfrastructureChange change = new InfrastructureChange();
+        change.getMetadata().setNamespace("agents");
+        change.getMetadata().setName("more");
         change.setSpec(new ChangeSpec());
         change.getSpec().source = new ChangeSource();
+        change.getSpec().stacks = List.of(stack);
         change.setStatus(new ChangeStatus());
         change.getStatus().phase = phase;
         change.getStatus().round = 1;
-        return new PullRequestText(change).comment("", Optional.of(review), "https://git.example/REVIEW.md", limit);
+        return change;
+    }
+
+    private static String comment(Phase phase, String review, int limit) {
+        return new PullRequestText(change("prod", phase))
+                .comment("", Optional.of(review), "https://git.example/REVIEW.md", "", limit);
+    }
+
+    @ParameterizedTest
+    @CsvSource(textBlock = """
+            prod,  Double the memory,       prod: Double the memory
+            prod,  prod: Double the memory, prod: Double the memory
+            prod,  WIP: more [skip ci],     prod: WIP: more (skip ci)
+            wip,   More,                    Stack wip: More
+            draft, draft: More,             Stack draft: More
+            """)
+    void the_title_reads_as_a_commit_subject_and_never_makes_a_draft(String stack, String title, String shown) {
+        InfrastructureChange change = change(stack, Phase.Planning);
+        change.getSpec().title = title;
+
+        assertThat(new PullRequestText(change).title()).isEqualTo(shown);
+    }
+
+    @Test
+    void the_description_names_the_requester_as_the_roster_does() {
+        InfrastructureChange change = change("prod", Phase.Planning);
+        change.getSpec().requester = "system:serviceaccount:agents:claude";
+
+        assertThat(new PullRequestText(change).description(RosterNamesTest.ROSTER))
+                .contains("`claude (agent)` asks to change the stack `prod`");
     }
 
     @Test
