@@ -3,6 +3,7 @@ package dev.holdpoint.e2e.forge;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import dev.holdpoint.e2e.cluster.Command;
+import dev.holdpoint.e2e.cluster.TextFile;
 import dev.holdpoint.e2e.forge.ForgeHttpsServer.Request;
 import dev.holdpoint.e2e.forge.ForgeHttpsServer.Response;
 import java.io.IOException;
@@ -20,6 +21,7 @@ import org.eclipse.jgit.lib.ObjectId;
 import org.eclipse.jgit.lib.Ref;
 import org.eclipse.jgit.lib.RefUpdate;
 import org.eclipse.jgit.lib.Repository;
+import org.eclipse.jgit.merge.MergeStrategy;
 import org.eclipse.jgit.revwalk.RevWalk;
 import org.eclipse.jgit.storage.file.FileRepositoryBuilder;
 
@@ -108,6 +110,48 @@ final class BareRepository implements AutoCloseable {
     String mergeCommit(String base, String head, String message) {
         String tree = git("merge-tree", "--write-tree", base, head);
         return git("commit-tree", tree, "-p", base, "-p", head, "-m", message);
+    }
+
+    /** Writes one commit on {@code base} with all edits of {@code head}. */
+    String squashCommit(String base, String head, String message, String author) {
+        String tree = git("merge-tree", "--write-tree", base, head);
+        return git(
+                "-c",
+                "author.name=" + author,
+                "-c",
+                "author.email=" + author + "@shop.example",
+                "commit-tree",
+                tree,
+                "-p",
+                base,
+                "-m",
+                message);
+    }
+
+    boolean conflicts(String base, String head) {
+        if (contains(head, base)) {
+            return false;
+        }
+        try {
+            return !MergeStrategy.RECURSIVE
+                    .newMerger(repository, true)
+                    .merge(ObjectId.fromString(base), ObjectId.fromString(head));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** From now on the Git server refuses pushes to this branch, except those by this login. */
+    void restrictPushes(String branch, Optional<String> allowed) {
+        Path hook = folder.resolve("hooks/update");
+        TextFile.write(hook, """
+                #!/bin/sh
+                [ "$1" != 'refs/heads/%s' ] || [ "user $REMOTE_USER" = '%s' ] || { echo "$1 is protected" >&2; exit 1; }
+                """.formatted(
+                        branch, allowed.map(login -> "user " + login).orElse("nobody")));
+        if (!hook.toFile().setExecutable(true)) {
+            throw new IllegalStateException("cannot make " + hook + " executable");
+        }
     }
 
     /** All refs with their object ids. */

@@ -70,6 +70,9 @@ final class FakeGitHub implements AutoCloseable {
 
     private Response answer(Request request, Optional<Token> token) {
         server.advance(latency);
+        if (request.path().equals("/api/graphql")) {
+            return new FakeGitHubRules(state).graphQl(request, token);
+        }
         Route route = routes.stream()
                 .filter(it -> it.match(request).isPresent())
                 .findFirst()

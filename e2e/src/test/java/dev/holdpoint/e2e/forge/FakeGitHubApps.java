@@ -40,7 +40,7 @@ final class FakeGitHubApps {
     /** @param permissions such as {@code contents:write} */
     record App(Account bot, String slug, Set<String> permissions) {
         long id() {
-            return bot.id + 70_000;
+            return FakeGitHubApps.id(bot);
         }
 
         long installation() {
@@ -50,6 +50,11 @@ final class FakeGitHubApps {
 
     FakeGitHubApps(FakeForgeServer server) {
         this.server = server;
+    }
+
+    /** The id of the App that a bot account belongs to. */
+    static long id(Account bot) {
+        return bot.id + 70_000;
     }
 
     static KeyPair newKey() {

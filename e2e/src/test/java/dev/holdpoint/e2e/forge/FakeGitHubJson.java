@@ -68,7 +68,8 @@ record FakeGitHubJson(FakeGitHubState state) {
     }
 
     ObjectNode pull(Pull pull) {
-        return listedPull(pull).put("merged", pull.mergeCommit.isPresent());
+        Boolean mergeable = (state.computing || !pull.open) ? null : !new FakeGitHubRules(state).conflicts(pull);
+        return listedPull(pull).put("merged", pull.mergeCommit.isPresent()).put("mergeable", mergeable);
     }
 
     static ObjectNode review(Review review) {
@@ -77,6 +78,17 @@ record FakeGitHubJson(FakeGitHubState state) {
                 .put("body", review.text)
                 .put("commit_id", review.commit)
                 .put("submitted_at", review.submitted.toString())
+                .set("user", user(review.author));
+    }
+
+    static ObjectNode lineComment(Review review, FakeGitHubState.LineComment comment) {
+        return object().put("id", comment.id())
+                .put("pull_request_review_id", review.id)
+                .put("path", comment.path())
+                .put("line", comment.line())
+                .put("original_line", comment.line())
+                .put("body", comment.text())
+                .put("created_at", review.submitted.toString())
                 .set("user", user(review.author));
     }
 
@@ -101,6 +113,7 @@ record FakeGitHubJson(FakeGitHubState state) {
 
     static ObjectNode checkRun(CheckRun run) {
         ObjectNode json = run.fields().deepCopy().put("id", run.id());
+        json.putObject("app").put("id", FakeGitHubApps.id(run.app()));
         json.withObjectProperty("output")
                 .put("annotations_count", run.annotations().size());
         return json;

@@ -33,7 +33,9 @@ record FakeGitHubPulls(FakeGitHubState state, FakeGitHubJson json) {
                 new Route("GET", REPO + "/pulls", READ, this::list),
                 new Route("POST", REPO + "/pulls", WRITE, this::open),
                 new Route("GET", PULL, READ, onPull((call, pull) -> Response.json(200, json.pull(pull)))),
-                new Route("PATCH", PULL, WRITE, onPull(this::close)),
+                new Route("PATCH", PULL, WRITE, onPull(this::update)),
+                new Route("PUT", PULL + "/merge", "contents:write", onPull(this::merge)),
+                new Route("GET", PULL + "/comments", READ, onPull(this::lineComments)),
                 new Route(
                         "GET",
                         PULL + "/reviews",
@@ -117,7 +119,35 @@ record FakeGitHubPulls(FakeGitHubState state, FakeGitHubJson json) {
         return call.body().path("body").asText().codePoints().count() > MAX_TEXT;
     }
 
-    private Response close(FakeGitHubCall call, Pull pull) {
+    private Response merge(FakeGitHubCall call, Pull pull) {
+        JsonNode body = call.body();
+        if (!body.path("sha").asText(pull.commit).equals(pull.commit)) {
+            return FakeGitHubCall.error(409, "Head branch was modified. Review and try the merge again.");
+        }
+        String method = body.path("merge_method").asText("merge");
+        return new FakeGitHubRules(state)
+                .refusal(pull, call.account(), method)
+                .map(why -> FakeGitHubCall.error(405, why))
+                .orElseGet(() -> {
+                    String message = body.path("commit_title").asText() + "\n\n"
+                            + body.path("commit_message").asText();
+                    return Response.json(
+                            200, Map.of("merged", true, "sha", state.merge(pull, call.account(), method, message)));
+                });
+    }
+
+    private Response lineComments(FakeGitHubCall call, Pull pull) {
+        return call.page(
+                pull.reviews.stream()
+                        .flatMap(review -> review.lines.stream().map(line -> FakeGitHubJson.lineComment(review, line)))
+                        .toList(),
+                row -> row);
+    }
+
+    private Response update(FakeGitHubCall call, Pull pull) {
+        pull.title = call.body().path("title").asText(pull.title);
+        pull.body = call.body().path("body").asText(pull.body);
+        pull.updated = state.now();
         if (pull.open && call.body().path("state").asText().equals("closed")) {
             state.close(pull, Optional.empty());
         }

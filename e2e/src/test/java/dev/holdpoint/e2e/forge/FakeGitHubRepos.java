@@ -6,7 +6,6 @@ import static dev.holdpoint.e2e.forge.FakeGitHubJson.object;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.holdpoint.e2e.forge.FakeForgeServer.Account;
 import dev.holdpoint.e2e.forge.FakeGitHubCall.Route;
 import dev.holdpoint.e2e.forge.FakeGitHubState.CheckRun;
 import dev.holdpoint.e2e.forge.FakeGitHubState.Ruleset;
@@ -36,6 +35,8 @@ record FakeGitHubRepos(FakeGitHubState state, FakeGitHubJson json, FakeGitHubApp
                         CONTENTS,
                         call -> call.page(List.of("main"), it -> Map.of("name", it))),
                 new Route("GET", REPO + "/branches/{branch}", CONTENTS, this::branch),
+                new Route("GET", REPO + "/git/matching-refs/{ref}", CONTENTS, this::matchingRefs),
+                new Route("GET", REPO + "/compare/{basehead}", CONTENTS, this::compare),
                 new Route("GET", REPO + "/rules/branches/{branch}", METADATA, this::rules),
                 new Route("GET", REPO + "/rulesets/{ruleset_id}", METADATA, this::ruleset),
                 new Route("GET", REPO + "/commits/{ref}/status", "statuses:read", this::statuses),
@@ -69,7 +70,11 @@ record FakeGitHubRepos(FakeGitHubState state, FakeGitHubJson json, FakeGitHubApp
 
     private Response repository(FakeGitHubCall call) {
         String role = state.collaborators.getOrDefault(call.account(), "read");
-        ObjectNode repository = json.repository().put("default_branch", "main");
+        ObjectNode repository = json.repository()
+                .put("default_branch", "main")
+                .put("allow_merge_commit", state.mergeMethods.contains("merge"))
+                .put("allow_squash_merge", state.mergeMethods.contains("squash"))
+                .put("allow_rebase_merge", state.mergeMethods.contains("rebase"));
         repository
                 .putObject("permissions")
                 .put("pull", true)
@@ -94,21 +99,41 @@ record FakeGitHubRepos(FakeGitHubState state, FakeGitHubJson json, FakeGitHubApp
     }
 
     private Response branch(FakeGitHubCall call) {
-        return Response.json(200, Map.of("name", call.subject(), "protection", Map.of("enabled", false)));
+        boolean classic = call.subject().equals("main") && !state.classic.isEmpty();
+        Object contexts = classic ? state.classic.getOrDefault("requiredStatusCheckContexts", List.of()) : List.of();
+        return Response.json(
+                200,
+                Map.of(
+                        "name",
+                        call.subject(),
+                        "protection",
+                        Map.of(
+                                "enabled",
+                                classic,
+                                "required_status_checks",
+                                Map.of("enforcement_level", classic ? "non_admins" : "off", "contexts", contexts))));
+    }
+
+    private Response matchingRefs(FakeGitHubCall call) {
+        return Response.json(
+                200,
+                state.git.refs().entrySet().stream()
+                        .filter(ref -> ref.getKey().startsWith("refs/" + call.subject()))
+                        .map(ref ->
+                                Map.of("ref", ref.getKey(), "object", Map.of("type", "commit", "sha", ref.getValue())))
+                        .toList());
+    }
+
+    private Response compare(FakeGitHubCall call) {
+        return Response.json(
+                200,
+                Map.of(
+                        "behind_by",
+                        Integer.parseInt(state.git.git("rev-list", "--count", "--left-only", call.subject()))));
     }
 
     private Response rules(FakeGitHubCall call) {
-        List<ObjectNode> rules = new ArrayList<>();
-        for (Ruleset ruleset : state.rulesets) {
-            for (String type : call.subject().matches(ruleset.branches()) ? ruleset.rules() : List.<String>of()) {
-                ObjectNode rule = object().put("type", type).put("ruleset_id", state.rulesets.indexOf(ruleset));
-                if (type.equals("required_status_checks")) {
-                    rule.putObject("parameters").putArray(type).addObject().put("context", "holdpoint");
-                }
-                rules.add(rule);
-            }
-        }
-        return call.page(rules, rule -> rule);
+        return call.page(new FakeGitHubRules(state).of(call.subject()), rule -> rule);
     }
 
     private Response ruleset(FakeGitHubCall call) {
@@ -137,13 +162,14 @@ record FakeGitHubRepos(FakeGitHubState state, FakeGitHubJson json, FakeGitHubApp
     }
 
     private Response checkRuns(FakeGitHubCall call) {
-        Map<Account, ObjectNode> latest = new HashMap<>();
+        Map<String, ObjectNode> latest = new HashMap<>();
         for (CheckRun run : state.checkRuns) {
             String app = String.valueOf(apps.of(run.app()).orElseThrow().id());
+            String name = run.fields().path("name").asText();
             if (run.fields().path("head_sha").asText().equals(call.subject())
-                    && run.fields().path("name").asText().equals(call.query("check_name", ""))
+                    && call.query("check_name", name).equals(name)
                     && call.query("app_id", app).equals(app)) {
-                latest.put(run.app(), FakeGitHubJson.checkRun(run));
+                latest.put(app + " " + name, FakeGitHubJson.checkRun(run));
             }
         }
         return Response.json(200, Map.of("total_count", latest.size(), "check_runs", latest.values()));

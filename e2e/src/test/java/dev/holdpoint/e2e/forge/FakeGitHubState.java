@@ -42,6 +42,18 @@ final class FakeGitHubState {
     /** By path. */
     final Map<String, BareRepository> forks = new HashMap<>();
 
+    /** The merge methods that the repository's settings allow. */
+    Set<String> mergeMethods = Set.of("merge", "squash", "rebase");
+
+    /** The classic protection of main, by the names of GraphQL's {@code RefUpdateRule}; empty for none. */
+    Map<String, Object> classic = Map.of();
+
+    /** The one code owner of all files. */
+    Optional<Account> codeOwner = Optional.empty();
+
+    /** Whether GitHub has yet to compute {@code mergeable}. */
+    boolean computing;
+
     /** Whether only their owners can read the forks. */
     boolean privateForks;
 
@@ -83,6 +95,7 @@ final class FakeGitHubState {
         String commit;
         Instant submitted;
         String text = "";
+        final List<LineComment> lines = new ArrayList<>();
     }
 
     static final class Comment {
@@ -94,14 +107,27 @@ final class FakeGitHubState {
         Instant updated;
     }
 
+    /** Each starts a thread, which stays unresolved. */
+    record LineComment(long id, String path, int line, String text) {}
+
     record Activity(long id, String repository, Push push, String type, Instant time) {}
 
     /** @param fields as the last request left them */
     record CheckRun(long id, Account app, ObjectNode fields, List<ObjectNode> annotations) {}
 
     /** @param branches a regular expression
-     * @param rules their types; a required status check is named holdpoint */
-    record Ruleset(String name, String branches, List<String> rules, Set<Account> bypass) {}
+     * @param rules their types
+     * @param parameters by type; without any, a required status check is named holdpoint */
+    record Ruleset(
+            String name,
+            String branches,
+            List<String> rules,
+            Set<Account> bypass,
+            Map<String, Map<String, ?>> parameters) {
+        Ruleset(String name, String branches, List<String> rules, Set<Account> bypass) {
+            this(name, branches, rules, bypass, Map.of());
+        }
+    }
 
     FakeGitHubState(FakeForgeServer server) throws IOException {
         this.server = server;
@@ -194,11 +220,29 @@ final class FakeGitHubState {
 
     /** The merge button. */
     String merge(Pull pull, Account person) {
+        return merge(pull, person, "merge", "Merge pull request #" + pull.number);
+    }
+
+    /** A rebase is modelled for one commit only: it keeps the head's message. */
+    String merge(Pull pull, Account person, String method, String message) {
         String before = git.at(HEADS + pull.base).orElseThrow();
-        String merge = git.mergeCommit(before, pull.commit, "Merge pull request #" + pull.number);
-        git.set(HEADS + pull.base, merge);
-        pushed(PATH, new Push(person, HEADS + pull.base, Optional.of(before), Optional.of(merge)));
+        String merge = method.equals("merge")
+                ? git.mergeCommit(before, pull.commit, message)
+                : git.squashCommit(
+                        before,
+                        pull.commit,
+                        method.equals("squash") ? message : git.git("log", "-1", "--format=%B", pull.commit),
+                        pull.author.login);
+        close(pull, Optional.of(merge));
+        push(person, pull.base, merge);
         return merge;
+    }
+
+    /** Moves a branch to a commit that the repository has already. */
+    void push(Account person, String branch, String commit) {
+        Optional<String> before = git.at(HEADS + branch);
+        git.set(HEADS + branch, commit);
+        pushed(PATH, new Push(person, HEADS + branch, before, Optional.of(commit)));
     }
 
     void pushed(String repository, Push push) {
@@ -234,7 +278,13 @@ final class FakeGitHubState {
             return;
         }
         String commit = push.after().get();
-        if (forced || git.git("diff", "--name-only", pull.commit, commit).isEmpty()) {
+        boolean sameFiles = git.git("diff", "--name-only", pull.commit, commit).isEmpty();
+        if (!sameFiles && new FakeGitHubRules(this).has(pull.base, "pull_request", "dismiss_stale_reviews_on_push")) {
+            pull.reviews.stream()
+                    .filter(review -> review.state.equals("APPROVED"))
+                    .forEach(review -> review.state = "DISMISSED");
+        }
+        if (forced || sameFiles) {
             pull.reviews.stream().filter(review -> review.commit != null).forEach(review -> review.commit = commit);
         }
         moveHead(pull, commit);

@@ -26,6 +26,9 @@ import java.util.regex.Pattern;
  * tokens, scopes, the rate limit, pages and ETags.
  */
 final class FakeGitLab implements AutoCloseable {
+    /** Higher than every role. GitLab itself uses 0. */
+    static final int NO_ONE = 100;
+
     static final int REPORTER = 20;
     static final int DEVELOPER = 30;
     static final int MAINTAINER = 40;

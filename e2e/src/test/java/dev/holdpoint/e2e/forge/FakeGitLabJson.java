@@ -37,7 +37,6 @@ final class FakeGitLabJson {
     }
 
     static Map<String, Object> mergeRequest(FakeMergeRequest request, String projectPage) {
-        String status = request.approvalsSyncing ? "approvals_syncing" : "mergeable";
         return object(
                 "id", 900_000 + request.iid,
                 "iid", request.iid,
@@ -56,10 +55,9 @@ final class FakeGitLabJson {
                         request.reviewers.stream().map(FakeGitLabJson::user).toList(),
                 "labels", request.labels,
                 "draft", request.isDraft(),
-                "detailed_merge_status", request.isOpen() ? status : "not_open",
                 "sha", request.latest().head(),
                 "merge_commit_sha", request.mergeCommit,
-                "squash_commit_sha", null,
+                "squash_commit_sha", request.squashCommit,
                 "web_url", projectPage + "/-/merge_requests/" + request.iid);
     }
 
@@ -74,13 +72,22 @@ final class FakeGitLabJson {
 
     static Map<String, Object> note(Note note) {
         return object(
-                "id", note.id,
-                "body", note.body,
-                "author", user(note.author),
-                "created_at", note.created,
-                "updated_at", note.updated,
-                "system", note.system,
-                "noteable_type", "MergeRequest");
+                "id",
+                note.id,
+                "body",
+                note.body,
+                "author",
+                user(note.author),
+                "created_at",
+                note.created,
+                "updated_at",
+                note.updated,
+                "system",
+                note.system,
+                "position",
+                note.position.isEmpty() ? null : note.position,
+                "noteable_type",
+                "MergeRequest");
     }
 
     static Map<String, Object> event(PushEvent event) {
@@ -89,6 +96,17 @@ final class FakeGitLabJson {
                 "action_name", event.action().equals("created") ? "pushed new" : "pushed to",
                 "author_id", event.author().id,
                 "created_at", event.created(),
-                "push_data", object("action", event.action(), "ref_type", "branch", "ref", event.branch()));
+                "push_data",
+                        object(
+                                "action",
+                                event.action(),
+                                "ref_type",
+                                "branch",
+                                "ref",
+                                event.branch(),
+                                "commit_from",
+                                event.from(),
+                                "commit_to",
+                                event.to()));
     }
 }

@@ -27,18 +27,35 @@ final class FakeGitLabMergeRequests {
 
     private final FakeGitLab gitlab;
     private final FakeGitLabProject project;
+    private final FakeGitLabMerges merges;
 
     FakeGitLabMergeRequests(FakeGitLab gitlab) {
         this.gitlab = gitlab;
         this.project = gitlab.project;
+        this.merges = new FakeGitLabMerges(gitlab);
     }
 
     void addRoutes() {
         gitlab.route("GET " + PROJECT + "/merge_requests", MergeRequest.class, this::list);
         gitlab.route("POST " + PROJECT + "/merge_requests", MergeRequest.class, this::create);
+        gitlab.route(
+                "GET " + PROJECT + "/repository/commits/([0-9a-f]+)/merge_requests",
+                MergeRequest.class,
+                call -> gitlab.page(
+                        call,
+                        project.mergeRequests.values().stream()
+                                .filter(it -> project.git.contains(it.latest().head(), call.part(1))
+                                        && !project.git.contains(it.latest().base(), call.part(1)))
+                                .map(this::row)
+                                .toList()));
         gitlab.route("POST " + PROJECT + "/labels", Label.class, this::createLabel);
         route("GET", "", MergeRequest.class, (call, request) -> Response.json(200, whole(request)));
         route("PUT", "", MergeRequest.class, this::update);
+        route(
+                "PUT",
+                "/merge",
+                MergeRequest.class,
+                (call, request) -> merges.merge(call, request).orElseGet(() -> Response.json(200, whole(request))));
         route("GET", "/approvals", MergeRequest.class, (call, request) -> approvals(request));
         route("PUT", "/reset_approvals", MergeRequest.class, this::resetApprovals);
         route("GET", "/versions", MergeRequestVersion.class, this::versions);
@@ -61,10 +78,20 @@ final class FakeGitLabMergeRequests {
         return FakeGitLabJson.mergeRequest(request, gitlab.server.url() + "/" + FakeGitLabProject.PATH);
     }
 
-    /** Lists leave {@code diff_refs} out. */
+    /** Lists leave these fields out, or have outdated values in them. */
     private Map<String, Object> whole(FakeMergeRequest request) {
         return with(
                 row(request),
+                "detailed_merge_status",
+                merges.status(request),
+                "has_conflicts",
+                merges.conflicts(request),
+                "blocking_discussions_resolved",
+                !merges.isBlockedByThread(request),
+                "diverged_commits_count",
+                merges.isBehind(request) ? 1 : 0,
+                "head_pipeline",
+                gitlab.pipelines.shownBy(request).map(gitlab.pipelines::json).orElse(null),
                 "diff_refs",
                 object(
                         "base_sha",
@@ -111,6 +138,8 @@ final class FakeGitLabMergeRequests {
     }
 
     private Response update(Call call, FakeMergeRequest request) {
+        call.field("title").ifPresent(title -> request.title = title);
+        call.field("description").ifPresent(text -> project.describe(request, call.account(), text));
         call.field("remove_labels").ifPresent(names -> request.labels.removeAll(List.of(names.split(",", -1))));
         call.field("add_labels").ifPresent(names -> request.labels.addAll(List.of(names.split(",", -1))));
         if (call.field("reviewer_ids").isPresent()) {
@@ -150,7 +179,17 @@ final class FakeGitLabMergeRequests {
                                 it.getValue().given())
                         : object("user", user(it.getKey())))
                 .toList();
-        return Response.json(200, object("approved_by", approvals));
+        Map<String, Object> free = object("approved_by", approvals);
+        return Response.json(
+                200,
+                project.premium
+                        ? with(
+                                free,
+                                "approvals_required",
+                                project.requiredApprovals,
+                                "approvals_left",
+                                merges.approvalsLeft(request))
+                        : free);
     }
 
     /** Leaves no note, and does not move {@code updated_at}. */

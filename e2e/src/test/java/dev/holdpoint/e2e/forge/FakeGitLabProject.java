@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -39,14 +40,27 @@ final class FakeGitLabProject {
     final Map<String, String> labelColors = new HashMap<>();
     final List<PushEvent> events = new ArrayList<>();
 
-    /** By branch name or wildcard, the lowest access level that may push. Reported only; the Git server does not enforce it. */
+    /** By branch name or wildcard, the lowest access level that may push. The Git server enforces only {@code protect}. */
     final Map<String, Integer> protectedBranches = new HashMap<>();
 
     /** Every quick action that was run, as {@code ACCOUNT /NAME}. */
     final List<String> quickActions = new ArrayList<>();
 
     boolean pipelinesMustSucceed;
-    boolean rejectUnverifiedUsers;
+    boolean threadsMustBeResolved;
+    boolean resetApprovalsOnPush = true;
+    int requiredApprovals;
+    String mergeMethod = "merge";
+    String squashOption = "default_off";
+
+    /** The lowest access level that may merge into a protected branch. */
+    int mergeLevel = FakeGitLab.MAINTAINER;
+
+    /** The fields of the project's push rule. */
+    final Map<String, Object> pushRule = new HashMap<>();
+
+    /** Runs in the background for each new head of a merge request. */
+    Consumer<FakeMergeRequest> onNewHead = request -> {};
 
     private final FakeForgeServer server;
     private final Queue<Runnable> jobs = new ArrayDeque<>();
@@ -55,7 +69,11 @@ final class FakeGitLabProject {
     private long lastId = 5000;
 
     /** @param branch null for a push of more than three branches */
-    record PushEvent(long id, Account author, String action, String branch, Instant created) {}
+    record PushEvent(long id, Account author, String action, String branch, Instant created, String from, String to) {
+        PushEvent(long id, Account author, String action, String branch, Instant created) {
+            this(id, author, action, branch, created, null, null);
+        }
+    }
 
     FakeGitLabProject(FakeForgeServer server, boolean premium) throws IOException {
         this.server = server;
@@ -139,14 +157,19 @@ final class FakeGitLabProject {
     FakeMergeRequest open(Account author, String source, String target, String title, String description) {
         FakeMergeRequest request = add(author, source, target, title);
         addVersion(request, head(source).orElseThrow());
-        request.description = runQuickActions(request, author, description);
+        describe(request, author, description);
         return request;
+    }
+
+    void describe(FakeMergeRequest request, Account editor, String description) {
+        request.description = runQuickActions(request, editor, description);
     }
 
     private void addVersion(FakeMergeRequest request, String head) {
         String base = git.git("merge-base", HEADS + request.target, head);
         request.versions.add(new Version(nextId(), head, base, tick()));
         git.set("refs/merge-requests/" + request.iid + "/head", head);
+        inBackground(() -> onNewHead.accept(request));
     }
 
     void setState(FakeMergeRequest request, String state) {
@@ -200,6 +223,7 @@ final class FakeGitLabProject {
         if (request.approvals.putIfAbsent(account, new Approval(tick(), patch(request))) != null) {
             return false;
         }
+        request.changesRequestedBy.remove(account);
         inBackground(() -> addNote(request, account, true, "approved this merge request"));
         return true;
     }
@@ -214,6 +238,9 @@ final class FakeGitLabProject {
     /** UpdateReviewerStateService. Only a listed reviewer loses their approval. */
     void requestChanges(FakeMergeRequest request, Account account) {
         addNote(request, account, true, "requested changes");
+        if (members.getOrDefault(account, 0) >= FakeGitLab.DEVELOPER) {
+            request.changesRequestedBy.add(account);
+        }
         if (request.reviewers.contains(account)) {
             request.approvals.remove(account);
         }
@@ -233,7 +260,7 @@ final class FakeGitLabProject {
     }
 
     private String patch(FakeMergeRequest request) {
-        return git.git("rev-parse", request.latest().head() + "^{tree}");
+        return git.git("diff", request.latest().base(), request.latest().head()).replaceAll("(?m)^(index|@@) .*$", "");
     }
 
     private void pushed(Push push) {
@@ -245,7 +272,14 @@ final class FakeGitLabProject {
     /** MergeRequests::RefreshService. It reads the branches as they are when it runs, not as they were after the push. */
     private void refresh(Push push, String branch) {
         String action = push.before().isEmpty() ? "created" : push.after().isEmpty() ? "removed" : "pushed";
-        events.add(new PushEvent(nextId(), push.pusher(), action, branch, tick()));
+        events.add(new PushEvent(
+                nextId(),
+                push.pusher(),
+                action,
+                branch,
+                tick(),
+                push.before().orElse(null),
+                push.after().orElse(null)));
         for (FakeMergeRequest request : mergeRequests.values()) {
             if (request.isOpen() && request.target.equals(branch)) {
                 detectMerge(request, push);
@@ -276,7 +310,7 @@ final class FakeGitLabProject {
         if (push.before().filter(before -> git.contains(before, head)).isEmpty()) {
             addNote(request, push.pusher(), true, "added 1 commit\n\n<ul><li>" + head + "</li></ul>");
         }
-        if (premium) {
+        if (premium && resetApprovalsOnPush) {
             request.approvalsSyncing = true;
             inBackground(() -> {
                 request.approvals

@@ -82,7 +82,13 @@ final class FakeGitLabSettings {
                                         "group_access",
                                         null),
                                 "only_allow_merge_if_pipeline_succeeds",
-                                project.pipelinesMustSucceed)));
+                                project.pipelinesMustSucceed,
+                                "only_allow_merge_if_all_discussions_are_resolved",
+                                project.threadsMustBeResolved,
+                                "merge_method",
+                                project.mergeMethod,
+                                "squash_option",
+                                project.squashOption)));
         gitlab.route(
                 "GET " + PROJECT + "/members/all/([0-9]+)",
                 Member.class,
@@ -151,8 +157,7 @@ final class FakeGitLabSettings {
         }
         return gitlab.role(call.account()) < MAINTAINER
                 ? error(403, "403 Forbidden")
-                : Response.json(
-                        200, object("commit_committer_check", project.rejectUnverifiedUsers, "member_check", false));
+                : Response.json(200, project.pushRule);
     }
 
     /** {@code after} is a day, and that day is left out. */

@@ -4,6 +4,7 @@ import dev.holdpoint.e2e.forge.FakeForgeServer.Account;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,6 +27,9 @@ final class FakeMergeRequest {
     /** An account has at most one approval, which names no commit. */
     final Map<Account, Approval> approvals = new LinkedHashMap<>();
 
+    /** The accounts whose request for changes stands. */
+    final Set<Account> changesRequestedBy = new HashSet<>();
+
     /** The source branch is in another project, which our tokens cannot read. */
     boolean fork;
 
@@ -36,12 +40,13 @@ final class FakeMergeRequest {
     String description = "";
     String state = "opened";
     String mergeCommit;
+    String squashCommit;
     Instant updated;
 
     /** @param base the merge base with the target branch at that time; the diff is empty if that is the head */
     record Version(long id, String head, String base, Instant created) {}
 
-    /** @param patch the tree that was approved, which stands for GitLab's patch id */
+    /** @param patch the diff that was approved, which stands for GitLab's patch id */
     record Approval(Instant given, String patch) {}
 
     /** A comment, or a system note. */
@@ -52,6 +57,9 @@ final class FakeMergeRequest {
         final Instant created;
         String body;
         Instant updated;
+
+        /** Of a line comment, which starts a thread that stays unresolved; empty for other notes. */
+        Map<String, Object> position = Map.of();
 
         Note(long id, Account author, boolean system, String body, Instant created) {
             this.id = id;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 
+import dev.holdpoint.api.ForgeType;
 import dev.holdpoint.api.PullRequestState;
 import dev.holdpoint.core.approval.Decision;
 import dev.holdpoint.core.approval.ForgeAccount;
@@ -97,7 +98,8 @@ abstract class ForgeContract extends OnForge {
                         "More",
                         head,
                         hosted.id("operator"),
-                        false));
+                        false,
+                        hosted.type() == ForgeType.GitLab));
         assertThat(forge.listOpen()).containsExactly(get(number));
         assertThat(hosted.forge("attestor").get(number).orElseThrow().own()).isFalse();
         assertThat(forge.get(number + 100)).isEmpty();
@@ -205,8 +207,8 @@ abstract class ForgeContract extends OnForge {
         }
 
         List<Long> accounts = List.of(hosted.id("carl"), 987_654L, hosted.id("dora"));
-        forge.requestReviews(number, accounts);
-        forge.requestReviews(number, accounts);
+        forge.requestReviews(number, accounts, Optional.empty());
+        forge.requestReviews(number, accounts, Optional.empty());
         assertThat(hosted.page(number).reviewers()).containsExactlyInAnyOrder(hosted.id("carl"), hosted.id("dora"));
     }
 
@@ -224,7 +226,7 @@ abstract class ForgeContract extends OnForge {
     @Test
     void a_review_stays_with_the_commit_that_the_reviewer_saw() {
         long number = open().number();
-        forge.requestReviews(number, List.of(hosted.id("attestor")));
+        forge.requestReviews(number, List.of(hosted.id("attestor")), Optional.empty());
         hosted.review("carl", number, ReviewAction.APPROVE);
         hosted.review("carl", number, ReviewAction.COMMENT);
         hosted.review("dora", number, ReviewAction.APPROVE);
@@ -316,6 +318,10 @@ abstract class ForgeContract extends OnForge {
                 () -> forge.get(number),
                 () -> forge.listOpen(),
                 () -> forge.pushers(pull),
+                () -> forge.unmetRules(pull),
+                () -> forge.merge(pull, head, "More", ""),
+                () -> forge.remarks(number),
+                () -> forge.edit(number, "More", ""),
                 () -> forge.close(number),
                 () -> forge.markMerged(number, head),
                 () -> forge.comment(number, Optional.empty(), MARKER),
@@ -324,7 +330,7 @@ abstract class ForgeContract extends OnForge {
                 () -> forge.writeComment(number, Optional.empty(), MARKER),
                 () -> forge.setLabel(pull, Optional.of(LOW)),
                 () -> forge.setStatus(head, new CommitStatus(CommitStatus.State.SUCCESS, "A status", pull.url())),
-                () -> forge.requestReviews(number, List.of(hosted.id("carl"))),
+                () -> forge.requestReviews(number, List.of(hosted.id("carl")), Optional.empty()),
                 () -> forge.reviews(number),
                 () -> forge.activity(Optional.empty()));
 

@@ -249,7 +249,7 @@ class GitHubAdapterTest extends OnForge {
 
     @Test
     void a_reviewer_who_cannot_be_asked_does_not_keep_the_others_from_being_asked() {
-        forge.requestReviews(number, List.of(hosted.id("ada"), hosted.id("ben"), 42L));
+        forge.requestReviews(number, List.of(hosted.id("ada"), hosted.id("ben"), 42L), Optional.empty());
 
         assertThat(hosted.page(number).reviewers()).containsExactly(hosted.id("ben"));
     }

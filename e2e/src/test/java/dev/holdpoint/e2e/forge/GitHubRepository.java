@@ -2,7 +2,7 @@ package dev.holdpoint.e2e.forge;
 
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.holdpoint.api.ForgeType;
 import dev.holdpoint.api.PullRequestState;
 import dev.holdpoint.e2e.forge.FakeForgeServer.Account;
@@ -28,14 +28,17 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** A repository on the fake GitHub. The operator and the attestor have exactly the permissions that docs/install/forges.md lists. */
 final class GitHubRepository implements HostedRepository {
     private static final Set<String> OPERATOR_APP =
-            Set.of("contents:write", "pull_requests:write", "checks:write", "issues:write");
+            Set.of("contents:write", "pull_requests:write", "checks:write", "statuses:write", "issues:write");
     private static final Set<String> OPERATOR_TOKEN =
             Set.of("contents:write", "pull_requests:write", "statuses:write", "issues:write");
-    private static final Set<String> ATTESTOR = Set.of("contents:write", "pull_requests:read");
+    private static final Set<String> ATTESTOR_APP =
+            Set.of("contents:write", "pull_requests:read", "checks:read", "statuses:read");
+    private static final Set<String> ATTESTOR_TOKEN = Set.of("contents:write", "pull_requests:read", "statuses:read");
 
     /** The time that a person needs for one action. */
     private static final Duration CLICK = Duration.ofSeconds(15);
@@ -57,9 +60,9 @@ final class GitHubRepository implements HostedRepository {
         server = github.server;
         state = github.state;
         for (String name : WRITERS) {
-            Set<String> permissions = name.equals("attestor") ? ATTESTOR : OPERATOR_TOKEN;
+            Set<String> permissions = name.equals("attestor") ? ATTESTOR_TOKEN : OPERATOR_TOKEN;
             if (apps && List.of("operator", "attestor").contains(name)) {
-                github.apps.install(name, name.equals("operator") ? OPERATOR_APP : ATTESTOR);
+                github.apps.install(name, name.equals("operator") ? OPERATOR_APP : ATTESTOR_APP);
             } else {
                 state.collaborators.put(server.account(name), "write");
             }
@@ -272,6 +275,87 @@ final class GitHubRepository implements HostedRepository {
     }
 
     @Override
+    public void protect(Protection rules) {
+        Account operator = server.account("operator");
+        List<Map<String, String>> checks = Stream.concat(rules.requiredChecks().stream(), Stream.of(Forge.STATUS_NAME))
+                .map(name -> Map.of("context", name))
+                .toList();
+        synchronized (server) {
+            state.rulesets.removeIf(ruleset -> ruleset.name().equals("main"));
+            state.rulesets.add(new FakeGitHubState.Ruleset(
+                    "main",
+                    "main",
+                    List.of("pull_request", "required_status_checks"),
+                    rules.operatorMayPush() ? Set.of(operator) : Set.of(),
+                    Map.of(
+                            "pull_request",
+                            Map.of(
+                                    "required_approving_review_count",
+                                    rules.requiredReviews(),
+                                    "dismiss_stale_reviews_on_push",
+                                    rules.dismissStale()),
+                            "required_status_checks",
+                            Map.of("required_status_checks", checks))));
+            state.mergeMethods = rules.squashOnly() ? Set.of("squash") : Set.of("merge", "squash", "rebase");
+            state.git.restrictPushes("main", Optional.of(operator.login).filter(any -> rules.operatorMayPush()));
+        }
+    }
+
+    /** A check run if the attestor is an App, and otherwise a status: a fine-grained token cannot read check runs. */
+    @Override
+    public void check(String commit, String name, Forge.CommitStatus.State result) {
+        String word = result.name().toLowerCase(Locale.ROOT);
+        synchronized (server) {
+            if (server.account("attestor").bot) {
+                ObjectNode run = FakeGitHubJson.object()
+                        .put("head_sha", commit)
+                        .put("name", name)
+                        .put("status", "in_progress");
+                if (result != Forge.CommitStatus.State.PENDING) {
+                    run.put("status", "completed").put("conclusion", word);
+                }
+                state.checkRuns.add(new FakeGitHubState.CheckRun(state.nextId(), server.account(BOT), run, List.of()));
+            } else {
+                state.statuses
+                        .computeIfAbsent(commit, any -> new HashMap<>())
+                        .put(name, FakeGitHubJson.object().put("context", name).put("state", word));
+            }
+        }
+    }
+
+    @Override
+    public void updateBranch(String account, long number) {
+        synchronized (server) {
+            Pull pull = clickOn(number);
+            String base = state.git.at(FakeGitHubState.HEADS + pull.base).orElseThrow();
+            state.push(
+                    server.account(account),
+                    pull.head,
+                    state.git.mergeCommit(pull.commit, base, "Merge branch '" + pull.base + "'"));
+        }
+    }
+
+    @Override
+    public void setDraft(long number, boolean draft) {
+        synchronized (server) {
+            Pull pull = clickOn(number);
+            pull.draft = draft;
+            pull.updated = state.now();
+        }
+    }
+
+    @Override
+    public void requestChanges(String account, long number, String text, String path, int line, String lineComment) {
+        synchronized (server) {
+            Pull pull = clickOn(number);
+            FakeGitHubState.Review review =
+                    state.review(pull, server.account(account), "CHANGES_REQUESTED", pull.commit);
+            review.text = text;
+            review.lines.add(new FakeGitHubState.LineComment(state.nextId(), path, line, lineComment));
+        }
+    }
+
+    @Override
     public void rename(String account, String login) {
         server.account(account).login = login;
     }
@@ -307,16 +391,8 @@ final class GitHubRepository implements HostedRepository {
 
     @Override
     public Optional<Forge.CommitStatus.State> status(String commit) {
-        return state.checkRuns.reversed().stream()
-                .map(FakeGitHubState.CheckRun::fields)
-                .filter(run -> run.path("head_sha").asText().equals(commit)
-                        && run.path("name").asText().equals(Forge.STATUS_NAME))
-                .findFirst()
-                .map(run -> run.path("conclusion").asText("pending"))
-                .or(() -> Optional.ofNullable(
-                                state.statuses.getOrDefault(commit, Map.of()).get(Forge.STATUS_NAME))
-                        .map(status -> status.path("state"))
-                        .map(JsonNode::asText))
+        return new FakeGitHubRules(state)
+                .check(commit, Forge.STATUS_NAME)
                 .map(name -> Forge.CommitStatus.State.valueOf(name.toUpperCase(Locale.ROOT)));
     }
 

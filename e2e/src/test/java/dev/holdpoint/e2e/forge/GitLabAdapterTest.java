@@ -163,7 +163,7 @@ class GitLabAdapterTest extends OnGitLab {
     void a_reviewer_whom_a_person_chose_stays() {
         project.mergeRequests.get(NUMBER).reviewers.add(hosted.account("ben"));
 
-        operator.requestReviews(NUMBER, List.of(hosted.id("carl")));
+        operator.requestReviews(NUMBER, List.of(hosted.id("carl")), Optional.empty());
 
         assertThat(hosted.page(NUMBER).reviewers()).containsExactly(hosted.id("ben"));
     }
@@ -191,7 +191,7 @@ class GitLabAdapterTest extends OnGitLab {
 
     @Test
     void nothing_is_sent_until_the_rate_limit_ends() {
-        hosted.gitlab.requestsPerMinute = 3;
+        hosted.gitlab.requestsPerMinute = 4;
         operator.get(NUMBER);
         assertThatThrownBy(() -> operator.get(NUMBER)).isInstanceOf(Unavailable.class);
         int sent = hosted.requests().size();

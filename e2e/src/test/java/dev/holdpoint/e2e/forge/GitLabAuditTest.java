@@ -125,7 +125,7 @@ class GitLabAuditTest extends OnGitLab {
     void settings_that_get_in_the_way_are_named() {
         project.pipelinesMustSucceed = false;
         project.protectedBranches.put("holdpoint*", MAINTAINER);
-        project.rejectUnverifiedUsers = true;
+        project.pushRule.put("commit_committer_check", true);
         hosted.gitlab.version = "18.2.1-ee";
 
         assertProblems(

@@ -194,7 +194,11 @@ final class GitLabRepository implements HostedRepository {
     /** Removing a request for changes leaves its system note. */
     @Override
     public void retractRejection(String account, long number) {
-        act(number, request -> request.reviewers.remove(account(account)));
+        act(number, request -> {
+            request.reviewers.remove(account(account));
+            request.changesRequestedBy.remove(account(account));
+            project.addNote(request, account(account), true, "removed review request for @" + account(account).login);
+        });
     }
 
     @Override
@@ -219,6 +223,65 @@ final class GitLabRepository implements HostedRepository {
     }
 
     @Override
+    public void protect(Protection rules) {
+        synchronized (server) {
+            project.protectedBranches.put("main", rules.operatorMayPush() ? FakeGitLab.MAINTAINER : FakeGitLab.NO_ONE);
+            project.git.restrictPushes(
+                    "main", Optional.of(account("operator").login).filter(any -> rules.operatorMayPush()));
+            project.pipelinesMustSucceed = true;
+            project.requiredApprovals = rules.requiredReviews();
+            project.resetApprovalsOnPush = rules.dismissStale();
+            project.squashOption = rules.squashOnly() ? "always" : "default_off";
+            gitlab.pipelines.configure(rules.requiredChecks());
+        }
+    }
+
+    @Override
+    public void check(String commit, String name, Forge.CommitStatus.State state) {
+        synchronized (server) {
+            gitlab.pipelines.report(
+                    commit,
+                    name,
+                    switch (state) {
+                        case PENDING -> "running";
+                        case SUCCESS -> "success";
+                        case FAILURE -> "failed";
+                    });
+        }
+    }
+
+    @Override
+    public void updateBranch(String account, long number) {
+        act(
+                number,
+                request -> project.push(
+                        account(account),
+                        request.source,
+                        project.git.mergeCommit(
+                                request.latest().head(),
+                                project.head(request.target).orElseThrow(),
+                                "Merge branch '" + request.target + "'")));
+    }
+
+    @Override
+    public void setDraft(long number, boolean draft) {
+        act(number, request -> {
+            request.title = (draft ? "Draft: " : "") + request.title.replaceFirst("^Draft: ", "");
+            request.updated = project.tick();
+        });
+    }
+
+    @Override
+    public void requestChanges(String account, long number, String text, String path, int line, String lineComment) {
+        act(number, request -> {
+            project.comment(request, account(account), text);
+            project.comment(request, account(account), lineComment).position =
+                    Map.of("new_path", path, "new_line", line);
+            project.requestChanges(request, account(account));
+        });
+    }
+
+    @Override
     public void rename(String account, String login) {
         account(account).login = login;
     }
@@ -238,7 +301,7 @@ final class GitLabRepository implements HostedRepository {
                         request.author.id,
                         request.description,
                         request.latest().head(),
-                        Optional.ofNullable(request.mergeCommit),
+                        Optional.ofNullable(request.mergeCommit).or(() -> Optional.ofNullable(request.squashCommit)),
                         Set.copyOf(request.labels),
                         request.reviewers.stream().map(reviewer -> reviewer.id).collect(Collectors.toSet())));
     }
@@ -260,7 +323,7 @@ final class GitLabRepository implements HostedRepository {
     @Override
     public Optional<Forge.CommitStatus.State> status(String commit) {
         synchronized (server) {
-            return gitlab.pipelines.newest(commit).stream()
+            return gitlab.pipelines.shownFor(commit).stream()
                     .flatMap(pipeline -> gitlab.pipelines.jobs(pipeline).stream())
                     .filter(job -> job.name().equals(Forge.STATUS_NAME))
                     .map(job -> switch (job.state()) {

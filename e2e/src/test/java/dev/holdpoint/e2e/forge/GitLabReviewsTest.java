@@ -10,6 +10,7 @@ import dev.holdpoint.ports.Unavailable;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** How an approval on GitLab, which names no commit, is bound to one. */
@@ -29,7 +30,7 @@ class GitLabReviewsTest extends OnGitLab {
     }
 
     private void requestReviews() {
-        operator.requestReviews(NUMBER, List.of(hosted.id("carl"), hosted.id("dora")));
+        operator.requestReviews(NUMBER, List.of(hosted.id("carl"), hosted.id("dora")), Optional.empty());
     }
 
     @Test
@@ -198,6 +199,7 @@ class GitLabReviewsTest extends OnGitLab {
         assertThat(latest()).containsExactly("approve " + first, "reject " + last);
         assertThat(hosted.requests())
                 .filteredOn(line -> line.contains("/users/"))
-                .hasSize(2);
+                .hasSize(3)
+                .doesNotHaveDuplicates();
     }
 }

@@ -219,6 +219,90 @@ final class GiteaRepository implements HostedRepository {
     }
 
     @Override
+    public void protect(Protection rules) {
+        List<String> checks = new ArrayList<>(rules.requiredChecks());
+        checks.add(Forge.STATUS_NAME);
+        gitea.admin().attempt("DELETE", repo + "/branch_protections/main", null);
+        gitea.admin()
+                .post(
+                        repo + "/branch_protections",
+                        Map.of(
+                                "rule_name",
+                                "main",
+                                "enable_push",
+                                rules.operatorMayPush(),
+                                "enable_push_whitelist",
+                                rules.operatorMayPush(),
+                                "push_whitelist_usernames",
+                                rules.operatorMayPush() ? List.of("operator") : List.of(),
+                                "enable_status_check",
+                                true,
+                                "status_check_contexts",
+                                checks,
+                                "required_approvals",
+                                rules.requiredReviews(),
+                                "dismiss_stale_approvals",
+                                rules.dismissStale()));
+        boolean others = !rules.squashOnly();
+        gitea.admin()
+                .send(
+                        "PATCH",
+                        repo,
+                        Map.of(
+                                "has_pull_requests", true,
+                                "allow_merge_commits", others,
+                                "allow_rebase", others,
+                                "allow_rebase_explicit", others,
+                                "allow_fast_forward_only_merge", others,
+                                "allow_squash_merge", true,
+                                "default_merge_style", others ? "merge" : "squash"));
+    }
+
+    @Override
+    public void check(String commit, String name, Forge.CommitStatus.State state) {
+        gitea.user(BOT)
+                .post(
+                        repo + "/statuses/" + commit,
+                        Map.of("context", name, "state", state.name().toLowerCase(Locale.ROOT)));
+    }
+
+    @Override
+    public void updateBranch(String account, long number) {
+        head(number);
+        gitea.user(account).send("POST", pull(number) + "/update?style=merge", null);
+        String head = head(number);
+        Wait.until(
+                "Gitea has recorded the push",
+                PROCESSED_WITHIN,
+                () -> gitea.admin()
+                        .get(repo + "/issues/" + number + "/timeline")
+                        .toString()
+                        .contains(head));
+    }
+
+    @Override
+    public void setDraft(long number, boolean draft) {
+        String title = gitea.admin().get(pull(number)).path("title").asText().replaceFirst("^WIP: ", "");
+        gitea.admin().send("PATCH", pull(number), Map.of("title", (draft ? "WIP: " : "") + title));
+    }
+
+    @Override
+    public void requestChanges(String account, long number, String text, String path, int line, String lineComment) {
+        gitea.user(account)
+                .post(
+                        pull(number) + "/reviews",
+                        Map.of(
+                                "event",
+                                "REQUEST_CHANGES",
+                                "commit_id",
+                                head(number),
+                                "body",
+                                text,
+                                "comments",
+                                List.of(Map.of("path", path, "new_position", line, "body", lineComment))));
+    }
+
+    @Override
     public void rename(String account, String login) {
         String before = gitea.user(account).get("/user").path("login").asText();
         renameLogin(before, login);

@@ -72,6 +72,20 @@ interface HostedRepository extends AutoCloseable {
             Set<String> labels,
             Set<Long> reviewers) {}
 
+    /**
+     * The rules of {@code main}. The status {@code holdpoint} is always required too. GitLab has no named checks: its CI starts the
+     * required ones for each head, and the pipeline must succeed. GitLab Free requires no reviews.
+     *
+     * @param squashOnly on GitLab, a merge commit follows the squashed one
+     * @param operatorMayPush nobody else may
+     */
+    record Protection(
+            List<String> requiredChecks,
+            int requiredReviews,
+            boolean dismissStale,
+            boolean squashOnly,
+            boolean operatorMayPush) {}
+
     ForgeType type();
 
     Set<Feature> features();
@@ -156,6 +170,20 @@ interface HostedRepository extends AutoCloseable {
 
     /** Presses the merge button, which makes a merge commit. */
     void merge(String account, long number);
+
+    /** Replaces the rules of {@code main}. */
+    void protect(Protection rules);
+
+    /** Reports a check's state, as CI does. */
+    void check(String commit, String name, Forge.CommitStatus.State state);
+
+    /** Merges {@code main} into the pull request's branch, as the button "Update branch" does. */
+    void updateBranch(String account, long number);
+
+    void setDraft(long number, boolean draft);
+
+    /** Requests changes with a text and one line comment. On GitLab the text is a comment. */
+    void requestChanges(String account, long number, String text, String path, int line, String lineComment);
 
     /** Changes the account's login. Its id, its token and its name in this interface stay. */
     void rename(String account, String login);

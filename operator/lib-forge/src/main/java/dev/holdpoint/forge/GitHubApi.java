@@ -11,9 +11,11 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 
@@ -30,6 +32,8 @@ final class GitHubApi {
 
     private final Supplier<GitHubCredential> credential;
     private final RestClient client;
+    private final RestClient graphQl;
+    private final ForgeAddress address;
     private final Clock clock;
     private final Deque<Instant> writes = new ArrayDeque<>();
     private volatile Optional<Self> self = Optional.empty();
@@ -41,12 +45,18 @@ final class GitHubApi {
         this.repo = "/repos/" + address.path();
         this.credential = credential;
         this.clock = clock;
-        this.client = client(
-                address,
-                () -> credential.get().token(),
+        this.address = address;
+        Supplier<String> token = () -> credential.get().token();
+        String permissions = "check that the role's App or token is valid, has access to " + address.path()
+                + ", and has the permissions in docs/install/forges.md#github";
+        this.client = client(address, token, trust, permissions, clock);
+        // GraphQL has its own rate limit and, on Enterprise Server, its own path.
+        this.graphQl = new RestClient(
+                root(address).replaceFirst("/v3$", ""),
+                new RestClient.Credentials("Authorization", "Bearer ", token),
+                HEADERS,
                 trust,
-                "check that the role's App or token is valid, has access to " + address.path()
-                        + ", and has the permissions in docs/install/forges.md#github",
+                permissions,
                 clock);
     }
 
@@ -111,6 +121,31 @@ final class GitHubApi {
     /** Empty when the list does not exist, or the credential may not read it. */
     Optional<List<JsonNode>> allIfReadable(String path) {
         return signedIn(() -> client.allIfReadable(path, 403, 404));
+    }
+
+    /** @param pointer where each page has its rows */
+    Optional<List<JsonNode>> allIfReadable(String path, String pointer) {
+        return signedIn(() -> client.allIfReadable(path, pointer, 403, 404));
+    }
+
+    /** Runs a GraphQL query, with the repository in the variables {@code owner} and {@code name}. Empty if it is forbidden. */
+    Optional<JsonNode> query(String query, Map<String, ?> variables) {
+        Map<String, Object> all = new HashMap<>(variables);
+        all.put("owner", address.owner());
+        all.put("name", address.name());
+        RestClient.Response response =
+                signedIn(() -> graphQl.send("POST", "/graphql", Map.of("query", query, "variables", all), 403));
+        JsonNode errors = response.body().path("errors");
+        if (!response.ok()
+                || Set.of("FORBIDDEN", "INSUFFICIENT_SCOPES")
+                        .contains(errors.at("/0/type").asText())) {
+            return Optional.empty();
+        }
+        if (!errors.isEmpty()) {
+            throw new Unavailable(
+                    "GitHub's GraphQL API reports an error (" + response.message() + "); Holdpoint retries");
+        }
+        return Optional.of(response.body().path("data"));
     }
 
     /** GitHub asks for writes one at a time. */

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
@@ -64,8 +65,9 @@ public final class GitHubAudit implements ForgeAudit {
         if (account != Account.READER) {
             granted.properties().stream()
                     .filter(has -> !has.getValue().asText().equals(READ) && !WRITE.equals(needed.get(has.getKey())))
-                    // Needed only if a stack has drift checks, whose status reports a refusal.
-                    .filter(has -> account != Account.OPERATOR || !has.getKey().equals("issues"))
+                    // Issues are for drift checks. Statuses let a ruleset tie the required check to this App.
+                    .filter(has -> account != Account.OPERATOR
+                            || !Set.of("issues", "statuses").contains(has.getKey()))
                     .forEach(has -> problems.add(new Problem(
                             false,
                             "the App has the permission " + has.getKey() + ": "

@@ -20,6 +20,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
@@ -148,26 +149,58 @@ public final class GitHubForge implements Forge {
     }
 
     @Override
-    public Set<Long> pushers(PullRequest pullRequest) {
-        String path = repo + "/pulls/" + pullRequest.number();
+    public void edit(long number, String title, String body) {
+        api.write(
+                "PATCH",
+                repo + "/pulls/" + number,
+                Map.of("title", Excerpt.marked(title, TITLE_LIMIT), "body", Excerpt.marked(body, COMMENT_LIMIT)));
+    }
+
+    @Override
+    public Set<Push> pushes(PullRequest pull) {
+        String path = repo + "/pulls/" + pull.number();
         JsonNode json = api.get(path).body();
-        Optional<GitHubPushes> pushes = GitHubPushes.of(api, json);
-        Set<Long> accounts = new HashSet<>();
-        if (pushes.isEmpty()) {
+        Optional<GitHubPushes> listed = GitHubPushes.of(api, json);
+        Set<Push> pushes = new HashSet<>();
+        if (listed.isEmpty()) {
             // A fork that we cannot read: its commits are all that GitHub shows.
-            accounts.add(GitHubJson.user(json));
+            pushes.add(new Push(GitHubJson.user(json), "", ""));
             api.all(path + "/commits").stream()
                     .flatMap(commit -> Stream.of(commit.at("/author/id"), commit.at("/committer/id")))
-                    .forEach(id -> accounts.add(id.asLong()));
-            accounts.remove(0L);
-        } else if (pushes.get().lists(pushes.get().head()) && pushes.get().lists(pullRequest.headCommit())) {
-            accounts.addAll(pushes.get().actors(JsonFields.time(json, "/created_at")));
+                    .forEach(id -> pushes.add(new Push(id.asLong(), "", "")));
+        } else if (listed.get().lists(listed.get().head()) && listed.get().lists(pull.headCommit())) {
+            pushes.addAll(listed.get().ofBranch(JsonFields.time(json, "/created_at")));
         } else {
-            throw new Unavailable("GitHub does not list who pushed the head of pull request " + pullRequest.number()
+            throw new Unavailable("GitHub does not list who pushed the head of pull request " + pull.number()
                     + " yet; if this stays, push to its branch once more");
         }
-        accounts.remove(api.self());
-        return accounts;
+        long own = api.self();
+        pushes.removeIf(push -> push.account() == own || push.account() == 0);
+        return pushes;
+    }
+
+    @Override
+    public List<UnmetRule> unmetRules(PullRequest pull) {
+        return new GitHubRules(api).unmet(pull);
+    }
+
+    @Override
+    public MergeResult merge(PullRequest pull, String head, String title, String body) {
+        return new GitHubMerge(api).merge(pull.number(), head, title, body);
+    }
+
+    @Override
+    public Map<String, String> mergeQueue(String baseBranch) {
+        String prefix = "heads/gh-readonly-queue/" + baseBranch + "/pr-";
+        return api.get(repo + "/git/matching-refs/" + encode(prefix)).rows().stream()
+                .filter(ref -> JsonFields.text(ref, "/ref").matches(Pattern.quote("refs/" + prefix) + "[^/]+"))
+                .collect(Collectors.toMap(
+                        ref -> JsonFields.text(ref, "/ref"), ref -> JsonFields.text(ref, "/object/sha")));
+    }
+
+    @Override
+    public List<Remark> remarks(long number) {
+        return Remarks.of(comments(number), GitHubReviews.remarks(api, number), api.self());
     }
 
     @Override
@@ -239,8 +272,9 @@ public final class GitHubForge implements Forge {
     }
 
     @Override
-    public void requestReviews(long number, List<Long> accounts) {
-        List<String> names = api.all(repo + "/collaborators").stream()
+    public void requestReviews(long number, List<Long> accounts, Optional<Instant> renewBefore) {
+        // Some tokens may not list collaborators, which the audit reports. People can review without being asked.
+        List<String> names = api.allIfReadable(repo + "/collaborators").orElse(List.of()).stream()
                 .filter(user -> accounts.contains(user.path("id").asLong()))
                 .map(user -> JsonFields.text(user, "/login"))
                 .toList();

@@ -38,7 +38,8 @@ final class GitHubJson {
                 text(json, "/title"),
                 text(json, "/head/sha"),
                 user(json),
-                json.path("draft").asBoolean());
+                json.path("draft").asBoolean(),
+                json.at("/user/type").asText().equals("Bot"));
     }
 
     /** A deleted fork has no {@code head.repo}. */

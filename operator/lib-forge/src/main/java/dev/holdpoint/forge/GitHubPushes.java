@@ -4,6 +4,7 @@ import static dev.holdpoint.forge.JsonFields.text;
 import static dev.holdpoint.forge.JsonFields.time;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.holdpoint.ports.Forge;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -24,7 +25,7 @@ record GitHubPushes(List<Push> pushes, String head) {
     static final Duration SETTLING = Duration.ofSeconds(10);
 
     /** @param actor 0 for a deleted account */
-    record Push(String commit, Instant time, long actor, boolean deletion) {}
+    record Push(String before, String commit, Instant time, long actor, boolean deletion) {}
 
     /** Empty for a fork that is deleted, or that the credential cannot read. */
     static Optional<GitHubPushes> of(GitHubApi api, JsonNode pullRequest) {
@@ -40,6 +41,7 @@ record GitHubPushes(List<Push> pushes, String head) {
 
     private static Push push(JsonNode json) {
         return new Push(
+                text(json, "/before"),
                 text(json, "/after"),
                 time(json, "/timestamp"),
                 json.at("/actor/id").asLong(),
@@ -55,12 +57,15 @@ record GitHubPushes(List<Push> pushes, String head) {
         return !timesOf(commit).isEmpty();
     }
 
-    /** Everyone who pushed, apart from those who pushed to an older branch that was deleted before the pull request was opened. */
-    Set<Long> actors(Instant opened) {
+    /** All pushes, apart from those to an older branch that was deleted before the pull request was opened. */
+    Set<Forge.Push> ofBranch(Instant opened) {
         return pushes.stream()
                 .takeWhile(push -> !push.deletion() || !push.time().isBefore(opened))
-                .map(Push::actor)
-                .filter(actor -> actor > 0)
+                .filter(push -> push.actor() > 0)
+                .map(push -> new Forge.Push(
+                        push.actor(),
+                        push.before().replaceFirst("^0+$", ""),
+                        push.commit().replaceFirst("^0+$", "")))
                 .collect(Collectors.toSet());
     }
 

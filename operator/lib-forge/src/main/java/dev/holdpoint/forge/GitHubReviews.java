@@ -9,10 +9,14 @@ import dev.holdpoint.core.approval.AddressText;
 import dev.holdpoint.core.approval.Decision;
 import dev.holdpoint.core.approval.ForgeAccount;
 import dev.holdpoint.core.approval.ForgeReview;
+import dev.holdpoint.ports.Forge;
 import dev.holdpoint.ports.Unavailable;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -47,6 +51,34 @@ final class GitHubReviews {
             throw new Unavailable("GitHub does not list the push of commit " + head + " yet; Holdpoint retries");
         }
         return rows.stream().map(row -> review(row, pushes, forge, number)).toList();
+    }
+
+    /** The texts of the submitted reviews, and their line comments. GitHub shows a draft's comments only to its author. */
+    static List<Forge.Remark> remarks(GitHubApi api, long number) {
+        String path = api.repo + "/pulls/" + number;
+        List<Forge.Remark> remarks = new ArrayList<>();
+        Map<Long, Instant> submitted = new HashMap<>();
+        for (JsonNode row : api.all(path + "/reviews")) {
+            if (!text(row, "/state").equals("PENDING")) {
+                Forge.Remark.Kind kind = switch (text(row, "/state")) {
+                    case APPROVED -> Forge.Remark.Kind.APPROVAL;
+                    case REJECTED -> Forge.Remark.Kind.REQUEST_CHANGES;
+                    default -> Forge.Remark.Kind.COMMENT;
+                };
+                submitted.put(number(row, "/id"), time(row, "/submitted_at"));
+                remarks.add(Remarks.text(
+                        GitHubJson.user(row), kind, row.path("body").asText(""), time(row, "/submitted_at")));
+            }
+        }
+        for (JsonNode row : submitted.isEmpty() ? List.<JsonNode>of() : api.all(path + "/comments")) {
+            remarks.add(Remarks.onLine(
+                    GitHubJson.user(row),
+                    text(row, "/path"),
+                    List.of(row.path("original_line"), row.path("line")),
+                    text(row, "/body"),
+                    submitted.getOrDefault(row.path("pull_request_review_id").asLong(), time(row, "/created_at"))));
+        }
+        return remarks;
     }
 
     /** No activity announces a late record, so a recent approval needs a retry. A rejection never waits. */

@@ -7,6 +7,7 @@ import static dev.holdpoint.forge.GitLabText.QUICK_ACTIONS;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.holdpoint.api.PullRequestState;
 import dev.holdpoint.core.approval.ForgeReview;
+import dev.holdpoint.core.text.Excerpt;
 import dev.holdpoint.ports.Forge;
 import dev.holdpoint.ports.ForgeIssues;
 import dev.holdpoint.ports.Unavailable;
@@ -27,11 +28,13 @@ public final class GitLabForge implements Forge {
     /** GitLab accepts a million characters; a page of this size still renders quickly. */
     private static final int COMMENT_LIMIT = 262_144;
 
+    private static final int TITLE_LIMIT = 255;
+
     private final GitLabProject project;
     private final RestClient api;
     private final GitLabStatuses statuses;
     private final GitLabActivity activity;
-    private final GitLabPushers pushers;
+    private final GitLabPushes pushes;
 
     /** @param trust empty for the Java platform's certificate authorities */
     public GitLabForge(ForgeAddress address, Supplier<String> token, Optional<SSLContext> trust, Clock clock) {
@@ -39,7 +42,7 @@ public final class GitLabForge implements Forge {
         api = project.api();
         statuses = new GitLabStatuses(project);
         activity = new GitLabActivity(project);
-        pushers = new GitLabPushers(project);
+        pushes = new GitLabPushes(project);
     }
 
     @Override
@@ -64,15 +67,14 @@ public final class GitLabForge implements Forge {
 
     @Override
     public PullRequest open(String head, String base, String title, String body) {
-        long self = project.self();
-        String description = CLOSING_WORDS.escape(QUICK_ACTIONS.escape(body));
+        String description = description(body);
         RestClient.Response created = api.send(
                 "POST",
                 project.path() + "/merge_requests",
                 Map.of("source_branch", head, "target_branch", base, "title", title, "description", description),
                 409);
         if (created.ok()) {
-            return GitLabJson.pullRequest(created.body(), self);
+            return GitLabJson.pullRequest(created.body(), project);
         }
         return list("&source_branch=" + encode(head) + "&target_branch=" + encode(base)).stream()
                 .filter(open -> open.head().equals(head))
@@ -87,9 +89,8 @@ public final class GitLabForge implements Forge {
     }
 
     private List<PullRequest> list(String filter) {
-        long self = project.self();
         return api.all(project.path() + "/merge_requests?state=opened&order_by=created_at&sort=asc" + filter).stream()
-                .map(json -> GitLabJson.pullRequest(json, self))
+                .map(json -> GitLabJson.pullRequest(json, project))
                 .toList();
     }
 
@@ -97,7 +98,7 @@ public final class GitLabForge implements Forge {
     public Optional<PullRequest> get(long number) {
         RestClient.Response found = api.get(project.mergeRequest(number), 404);
         if (found.ok()) {
-            return Optional.of(GitLabJson.pullRequest(found.body(), project.self()));
+            return Optional.of(GitLabJson.pullRequest(found.body(), project));
         }
         // Lost access gives 404 too, and must not pass for a deleted merge request. This throws then.
         api.get(project.path() + "/merge_requests?per_page=1");
@@ -189,9 +190,9 @@ public final class GitLabForge implements Forge {
 
     /** GitLab ignores accounts without access. GitLab Free keeps only the first reviewer, so those that people chose go first. */
     @Override
-    public void requestReviews(long number, List<Long> accounts) {
+    public void requestReviews(long number, List<Long> accounts, Optional<Instant> renewBefore) {
         GitLabReviews reviews = new GitLabReviews(project, number);
-        clearOutdatedApprovals(number, reviews, accounts);
+        clearOutdatedApprovals(number, reviews, accounts, renewBefore);
         if (!reviews.reviewers().containsAll(accounts)) {
             List<Long> reviewers = Stream.concat(reviews.reviewers().stream(), accounts.stream())
                     .distinct()
@@ -201,20 +202,25 @@ public final class GitLabForge implements Forge {
     }
 
     /** GitLab offers no Approve button to a person whose approval it still shows. */
-    private void clearOutdatedApprovals(long number, GitLabReviews reviews, List<Long> accounts) {
-        String mentions = reviews.outdatedApprovers().entrySet().stream()
+    private void clearOutdatedApprovals(
+            long number, GitLabReviews reviews, List<Long> accounts, Optional<Instant> renewBefore) {
+        Map<Long, String> outdated = reviews.outdatedApprovers(renewBefore);
+        boolean noneCounts = outdated.size() == reviews.approvalCount()
+                && (renewBefore.isPresent() || accounts.containsAll(outdated.keySet()));
+        String mentions = outdated.entrySet().stream()
                 .filter(approver -> accounts.contains(approver.getKey()))
                 .map(approver -> "@" + approver.getValue())
                 .sorted()
                 .collect(Collectors.joining(", "));
         // A reset removes all approvals, the current ones too. 401: only a bot account may reset.
         if (mentions.isEmpty()
-                || (!reviews.hasCurrentApproval()
+                || (noneCounts
                         && api.send("PUT", project.mergeRequest(number) + "/reset_approvals", null, 401, 403)
                                 .ok())) {
             return;
         }
-        String marker = "<!-- holdpoint:approve-again " + reviews.head() + " -->\n";
+        String marker = "<!-- holdpoint:approve-again " + reviews.head()
+                + renewBefore.map(time -> " " + time).orElse("") + " -->\n";
         if (comment(number, Optional.empty(), marker).isEmpty()) {
             writeComment(
                     number,
@@ -230,8 +236,45 @@ public final class GitLabForge implements Forge {
     }
 
     @Override
-    public Set<Long> pushers(PullRequest pullRequest) {
-        return pushers.of(pullRequest.number());
+    public Set<Push> pushes(PullRequest pull) {
+        return pushes.of(pull.number());
+    }
+
+    @Override
+    public void edit(long number, String title, String body) {
+        String path = project.mergeRequest(number);
+        // The title's prefix is all that makes a draft.
+        String prefix = GitLabJson.flag(api.get(path).body(), "/draft") && !title.startsWith("Draft:") ? "Draft: " : "";
+        api.send(
+                "PUT",
+                path,
+                Map.of("title", Excerpt.marked(prefix + title, TITLE_LIMIT), "description", description(body)));
+    }
+
+    private static String description(String body) {
+        return CLOSING_WORDS.escape(QUICK_ACTIONS.escape(body));
+    }
+
+    @Override
+    public List<UnmetRule> unmetRules(PullRequest pull) {
+        return new GitLabRules(project).unmet(pull);
+    }
+
+    @Override
+    public MergeResult merge(PullRequest pull, String head, String title, String body) {
+        return new GitLabMerge(project).merge(pull.number(), head, title, body);
+    }
+
+    @Override
+    public List<Remark> remarks(long number) {
+        return Remarks.of(
+                List.of(),
+                // An internal note is hidden from some who can read the merge request.
+                project.userNotes(number)
+                        .filter(note -> !note.path("internal").asBoolean())
+                        .map(GitLabJson::remark)
+                        .toList(),
+                project.self());
     }
 
     @Override

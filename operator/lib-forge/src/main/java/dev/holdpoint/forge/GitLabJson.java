@@ -18,8 +18,7 @@ import java.util.stream.Stream;
 final class GitLabJson {
     private GitLabJson() {}
 
-    /** @param self the id of our own account */
-    static Forge.PullRequest pullRequest(JsonNode json, long self) {
+    static Forge.PullRequest pullRequest(JsonNode json, GitLabProject project) {
         PullRequestState state = state(json);
         return new Forge.PullRequest(
                 number(json, "/iid"),
@@ -27,7 +26,7 @@ final class GitLabJson {
                 state,
                 isFork(json) ? "" : text(json, "/source_branch"),
                 text(json, "/target_branch"),
-                author(json) == self,
+                author(json) == project.self(),
                 QUICK_ACTIONS.unescape(
                         CLOSING_WORDS.unescape(json.path("description").asText(""))),
                 json.path("labels").valueStream().map(JsonNode::asText).collect(Collectors.toSet()),
@@ -38,7 +37,8 @@ final class GitLabJson {
                 text(json, "/title"),
                 head(json),
                 author(json),
-                flag(json, "/draft"));
+                flag(json, "/draft"),
+                project.isBot(author(json)));
     }
 
     /** A merge request is "locked" while GitLab merges it, and open again if that fails. */
@@ -80,6 +80,19 @@ final class GitLabJson {
                 text(note, "/body"),
                 created(note),
                 !time(note, "/updated_at").equals(created(note)));
+    }
+
+    /** A review has no text of its own on GitLab: its summary is a comment. */
+    static Forge.Remark remark(JsonNode note) {
+        JsonNode position = note.path("position");
+        return position.hasNonNull("new_path")
+                ? Remarks.onLine(
+                        author(note),
+                        text(position, "/new_path"),
+                        List.of(position.path("new_line"), position.path("old_line")),
+                        text(note, "/body"),
+                        created(note))
+                : Remarks.text(author(note), Forge.Remark.Kind.COMMENT, text(note, "/body"), created(note));
     }
 
     static boolean flag(JsonNode json, String pointer) {

@@ -74,16 +74,25 @@ final class GitLabProject {
         return known.id;
     }
 
-    /** False for a bot, a service account and a deleted account. Remembered, because GitLab allows 300 lookups in ten minutes. */
+    /** False for a bot, a service account and a deleted account. */
     boolean isPerson(long account) {
+        return bot(account).equals(Optional.of(false));
+    }
+
+    boolean isBot(long account) {
+        return bot(account).orElse(false);
+    }
+
+    /** Empty for a deleted account. Remembered, because GitLab allows 300 lookups in ten minutes. */
+    private Optional<Boolean> bot(long account) {
         if (!bots.containsKey(account)) {
             RestClient.Response user = api.get("/users/" + account, 404);
             if (!user.ok()) {
-                return false;
+                return Optional.empty();
             }
             bots.put(account, GitLabJson.flag(user.body(), "/bot"));
         }
-        return !bots.get(account);
+        return Optional.of(bots.get(account));
     }
 
     /** The system notes of a merge request, oldest first. Nobody can write, edit or delete one. */

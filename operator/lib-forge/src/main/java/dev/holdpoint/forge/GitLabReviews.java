@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -35,9 +36,9 @@ final class GitLabReviews {
     /** Values of {@code detailed_merge_status} during which GitLab may be about to remove approvals. */
     private static final Set<String> SYNCING = Set.of("preparing", "checking", "approvals_syncing");
 
-    private static final String APPROVED = "approved this merge request";
+    static final String APPROVED = "approved this merge request";
     private static final String REVOKED = "unapproved this merge request";
-    private static final String REJECTED = "requested changes";
+    static final String REJECTED = "requested changes";
 
     private final GitLabProject project;
     private final JsonNode mergeRequest;
@@ -121,15 +122,22 @@ final class GitLabReviews {
                 .collect(Collectors.toSet()));
     }
 
-    /** The user names, by id, of the accounts whose approval GitLab shows although it is not for the current head. */
-    Map<Long, String> outdatedApprovers() {
+    /** The user names, by id, of the accounts whose approval GitLab shows although it is for another head, or too old. */
+    Map<Long, String> outdatedApprovers(Optional<Instant> renewBefore) {
         return approvals.stream()
-                .filter(approval -> !approval(approval).commit().equals(head()))
+                .filter(approval -> isOutdated(approval(approval), renewBefore))
                 .collect(Collectors.toMap(it -> number(it, "/user/id"), it -> text(it, "/user/username")));
     }
 
-    boolean hasCurrentApproval() {
-        return approvals.size() > outdatedApprovers().size();
+    private boolean isOutdated(ForgeReview approval, Optional<Instant> renewBefore) {
+        return !approval.commit().equals(head())
+                || renewBefore
+                        .filter(Instant.ofEpochMilli(approval.id())::isBefore)
+                        .isPresent();
+    }
+
+    int approvalCount() {
+        return approvals.size();
     }
 
     private ForgeReview approval(JsonNode approval) {

@@ -5,12 +5,10 @@ import dev.holdpoint.api.PullRequestState;
 import dev.holdpoint.core.approval.ForgeReview;
 import dev.holdpoint.ports.Forge;
 import dev.holdpoint.ports.ForgeIssues;
-import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.ports.Unavailable;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -26,16 +24,15 @@ public final class GiteaForge implements Forge {
     /** Gitea accepts megabytes; a page of this size still renders quickly. */
     private static final int COMMENT_LIMIT = 262_144;
 
-    private static final int PAGE_SIZE = 50;
-    private static final int MAX_PAGES = 100;
-
     /** Gitea's times have whole seconds, and an update is stamped before its transaction commits. */
     private static final Duration OVERLAP = Duration.ofSeconds(2);
 
     private final ForgeAddress address;
     private final RestClient api;
     private final String repo;
-    private final GiteaPushers pushers;
+    private final GiteaPushes pushes;
+    private final GiteaRules rules;
+    private final GiteaMerge merge;
     private final Supplier<String> token;
     private volatile Optional<Identity> self = Optional.empty();
 
@@ -62,7 +59,10 @@ public final class GiteaForge implements Forge {
                 "check that the role's token is valid, has the scopes in docs/install/forges.md, and that its account can"
                         + " write to " + address.path(),
                 clock);
-        this.pushers = new GiteaPushers(api, repo);
+        this.pushes = new GiteaPushes(api, repo);
+        GiteaConflicts conflicts = new GiteaConflicts(clock);
+        this.rules = new GiteaRules(api, repo, conflicts);
+        this.merge = new GiteaMerge(api, repo, conflicts);
     }
 
     @Override
@@ -130,9 +130,34 @@ public final class GiteaForge implements Forge {
     }
 
     @Override
-    public Set<Long> pushers(PullRequest pullRequest) {
+    public void edit(long number, String title, String body) {
+        String path = repo + "/pulls/" + number;
+        // The title's prefix is all that makes a draft.
+        String prefix = api.get(path).body().path("draft").asBoolean() && !title.startsWith("WIP:") ? "WIP: " : "";
+        api.send("PATCH", path, Map.of("title", prefix + title, "body", body));
+    }
+
+    @Override
+    public Set<Push> pushes(PullRequest pull) {
         long own = self();
-        return pushers.of(pullRequest.number()).stream().filter(id -> id != own).collect(Collectors.toSet());
+        return pushes.of(pull.number()).stream()
+                .filter(push -> push.account() != own)
+                .collect(Collectors.toSet());
+    }
+
+    @Override
+    public List<UnmetRule> unmetRules(PullRequest pull) {
+        return rules.unmet(pull);
+    }
+
+    @Override
+    public MergeResult merge(PullRequest pull, String head, String title, String body) {
+        return merge.merge(pull.number(), head, title, body);
+    }
+
+    @Override
+    public List<Remark> remarks(long number) {
+        return Remarks.of(comments(number), GiteaRemarks.inReviews(api, repo + "/pulls/" + number), self());
     }
 
     @Override
@@ -258,7 +283,7 @@ public final class GiteaForge implements Forge {
     }
 
     @Override
-    public void requestReviews(long number, List<Long> accounts) {
+    public void requestReviews(long number, List<Long> accounts, Optional<Instant> renewBefore) {
         List<String> names = GiteaJson.list(api.get(repo + "/reviewers").body())
                 .valueStream()
                 .filter(user -> accounts.contains(user.path("id").asLong()))
@@ -289,7 +314,7 @@ public final class GiteaForge implements Forge {
     @Override
     public Activity activity(Optional<Instant> since) {
         String issues = repo + "/issues?type=pulls&state=all";
-        RestClient.Response first = api.get(since.map(time -> issues + "&since=" + time + "&limit=" + PAGE_SIZE)
+        RestClient.Response first = api.get(since.map(time -> issues + "&since=" + time + "&limit=" + GiteaPages.SIZE)
                 .orElse(issues + "&limit=1"));
         Instant cursor = first.requiredDate().minus(OVERLAP);
         if (since.isEmpty() || first.body().isEmpty()) {
@@ -302,32 +327,7 @@ public final class GiteaForge implements Forge {
                 cursor);
     }
 
-    /**
-     * Every page of a list. A short page does not prove the end: an administrator can lower the page size, and Gitea drops other
-     * people's draft reviews from a page after it has cut it.
-     */
     private List<JsonNode> all(String path) {
-        List<JsonNode> rows = new ArrayList<>();
-        long largest = 0;
-        long before = -1;
-        for (int page = 1; page <= MAX_PAGES; page++) {
-            RestClient.Response response =
-                    api.get(path + (path.contains("?") ? "&" : "?") + "limit=" + PAGE_SIZE + "&page=" + page);
-            JsonNode list = GiteaJson.list(response.body());
-            list.forEach(rows::add);
-            largest = Math.max(largest, list.size());
-            long total = response.headers().firstValueAsLong("X-Total-Count").orElse(-1);
-            if (page > 1 && total != before) {
-                // Rows have moved between pages, so one may have been skipped.
-                throw new Unavailable("the forge's list changed while it was read; Holdpoint retries");
-            }
-            before = total;
-            long covered = page * (largest == 0 ? PAGE_SIZE : largest);
-            if (total < 0 ? list.isEmpty() : covered >= total && (rows.size() >= total || list.isEmpty())) {
-                return rows;
-            }
-        }
-        throw new Stalled("the forge's list " + path + " has more than " + MAX_PAGES
-                + " pages; withdraw the change and open a new one");
+        return GiteaPages.all(api, path);
     }
 }

@@ -19,6 +19,9 @@ import java.util.Set;
 
 /** Reads Gitea's responses. A response that lacks a field on which an approval depends is an error, never a default. */
 final class GiteaJson {
+    /** The account of Gitea Actions, which is the only bot that the API marks. */
+    private static final long ACTIONS_USER = -2;
+
     private GiteaJson() {}
 
     /** @param self the id of our own account */
@@ -45,7 +48,8 @@ final class GiteaJson {
                 text(json, "/title"),
                 json.at("/head/sha").asText(""),
                 json.at("/user/id").asLong(),
-                json.path("draft").asBoolean());
+                json.path("draft").asBoolean(),
+                json.at("/user/id").asLong() == ACTIONS_USER);
     }
 
     /**

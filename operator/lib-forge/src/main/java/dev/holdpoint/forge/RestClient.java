@@ -124,12 +124,17 @@ final class RestClient {
 
         /** The forge's explanation of an error, as one short line. */
         String message() {
+            return Excerpt.marked(reason(), 200);
+        }
+
+        /** The forge's whole explanation of an error, as one line. */
+        String reason() {
             String text = Stream.of("/message", "/errors/0/message", "/error", "/error_description")
                     .map(body::at)
                     .filter(part -> !part.isMissingNode() && !part.isNull())
                     .map(part -> part.isValueNode() ? part.asText() : part.toString())
                     .collect(Collectors.joining(": "));
-            return Excerpt.marked(text.replaceAll("\\p{Cntrl}+", " "), 200);
+            return text.replaceAll("\\p{Cntrl}+", " ").strip();
         }
 
         /** The path of a list's next page. Only the link's query is used, so a link cannot lead to another host or path. */
@@ -147,11 +152,7 @@ final class RestClient {
 
         /** The rows of a list. */
         List<JsonNode> rows() {
-            if (!body.isArray()) {
-                throw new Stalled("the forge's response has no usable list; check that spec.forge.type of the"
-                        + " ChangeRepository names this forge's software");
-            }
-            return body.valueStream().toList();
+            return JsonFields.field(body, "", JsonNode::isArray).valueStream().toList();
         }
     }
 
@@ -166,6 +167,11 @@ final class RestClient {
 
     /** Like {@link #all}, but empty when the forge answers with one of these error statuses. */
     Optional<List<JsonNode>> allIfReadable(String path, int... expected) {
+        return allIfReadable(path, "", expected);
+    }
+
+    /** @param pointer where each page has its rows */
+    Optional<List<JsonNode>> allIfReadable(String path, String pointer, int... expected) {
         List<JsonNode> rows = new ArrayList<>();
         String page =
                 path.contains("per_page=") ? path : path + (path.contains("?") ? "&" : "?") + "per_page=" + PAGE_SIZE;
@@ -174,10 +180,11 @@ final class RestClient {
             if (!response.ok()) {
                 return Optional.empty();
             }
-            rows.addAll(response.rows());
+            JsonNode list = JsonFields.field(response.body(), pointer, JsonNode::isArray);
+            list.forEach(rows::add);
             Optional<String> next = response.nextPage(path);
             if (next.isEmpty()) {
-                if (response.body().size() >= PAGE_SIZE) {
+                if (list.size() >= PAGE_SIZE) {
                     // A full page keeps its ETag when a row is added behind it, and a 304 has no Link.
                     cache.remove(page);
                 }

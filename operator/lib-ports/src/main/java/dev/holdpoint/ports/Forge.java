@@ -4,8 +4,10 @@ import dev.holdpoint.api.PullRequestState;
 import dev.holdpoint.core.approval.ForgeReview;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * The pull requests of one repository on a forge, as one account sees them. Every call throws {@link Unavailable} when the forge
@@ -39,11 +41,41 @@ public interface Forge {
     /** The ref of this repository that follows a pull request's head, also when its branch is in a fork. */
     String headRef(long number);
 
+    /** Replaces the title and the description. A draft stays a draft. */
+    void edit(long number, String title, String body);
+
     /**
-     * The ids of the accounts other than ours that pushed to a pull request's branch, also before it was opened as far as the forge
-     * tells. In case of doubt an account is included. A push may take some seconds to show.
+     * The pushes to a pull request's branch by accounts other than ours, also before it was opened as far as the forge tells. In case
+     * of doubt a push is included. A push may take some seconds to show.
      */
-    Set<Long> pushers(PullRequest pullRequest);
+    Set<Push> pushes(PullRequest pull);
+
+    /** The ids of the accounts in {@link #pushes}. */
+    default Set<Long> pushers(PullRequest pullRequest) {
+        return pushes(pullRequest).stream().map(Push::account).collect(Collectors.toSet());
+    }
+
+    /**
+     * The base branch's rules that keep the pull request's head from being merged now, apart from Holdpoint's own status. Works with
+     * a writer's token.
+     */
+    List<UnmetRule> unmetRules(PullRequest pull);
+
+    /**
+     * Merges with the repository's own method, if {@code head} is still the head. Bypasses no rule. A rebase or fast-forward writes
+     * no commit of its own, so the title and body are then unused.
+     *
+     * @param title without the pull request's number, which is appended
+     */
+    MergeResult merge(PullRequest pull, String head, String title, String body);
+
+    /** By full ref name, the commits of the merge queue's entries that need Holdpoint's status. Cheap to poll. */
+    default Map<String, String> mergeQueue(String baseBranch) {
+        return Map.of();
+    }
+
+    /** The review texts, line comments and comments by accounts other than ours, oldest first. None is blank or a draft. */
+    List<Remark> remarks(long number);
 
     /** Whether the forge has finished its background work on the push that made this commit the head. May block for a few seconds. */
     default boolean hasProcessed(PullRequest pullRequest, String head) {
@@ -73,8 +105,14 @@ public interface Forge {
 
     void setStatus(String commit, CommitStatus status);
 
-    /** Requests reviews from those of the accounts that can review the repository. */
-    void requestReviews(long number, List<Long> accounts);
+    /**
+     * Requests reviews from those of the accounts that can review the repository. Where a person cannot approve twice, their approval
+     * of an earlier head is cleared, or they are asked to renew it.
+     *
+     * @param renewBefore older approvals of the current head are outdated too; if empty, the approvals of accounts that are not asked
+     *     are kept
+     */
+    void requestReviews(long number, List<Long> accounts, Optional<Instant> renewBefore);
 
     /**
      * All submitted reviews that approve or request changes, dismissed ones included, except those by accounts that the forge marks
@@ -100,6 +138,7 @@ public interface Forge {
      * @param mergeCommit empty unless it is merged
      * @param headCommit may lag behind a push by some seconds
      * @param author the id of the account that opened it
+     * @param authorIsBot false if the forge does not tell
      */
     record PullRequest(
             long number,
@@ -114,7 +153,56 @@ public interface Forge {
             String title,
             String headCommit,
             long author,
-            boolean draft) {}
+            boolean draft,
+            boolean authorIsBot) {}
+
+    /** One update of a pull request's branch. A commit that the forge does not tell is the empty string. */
+    record Push(long account, String before, String after) {}
+
+    /** @param text a lower-case clause that names the cause; contains names from the forge, so escape it for display */
+    record UnmetRule(Kind kind, String text) {
+        /** The causes. */
+        public enum Kind {
+            CHECK_FAILED,
+            CHECK_PENDING,
+            CHECK_MISSING,
+            /** Too few approving reviews, or none by a code owner. */
+            REVIEWS,
+            /** By anyone with write access, even without branch protection. */
+            CHANGES_REQUESTED,
+            DRAFT,
+            /** A conflict, an outdated branch, an unresolved thread or another known obstacle. */
+            MERGE_REFUSED,
+            /** The token may not read a rule, or the forge is still computing it. */
+            UNKNOWN
+        }
+    }
+
+    /** The outcome of {@link #merge}. */
+    sealed interface MergeResult {
+        /** Merged, now or earlier, and possibly by someone else. */
+        record Merged(String commit) implements MergeResult {}
+
+        /** The pull request has another head. */
+        record HeadMoved() implements MergeResult {}
+
+        /** The forge is still checking. Try again shortly. */
+        record NotYet(String why) implements MergeResult {}
+
+        /** @param why the forge's whole reason */
+        record Refused(String why) implements MergeResult {}
+    }
+
+    /** A text that somebody wrote on a pull request. A line comment has a path, and a line unless it is on a whole file. */
+    record Remark(
+            long author, Remark.Kind kind, Optional<String> path, Optional<Integer> line, String text, Instant time) {
+        /** The verdict of a review's own text. All other texts are comments. */
+        public enum Kind {
+            APPROVAL,
+            REQUEST_CHANGES,
+            COMMENT
+        }
+    }
 
     /** A comment on a pull request. */
     record Comment(long id, String text) {}

@@ -44,7 +44,7 @@ final class ReviewerRequests {
                 .limit(MAX_REVIEWERS)
                 .toList();
         if (!accounts.isEmpty()) {
-            forge.requestReviews(number, accounts);
+            forge.requestReviews(number, accounts, Optional.empty());
         }
         return Optional.of(status.round);
     }

@@ -5,22 +5,25 @@ import static dev.holdpoint.forge.JsonFields.number;
 import static dev.holdpoint.forge.JsonFields.text;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.holdpoint.ports.Forge.Push;
 import dev.holdpoint.ports.Stalled;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * Finds who pushed to a merge request's branch. Its system notes name those who added commits since it was opened. The project's push
  * events also name those who pushed before, or who only removed commits.
  */
-final class GitLabPushers {
+final class GitLabPushes {
     private static final Pattern PUSH_NOTE = Pattern.compile("added [0-9]+ commit|(?:restored|deleted) source branch");
 
     /** Events cannot be filtered by branch, so the search for the branch's creation ends this long before the merge request's. */
@@ -34,26 +37,37 @@ final class GitLabPushers {
     /** By merge request, so that later calls read only the pages with new events. */
     private final Map<Long, Search> searches = new ConcurrentHashMap<>();
 
-    private record Search(Set<Long> pushers, long newestEvent) {}
+    /** @param pushes with their times */
+    private record Search(Map<Push, Instant> pushes, long newestEvent) {}
 
-    GitLabPushers(GitLabProject project) {
+    GitLabPushes(GitLabProject project) {
         this.project = project;
     }
 
-    Set<Long> of(long number) {
+    Set<Push> of(long number) {
+        // GitLab stores a push's event before its note, so the notes are read first.
+        Map<Long, Long> noted = project.systemNotes(number).stream()
+                .filter(note -> PUSH_NOTE.matcher(text(note, "/body")).lookingAt())
+                .collect(Collectors.groupingBy(GitLabJson::author, Collectors.counting()));
         JsonNode mergeRequest = project.api().get(project.mergeRequest(number)).body();
-        Search search = search(mergeRequest, searches.getOrDefault(number, new Search(Set.of(), 0)));
+        Search search = search(mergeRequest, searches.getOrDefault(number, new Search(Map.of(), 0)));
         if (searches.size() >= MAX_REMEMBERED) {
             searches.clear();
         }
         searches.put(number, search);
-        Set<Long> pushers = new HashSet<>(search.pushers());
-        project.systemNotes(number).stream()
-                .filter(note -> PUSH_NOTE.matcher(text(note, "/body")).lookingAt())
-                .map(GitLabJson::author)
-                .forEach(pushers::add);
-        pushers.remove(project.self());
-        return pushers;
+        Set<Push> pushes = new HashSet<>(search.pushes().keySet());
+        noted.forEach((account, notes) -> {
+            long events = search.pushes().entrySet().stream()
+                    .filter(push -> push.getKey().account() == account
+                            && !push.getValue().isBefore(created(mergeRequest)))
+                    .count();
+            if (events < notes) {
+                pushes.add(new Push(account, "", ""));
+            }
+        });
+        long own = project.self();
+        pushes.removeIf(push -> push.account() == own);
+        return pushes;
     }
 
     /** Reads events, newest first, back to the branch's creation or to those that are known. */
@@ -65,13 +79,13 @@ final class GitLabPushers {
                 + LocalDate.ofInstant(opened.minus(LOOK_BACK), ZoneOffset.UTC)
                 + "&per_page=100";
         int[] privateFork = GitLabJson.isFork(mergeRequest) ? new int[] {403, 404} : new int[0];
-        Set<Long> pushers = new HashSet<>(known.pushers());
+        Map<Push, Instant> pushes = new HashMap<>(known.pushes());
         long newest = known.newestEvent();
         for (int page = 1; page <= MAX_PAGES; page++) {
             RestClient.Response response = project.api().get(events + "&page=" + page, privateFork);
             if (!response.ok()) {
-                pushers.add(GitLabJson.author(mergeRequest));
-                return new Search(pushers, newest);
+                pushes.put(new Push(GitLabJson.author(mergeRequest), "", ""), opened);
+                return new Search(pushes, newest);
             }
             boolean last = response.nextPage(events).isEmpty();
             for (JsonNode event : response.rows()) {
@@ -82,14 +96,19 @@ final class GitLabPushers {
                 // A push of more than three branches leaves one event that names none of them.
                 if (push.path("ref_type").asText().equals("branch")
                         && (named || (!push.hasNonNull("ref") && !isAction(push, "removed")))) {
-                    pushers.add(number(event, "/author_id"));
+                    pushes.put(
+                            new Push(
+                                    number(event, "/author_id"),
+                                    push.path("commit_from").asText(""),
+                                    push.path("commit_to").asText("")),
+                            created(event));
                     if (named && isAction(push, "created") && !created(event).isAfter(opened)) {
-                        return new Search(pushers, newest);
+                        return new Search(pushes, newest);
                     }
                 }
             }
             if (last) {
-                return new Search(pushers, newest);
+                return new Search(pushes, newest);
             }
         }
         throw new Stalled(

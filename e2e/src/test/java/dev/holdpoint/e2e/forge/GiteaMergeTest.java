@@ -1,0 +1,64 @@
+package dev.holdpoint.e2e.forge;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.holdpoint.e2e.forge.HostedRepository.Protection;
+import dev.holdpoint.ports.Forge.CommitStatus.State;
+import dev.holdpoint.ports.Forge.MergeResult;
+import dev.holdpoint.ports.Forge.UnmetRule;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Branch rules and merges on a real Gitea. */
+@ExtendWith(GiteaExtension.class)
+class GiteaMergeTest extends MergeContract {
+    GiteaMergeTest(HostedRepository.Factory gitea) {
+        super(gitea);
+    }
+
+    @Test
+    void required_checks_are_patterns() {
+        hosted.protect(new Protection(
+                List.of("CI / * (pull_request)", "{lint,vet}-[0-9]", "hold?oint*"), 0, false, false, false));
+        hosted.limitPageSize(2);
+        hosted.check(head, "CI / a/b (pull_request)", State.SUCCESS);
+        hosted.check(head, "CI / c (pull_request)", State.FAILURE);
+        hosted.check(head, "CI / c (push)", State.FAILURE);
+        hosted.check(head, "vet-x", State.FAILURE);
+        assertThat(unmet())
+                .extracting(UnmetRule::text)
+                .containsExactly(
+                        "the required check \"CI / c (pull_request)\" failed",
+                        "the required check \"{lint,vet}-[0-9]\" has not started");
+
+        hosted.check(head, "CI / c (pull_request)", State.SUCCESS);
+        hosted.check(head, "vet-1", State.SUCCESS);
+        assertThat(unmet()).isEmpty();
+        setOurStatus(State.SUCCESS);
+        assertThat(merge()).isInstanceOf(MergeResult.Merged.class);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"squash, More (#1)", "rebase, Preview/Nothing"})
+    void a_pull_request_with_only_empty_commits_is_merged_in_the_default_style(String style, String subjects)
+            throws IOException {
+        GiteaRepository repository = (GiteaRepository) hosted;
+        repository
+                .gitea
+                .admin()
+                .send("PATCH", repository.repo, Map.of("has_pull_requests", true, "default_merge_style", style));
+        ada.git("reset", "-q", "--hard", "HEAD^");
+        ada.git("commit", "-q", "--allow-empty", "-m", "Nothing");
+        ada.forcePush("edit");
+        pushEmptyCommit();
+
+        assertThat(unmet()).isEmpty();
+        assertThat(merge()).isEqualTo(new MergeResult.Merged(onMain("-1", "--format=%H")));
+        assertThat(onMain("--format=%s").replace('\n', '/')).isEqualTo(subjects + "/Edit main.tf");
+    }
+}

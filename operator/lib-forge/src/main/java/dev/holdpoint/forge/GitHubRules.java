@@ -1,0 +1,140 @@
+package dev.holdpoint.forge;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.holdpoint.ports.Forge;
+import dev.holdpoint.ports.Forge.UnmetRule;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Finds a pull request's unmet rules on GitHub. GitHub's own verdict, {@code mergeable_state}, is always "blocked" while Holdpoint's
+ * status is pending, so each rule is checked here. All requests are conditional, except one GraphQL query if reviews matter.
+ */
+record GitHubRules(GitHubApi api) {
+    private static final Set<String> PASSED = Set.of("success", "neutral", "skipped");
+
+    List<UnmetRule> unmet(Forge.PullRequest pull) {
+        JsonNode now = api.get(api.repo + "/pulls/" + pull.number()).body();
+        GitHubBranch base = GitHubBranch.read(api, pull.base());
+        List<UnmetRule> unmet = new ArrayList<>(checks(base, pull.headCommit()));
+        if (base.hasClassic() || base.has("pull_request") || hasRejection(pull.number())) {
+            unmet.addAll(
+                    GitHubGraphQl.read(api, pull.number())
+                            .map(facts -> reviews(base, facts))
+                            .orElse(
+                                    List.of(
+                                            new UnmetRule(
+                                                    UnmetRule.Kind.UNKNOWN,
+                                                    "the required reviews cannot be read; give the attestor the permissions Pull requests: read and Contents: read"))));
+        }
+        if (now.path("draft").asBoolean()) {
+            unmet.add(UnmetRules.DRAFT);
+        }
+        if (!now.path("mergeable").asBoolean()) {
+            unmet.add(now.path("mergeable").isBoolean() ? UnmetRules.CONFLICT : UnmetRules.CHECKING);
+        }
+        if (now.path("mergeable_state").asText().equals("behind")
+                || (base.has("required_status_checks", "strict_required_status_checks_policy") && isBehind(pull))) {
+            unmet.add(UnmetRules.OUTDATED);
+        }
+        if (!JsonFields.text(now, "/head/sha").equals(pull.headCommit())) {
+            unmet.add(UnmetRules.OTHER_HEAD);
+        }
+        return unmet;
+    }
+
+    private boolean isBehind(Forge.PullRequest pull) {
+        String range = GitHubApi.encode(pull.base()) + "..." + pull.headCommit();
+        return JsonFields.number(
+                        api.get(api.repo + "/compare/" + range + "?per_page=1").body(), "/behind_by")
+                > 0;
+    }
+
+    private List<UnmetRule> checks(GitHubBranch base, String commit) {
+        List<GitHubBranch.Check> required = base.requiredChecks().stream()
+                .filter(check -> !check.name().equals(Forge.STATUS_NAME))
+                .toList();
+        if (required.isEmpty()) {
+            return List.of();
+        }
+        String path = api.repo + "/commits/" + commit;
+        Optional<List<JsonNode>> runs = api.allIfReadable(path + "/check-runs", "/check_runs");
+        Optional<List<JsonNode>> statuses = api.allIfReadable(path + "/status", "/statuses");
+        return required.stream()
+                .flatMap(check -> check(check, runs, statuses).stream())
+                .distinct()
+                .toList();
+    }
+
+    /** If a check run and a status have the same name, both must pass. */
+    private static Optional<UnmetRule> check(
+            GitHubBranch.Check check, Optional<List<JsonNode>> runs, Optional<List<JsonNode>> statuses) {
+        List<String> states = new ArrayList<>();
+        runs.orElse(List.of()).stream()
+                .filter(run -> run.path("name").asText().equals(check.name()))
+                .filter(run -> check.app() == 0 || run.at("/app/id").asLong() == check.app())
+                .max(Comparator.comparingLong(run -> JsonFields.number(run, "/id")))
+                .ifPresent(run -> states.add(
+                        run.path("status").asText().equals("completed")
+                                ? run.path("conclusion").asText()
+                                : "pending"));
+        statuses.orElse(List.of()).stream()
+                .filter(status -> status.path("context").asText().equalsIgnoreCase(check.name()))
+                .forEach(status -> states.add(JsonFields.text(status, "/state")));
+        if (states.isEmpty() && (runs.isEmpty() || statuses.isEmpty())) {
+            return Optional.of(UnmetRules.unreadable(
+                    check.name(),
+                    runs.isEmpty()
+                            ? "give the attestor the permission Checks: read, which needs a GitHub App"
+                            : "give the attestor the permission Commit statuses: read"));
+        }
+        if (states.isEmpty()) {
+            return Optional.of(UnmetRules.missing(check.name()));
+        }
+        states.removeAll(PASSED);
+        if (states.isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                states.stream().allMatch("pending"::equals)
+                        ? UnmetRules.pending(check.name())
+                        : UnmetRules.failed(check.name()));
+    }
+
+    private boolean hasRejection(long number) {
+        return api.all(api.repo + "/pulls/" + number + "/reviews").stream()
+                .anyMatch(review -> review.path("state").asText().equals("CHANGES_REQUESTED"));
+    }
+
+    private static List<UnmetRule> reviews(GitHubBranch base, GitHubGraphQl facts) {
+        List<UnmetRule> unmet = new ArrayList<>();
+        long required = Math.max(
+                base.requiredReviews(),
+                facts.classic("requiredApprovingReviewCount").asLong());
+        long given = facts.writersWho("APPROVED").size();
+        boolean owners = base.has("pull_request", "require_code_owner_review")
+                || facts.classic("requiresCodeOwnerReviews").asBoolean();
+        // One of several owners is enough, and the others stay requested. So requests matter only without a decision.
+        boolean undecided = facts.decision().isEmpty() && owners && facts.awaitsCodeOwner();
+        if (given < required) {
+            unmet.add(UnmetRules.reviews(required, given));
+        } else if (undecided || facts.decision().equals("REVIEW_REQUIRED")) {
+            unmet.add(
+                    new UnmetRule(
+                            UnmetRule.Kind.REVIEWS,
+                            owners && facts.awaitsCodeOwner()
+                                    ? "the base branch requires an approving review by a code owner"
+                                    : "the base branch requires another approving review, such as a code owner's or one of the latest push"));
+        }
+        facts.writersWho("CHANGES_REQUESTED").forEach(login -> unmet.add(UnmetRules.changesRequested(login)));
+        if (facts.hasOpenThread()
+                && (base.has("pull_request", "required_review_thread_resolution")
+                        || facts.classic("requiresConversationResolution").asBoolean())) {
+            unmet.add(UnmetRules.THREADS);
+        }
+        return unmet;
+    }
+}
