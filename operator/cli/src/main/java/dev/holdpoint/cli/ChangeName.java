@@ -1,5 +1,6 @@
 package dev.holdpoint.cli;
 
+import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.kubernetes.Namespaces;
 import java.util.regex.Pattern;
 
@@ -14,7 +15,8 @@ public record ChangeName(String namespace, String name) {
                 || !PART.matcher(parts[0]).matches()
                 || !PART.matcher(parts[1]).matches()) {
             throw new IllegalArgumentException(
-                    "'" + text + "' names no change; write it as namespace/name, as in payments/chg-7f3a");
+                    "'" + text
+                            + "' names no change; write it as namespace/name, as in payments/chg-7f3a, or give its pull request's number or URL");
         }
         return new ChangeName(parts[0], parts[1]);
     }
@@ -26,6 +28,11 @@ public record ChangeName(String namespace, String name) {
         } catch (IllegalArgumentException e) {
             throw new UserError(Exit.BAD_INPUT, e.getMessage());
         }
+    }
+
+    public static ChangeName of(InfrastructureChange change) {
+        return new ChangeName(
+                change.getMetadata().getNamespace(), change.getMetadata().getName());
     }
 
     public String branch() {

@@ -4,12 +4,15 @@ import dev.holdpoint.api.ChangeStatus;
 import dev.holdpoint.api.FindingStatus;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.Phase;
+import dev.holdpoint.review.text.ApproverCommand;
 import dev.holdpoint.review.text.Sentences;
 import java.util.List;
 import java.util.Objects;
 
 /** Reads a change's status for the commands that follow it. */
 public final class ChangeState {
+    private static final String BRANCH_RULES = "approved, and waiting for the branch rules";
+
     private ChangeState() {}
 
     public static Phase phase(InfrastructureChange change) {
@@ -37,6 +40,23 @@ public final class ChangeState {
 
     public static boolean needsAdministrator(InfrastructureChange change) {
         return isBeforeReview(change) && change.getStatus() != null && "platform".equals(change.getStatus().nextActor);
+    }
+
+    /** Whether the change has its approvals, and the forge would not merge its pull request yet. */
+    public static boolean waitsForBranchRules(InfrastructureChange change) {
+        return phase(change) == Phase.AwaitingApproval && message(change).startsWith(BRANCH_RULES);
+    }
+
+    /** Null unless an approval or a permission is missing. */
+    public static String approverCommand(InfrastructureChange change) {
+        return waitsForBranchRules(change) ? null : ApproverCommand.of(change).orElse(null);
+    }
+
+    /** The phase and the message, for a terminal. */
+    public static String statusLine(Phase phase, String message) {
+        return phase == Phase.AwaitingApproval && message != null && message.startsWith(BRANCH_RULES)
+                ? "Status: " + message
+                : "Status: " + phase + (message == null ? "" : ". " + message);
     }
 
     public static String message(InfrastructureChange change) {

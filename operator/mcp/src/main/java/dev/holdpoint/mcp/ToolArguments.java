@@ -7,7 +7,8 @@ import java.util.List;
 
 /** The arguments of the tools. An argument that the agent leaves out is null. */
 final class ToolArguments {
-    private static final String CHANGE = "NAME or NAMESPACE/NAME, as propose_change returned it.";
+    private static final String CHANGE =
+            "NAME or NAMESPACE/NAME, as propose_change returned it, or the number or URL of its pull request.";
     private static final String DIRECTORY = "A folder of the Git checkout. Default: the server's folder.";
     private static final String EXPECT =
             "The most that the plan may do, each as EFFECT=COUNT or EFFECT:TYPE=COUNT, such as"

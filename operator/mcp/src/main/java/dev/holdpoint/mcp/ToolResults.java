@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import dev.holdpoint.cli.follow.ChangeReport;
+import dev.holdpoint.cli.follow.ChangeStanding;
 import java.util.List;
 import java.util.Map;
 
@@ -55,7 +56,20 @@ final class ToolResults {
             List<String> notes) {
 
         static ChangeResult of(ChangeReport status, List<String> notes) {
-            String next = switch (status.state()) {
+            return new ChangeResult(status, next(status), notes);
+        }
+
+        private static String next(ChangeReport status) {
+            if (status.waitsForBranchRules() != null && status.state() != ChangeStanding.needs_administrator) {
+                return "The change is approved, and waits for the repository's branch rules, which the message names. If a check"
+                        + " fails because of your edits, correct them and call revise_change. Otherwise give the user the message, or call wait_for_change.";
+            }
+            if (status.advice() != null) {
+                return "A reviewer rejected the change. Read status.feedback, which quotes the reviewers; if it gives no reason, ask the user."
+                        + " Edit the files and call revise_change, or push if you opened the pull request from a branch."
+                        + " The revision continues on the same pull request.";
+            }
+            return switch (status.state()) {
                 case working -> "Holdpoint is working on the change. Call wait_for_change.";
                 case needs_approval ->
                     "People must approve, and you cannot. Give the user the review link."
@@ -69,7 +83,6 @@ final class ToolResults {
                     "The change is applied. Update the checkout from the base branch before the next change.";
                 case closed -> "The change has ended. Propose a new one if it is still needed.";
             };
-            return new ChangeResult(status, next, notes);
         }
     }
 }

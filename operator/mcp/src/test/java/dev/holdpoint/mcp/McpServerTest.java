@@ -6,11 +6,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.holdpoint.api.ChangeRepository;
+import dev.holdpoint.api.FeedbackStatus;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.InfrastructureStack;
+import dev.holdpoint.api.Phase;
+import dev.holdpoint.api.PullRequestStatus;
 import dev.holdpoint.api.RepositorySpec;
 import dev.holdpoint.api.StackSpec;
+import dev.holdpoint.cli.Cli;
 import dev.holdpoint.cli.clone.GitWork;
+import dev.holdpoint.cli.propose.ProposeCommand;
 import dev.holdpoint.cli.state.StateCli;
 import dev.holdpoint.kubernetes.storage.StateClient;
 import dev.holdpoint.testing.KubeServer;
@@ -165,6 +170,45 @@ final class McpServerTest {
         assertThat(stored(second).getSpec().withdrawal.reason).isEqualTo("Not now.");
         assertThat(error("revise_change", Map.of("change", second, "directory", "shop")))
                 .contains("cannot be revised");
+    }
+
+    @Test
+    void a_rejection_is_read_and_revised_by_its_pull_request() throws IOException {
+        install();
+        Files.writeString(folder.resolve("infra/shop/main.tf"), "locals {\n  size = 2\n}\n");
+        InfrastructureChange first = stored(call("propose_change", Map.of("title", "A", "reason", "B."))
+                .at("/status/change")
+                .asText());
+        FeedbackStatus review = new FeedbackStatus();
+        review.person = "ben";
+        review.kind = "request-changes";
+        review.text = "Too small.\nUse 3.";
+        first.getStatus().phase = Phase.Rejected;
+        first.getStatus().pullRequest = new PullRequestStatus();
+        first.getStatus().pullRequest.number = 7L;
+        first.getStatus().pullRequest.feedback = List.of(review);
+        cluster.client().resource(first).updateStatus();
+
+        JsonNode rejected = call("get_change", Map.of("change", "#7"));
+        assertThat(rejected.at("/status/feedback/0/quote").asText()).isEqualTo("> Too small.\n> Use 3.");
+        assertThat(rejected.path("next").asText()).contains("revise_change", "same pull request");
+
+        Cli revised = Cli.run(
+                new ProposeCommand(),
+                "--supersedes",
+                "7",
+                "--expect",
+                "update=1",
+                "-C",
+                folder.resolve("infra").toString(),
+                "--kubeconfig",
+                folder.resolve("kubeconfig").toString());
+        assertThat(revised.output())
+                .contains("; it replaces " + first.getMetadata().getName());
+        assertThat(call("get_change", Map.of("change", "7"))
+                        .at("/status/supersedes")
+                        .asText())
+                .isEqualTo(first.getMetadata().getName());
     }
 
     private InfrastructureChange stored(String change) {

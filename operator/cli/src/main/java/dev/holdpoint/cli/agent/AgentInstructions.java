@@ -18,6 +18,7 @@ final class AgentInstructions {
             - If you have the `holdpoint` MCP server, its tools do the same: `propose_change`, `get_change`, `revise_change`, `wait_for_change`.
             - Declare intended deletes and replacements, such as `--expect delete:aws_instance=1`. Undeclared ones are refused.
             - If the change is refused, read the findings, correct the files, and propose again. `holdpoint why NAME` says what a change is waiting for.
+            - If a reviewer rejects it, `holdpoint status NAME` quotes their comments. Correct the files and propose again; the pull request stays the same.
             - Never apply, destroy, import or edit state yourself, and never delete through a cloud's CLI. Use `import`, `moved` and `removed` blocks.
             - Never approve a change or merge its pull request. People approve, and Holdpoint merges.
             """ + END;

@@ -8,6 +8,7 @@ import dev.holdpoint.cli.ClusterOptions;
 import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.UserSession;
+import dev.holdpoint.cli.clone.ChangeResolver;
 import dev.holdpoint.cli.clone.GitWork;
 import dev.holdpoint.core.approval.Parsed;
 import dev.holdpoint.core.approval.PlanAllowance;
@@ -42,7 +43,7 @@ public final class AllowCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec;
 
-    @Parameters(paramLabel = "CHANGE", description = "namespace/name of the change")
+    @Parameters(paramLabel = "CHANGE", description = ChangeResolver.CHANGE)
     private String change;
 
     @Option(
@@ -67,11 +68,11 @@ public final class AllowCommand implements Callable<Integer> {
     }
 
     private int allow() {
-        ChangeName name = ChangeName.given(change);
         if (read != null && !read.matches("[0-9a-f]{12,64}")) {
             throw new UserError(Exit.BAD_INPUT, "--commit takes at least the first 12 digits of the commit's ID");
         }
         TagSigner signer = signing.signer(user);
+        ChangeName name = ChangeResolver.of(signer.remote(), spec).unallowed(change);
         GitWork git = signer.remote().git();
         String commit = changeCommit(git, signer.remote().fetch(name));
         showEdits(git, commit);

@@ -4,6 +4,7 @@ import dev.holdpoint.cli.ChangeName;
 import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.UserSession;
+import dev.holdpoint.cli.clone.ChangeResolver;
 import dev.holdpoint.core.approval.ApprovalStatement;
 import dev.holdpoint.core.approval.Parsed;
 import dev.holdpoint.core.approval.SignatureCheck;
@@ -34,7 +35,7 @@ public final class SkipStagingCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec;
 
-    @Parameters(paramLabel = "CHANGE", description = "namespace/name of the change that waits for staging")
+    @Parameters(paramLabel = "CHANGE", description = ChangeResolver.CHANGE)
     private String change;
 
     @Mixin
@@ -52,8 +53,8 @@ public final class SkipStagingCommand implements Callable<Integer> {
     }
 
     private int skip() {
-        ChangeName name = ChangeName.given(change);
         TagSigner signer = signing.signer(user);
+        ChangeName name = ChangeResolver.of(signer.remote(), spec).one(change);
         String head = signer.remote().fetch(name);
         ApprovalStatement round = signer.remote().round(name, head);
         String ref = StagingSkip.ref(round) + signer.person();

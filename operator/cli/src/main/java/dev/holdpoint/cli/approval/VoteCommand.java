@@ -5,6 +5,7 @@ import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.UserSession;
 import dev.holdpoint.cli.clone.ChangeRemote;
+import dev.holdpoint.cli.clone.ChangeResolver;
 import dev.holdpoint.core.approval.ApprovalStatement;
 import dev.holdpoint.core.approval.CombinedStatement;
 import dev.holdpoint.core.approval.Parsed;
@@ -14,6 +15,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -46,7 +48,7 @@ public final class VoteCommand implements Callable<Integer> {
     @Parameters(
             paramLabel = "CHANGE",
             arity = "1..*",
-            description = "namespace/name of the change; one signature covers several")
+            description = ChangeResolver.CHANGE + "; one signature covers several")
     private List<String> changes;
 
     @Mixin
@@ -90,8 +92,8 @@ public final class VoteCommand implements Callable<Integer> {
     }
 
     private int vote() {
-        List<ChangeName> names = parse();
         TagSigner signer = signing.signer(user);
+        List<ChangeName> names = resolve(ChangeResolver.of(signer.remote(), spec));
         List<CombinedStatement.Section> rounds = new ArrayList<>();
         for (ChangeName name : names) {
             Published preview = fetch(name, signer.remote());
@@ -106,8 +108,9 @@ public final class VoteCommand implements Callable<Integer> {
             }
             rounds.add(new CombinedStatement.Section(preview.template(), preview.head()));
         }
-        Optional<String> unconfirmed =
-                rounds.size() == 1 ? confirm(rounds.getFirst().statement()) : confirm(new CombinedStatement(rounds));
+        Optional<String> unconfirmed = rounds.size() == 1
+                ? confirm(names.getFirst(), rounds.getFirst().statement())
+                : confirm(new CombinedStatement(rounds));
         if (unconfirmed.isPresent()) {
             return stop(Exit.REFUSED, unconfirmed.get());
         }
@@ -150,20 +153,20 @@ public final class VoteCommand implements Callable<Integer> {
         return exit;
     }
 
-    private List<ChangeName> parse() {
-
-        if (changes.size() > CombinedStatement.MAX_SECTIONS
-                || changes.stream().map(ChangeName::given).distinct().count() < changes.size()) {
+    private List<ChangeName> resolve(ChangeResolver resolver) {
+        List<ChangeName> names =
+                changes.stream().flatMap(given -> resolver.all(given).stream()).toList();
+        if (names.size() > CombinedStatement.MAX_SECTIONS || Set.copyOf(names).size() < names.size()) {
             throw wrong("name at most " + CombinedStatement.MAX_SECTIONS + " changes, and each of them once");
         }
-        return changes.stream().map(ChangeName::given).toList();
+        return names;
     }
 
     /** Why the voter has not shown that they looked at this plan; empty if they have. */
-    private Optional<String> confirm(ApprovalStatement template) {
+    private Optional<String> confirm(ChangeName name, ApprovalStatement template) {
         String prompt = "%s round %d (tier %s) has Plan-SHA256 %s. Type its first 12 digits to %s: "
                 .formatted(
-                        changes.getFirst(),
+                        name,
                         template.round(),
                         template.tier(),
                         template.pins().plan().hex(),
@@ -178,7 +181,7 @@ public final class VoteCommand implements Callable<Integer> {
         spec.commandLine()
                 .getErr()
                 .println(new String(plans.render(), StandardCharsets.US_ASCII) + "\nThe digest of these "
-                        + changes.size() + " plans is " + plans.digest() + ".");
+                        + plans.sections().size() + " plans is " + plans.digest() + ".");
         return isTyped(plans.digest(), "Type its first 12 digits to " + decision + " them all: ")
                 ? Optional.empty()
                 : Optional.of(

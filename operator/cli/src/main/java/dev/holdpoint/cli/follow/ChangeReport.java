@@ -3,6 +3,7 @@ package dev.holdpoint.cli.follow;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import dev.holdpoint.api.ChangeStatus;
+import dev.holdpoint.api.FeedbackStatus;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.cli.ChangeState;
@@ -51,7 +52,20 @@ public record ChangeReport(
 
         @JsonPropertyDescription(
                 "The command with which a person approves or allows the change. An agent never runs it.")
-        String approverCommand) {
+        String approverCommand,
+
+        @JsonPropertyDescription(
+                "True if the change is approved, and waits for the forge's checks or reviews. The message names them.")
+        Boolean waitsForBranchRules,
+
+        @JsonPropertyDescription("Reviews and comments by people on the roster, oldest first.")
+        List<QuotedFeedback> feedback,
+
+        @JsonPropertyDescription("The number of older entries that are left out for size. The pull request has them.")
+        Integer feedbackOmitted,
+
+        @JsonPropertyDescription("How to revise a rejected change.")
+        String advice) {
 
     /** @param severity refuse, ask or note */
     public record ReportedFinding(
@@ -60,6 +74,8 @@ public record ChangeReport(
     public static ChangeReport of(InfrastructureChange change) {
         ChangeStatus status = Objects.requireNonNullElseGet(change.getStatus(), ChangeStatus::new);
         boolean forge = status.pullRequest != null && "platform".equals(status.pullRequest.nextActor);
+        List<FeedbackStatus> written = ChangeFeedback.of(change);
+        List<QuotedFeedback> feedback = QuotedFeedback.of(written);
         return new ChangeReport(
                 "holdpoint.dev/status/v1",
                 change.getMetadata().getNamespace() + "/" + change.getMetadata().getName(),
@@ -92,7 +108,11 @@ public record ChangeReport(
                         .map(member -> member.change)
                         .filter(Objects::nonNull)
                         .toList(),
-                ApproverCommand.of(change).orElse(null));
+                ChangeState.approverCommand(change),
+                ChangeState.waitsForBranchRules(change) ? Boolean.TRUE : null,
+                feedback,
+                written.size() > feedback.size() ? written.size() - feedback.size() : null,
+                ChangeFeedback.advice(change).orElse(null));
     }
 
     private static <T> Stream<T> all(List<T> list) {
@@ -106,7 +126,7 @@ public record ChangeReport(
             lines.add("Plan: " + summary + (tier == null ? "" : ", tier " + tier)
                     + (approvals == null ? "" : ", approvals " + approvals));
         }
-        lines.add("Status: " + phase + (message == null ? "" : ". " + message));
+        lines.add(ChangeState.statusLine(phase, message));
         if (nextActor != null) {
             lines.add("Next: " + nextActor);
         }
@@ -118,6 +138,14 @@ public record ChangeReport(
             lines.add("  " + finding.severity() + " " + finding.rule()
                     + (finding.address() == null ? "" : " " + finding.address()) + ": " + finding.saw());
             finding.remedy().forEach(step -> lines.add("    " + step));
+        }
+        if (!feedback.isEmpty()) {
+            lines.add("Feedback, quoted from the pull request"
+                    + (feedbackOmitted == null ? "" : " (" + feedbackOmitted + " older left out)") + ":");
+            feedback.forEach(entry -> lines.addAll(entry.lines()));
+        }
+        if (advice != null) {
+            lines.add(advice);
         }
         if (approverCommand != null) {
             lines.addAll(ApproverCommand.lines(approverCommand));

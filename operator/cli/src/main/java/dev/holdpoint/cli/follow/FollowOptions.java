@@ -3,6 +3,7 @@ package dev.holdpoint.cli.follow;
 import dev.holdpoint.cli.ClusterOptions;
 import dev.holdpoint.cli.Results;
 import dev.holdpoint.cli.UserError;
+import dev.holdpoint.cli.clone.ChangeResolver;
 import dev.holdpoint.kubernetes.Namespaces;
 import java.util.List;
 import java.util.function.ToIntFunction;
@@ -13,7 +14,7 @@ import picocli.CommandLine.Spec;
 
 /** The options and the output that the commands of this package share. */
 final class FollowOptions {
-    static final String CHANGE = "NAME or NAMESPACE/NAME of the change";
+    static final String CHANGE = ChangeResolver.CHANGE;
     static final String EXITS = "Exit 0: applied; 3: waits for approval; 4: refused, failed or closed;"
             + " 5: still in progress; 6: an administrator must act.";
 

@@ -9,7 +9,10 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "status",
         mixinStandardHelpOptions = true,
-        description = {"Shows a change's phase, plan and findings, and who acts next.", FollowOptions.EXITS})
+        description = {
+            "Shows a change's phase, plan and findings, its reviewers' feedback, and who acts next.",
+            FollowOptions.EXITS
+        })
 public final class StatusCommand implements Callable<Integer> {
     @Mixin
     private FollowOptions options = new FollowOptions();

@@ -2,7 +2,10 @@ package dev.holdpoint.cli.ledger;
 
 import dev.holdpoint.cli.ChangeName;
 import dev.holdpoint.cli.Exit;
+import dev.holdpoint.cli.PullRequestName;
 import dev.holdpoint.cli.Results;
+import dev.holdpoint.cli.UserError;
+import dev.holdpoint.cli.clone.ChangeResolver;
 import dev.holdpoint.cli.clone.Clone;
 import dev.holdpoint.cli.settings.SettingsInput;
 import dev.holdpoint.core.approval.ApprovalStatement;
@@ -19,6 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.function.Predicate;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -34,7 +38,7 @@ public final class WhyCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec;
 
-    @Parameters(paramLabel = "CHANGE", description = "namespace/name of the change")
+    @Parameters(paramLabel = "CHANGE", description = ChangeResolver.CHANGE)
     private String change;
 
     @Option(
@@ -76,16 +80,17 @@ public final class WhyCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
+        return UserError.reported(spec, this::answer);
+    }
+
+    private int answer() {
         SettingsInput input = new SettingsInput(spec);
         Optional<Sha256> pinned = input.digest("--root", root);
-        ChangeName name = name(input);
         Clone clone = new Clone(folder);
         if (clone.git().attempt("rev-parse", "--git-dir").exit() != 0) {
             throw input.wrong(folder.toAbsolutePath().normalize() + " is no clone; go to yours, or name it by --repo");
         }
-        if (!offline) {
-            fetch(clone, name);
-        }
+        ChangeName name = offline ? offlineName() : fetch(clone);
         try {
             LedgerProof.Result proof = ledger(clone, pinned);
             if (proof instanceof LedgerProof.Result.Broken(var file, var why)) {
@@ -118,29 +123,30 @@ public final class WhyCommand implements Callable<Integer> {
         out.flush();
     }
 
-    private ChangeName name(SettingsInput input) {
-        try {
-            return ChangeName.parse(change);
-        } catch (IllegalArgumentException e) {
-            throw input.wrong(e.getMessage());
+    private ChangeName offlineName() {
+        if (PullRequestName.parse(change).isPresent() && !PullRequestName.mayBeChangeName(change)) {
+            throw new UserError(
+                    Exit.BAD_INPUT,
+                    "only the remote knows a pull request's change; name the change, or leave out --offline");
         }
+        return ChangeName.given(change);
     }
 
-    /** Each alone: a change that has ended has no branch any more, and that is no reason to see nothing. */
-    private void fetch(Clone clone, ChangeName name) {
+    /** Fetches each ref alone, because a change that has ended has no branch. */
+    private ChangeName fetch(Clone clone) {
+        Predicate<String> fetch =
+                refs -> clone.git().attempt("fetch", "-q", remote, refs).exit() == 0;
+        boolean any = fetch.test("+" + LedgerFolder.BRANCH + ":refs/remotes/" + remote + "/holdpoint-ledger");
+        ChangeName name = ChangeResolver.of(clone, remote, spec).openOrEnded(change);
         String tags = "refs/tags/" + name.branch() + "/*";
-        boolean any = false;
-        for (String ref : List.of(
-                "+refs/heads/" + name.branch() + ":refs/remotes/" + remote + "/" + name.branch(),
-                "+" + LedgerFolder.BRANCH + ":refs/remotes/" + remote + "/holdpoint-ledger",
-                "+" + tags + ":" + tags)) {
-            any |= clone.git().attempt("fetch", "-q", remote, ref).exit() == 0;
-        }
+        any |= fetch.test("+refs/heads/" + name.branch() + ":refs/remotes/" + remote + "/" + name.branch());
+        any |= fetch.test("+" + tags + ":" + tags);
         if (!any) {
             spec.commandLine()
                     .getErr()
                     .println("nothing could be fetched from " + remote + "; this is what the clone has");
         }
+        return name;
     }
 
     private LedgerProof.Result ledger(Clone clone, Optional<Sha256> pinned) throws Clone.Odd {

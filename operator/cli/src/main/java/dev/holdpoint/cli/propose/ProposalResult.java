@@ -59,7 +59,7 @@ record ProposalResult(
                 forge ? status.pullRequest.problem : status.message,
                 status.pullRequest != null && status.pullRequest.url != null ? status.pullRequest.url : status.reviewAt,
                 Objects.requireNonNullElse(status.findings, List.of()),
-                ApproverCommand.of(change).orElse(null));
+                ChangeState.approverCommand(change));
     }
 
     /** The lines that follow the wait. */
@@ -69,7 +69,7 @@ record ProposalResult(
                         ? ""
                         : "Plan: " + summary
                                 + (tier == null ? "" : ", tier " + tier.name().toLowerCase(Locale.ROOT)),
-                "Status: " + phase + (message == null ? "" : ". " + message),
+                ChangeState.statusLine(phase, message),
                 review == null ? "" : "Review: " + review);
         return Stream.concat(
                         status, Stream.ofNullable(approverCommand).flatMap(it -> ApproverCommand.lines(it).stream()))

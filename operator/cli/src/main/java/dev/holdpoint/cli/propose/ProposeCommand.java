@@ -1,6 +1,7 @@
 package dev.holdpoint.cli.propose;
 
 import dev.holdpoint.api.InfrastructureChange;
+import dev.holdpoint.cli.ChangeFinder;
 import dev.holdpoint.cli.ChangeState;
 import dev.holdpoint.cli.ClusterOptions;
 import dev.holdpoint.cli.Exit;
@@ -80,6 +81,13 @@ public final class ProposeCommand implements Callable<Integer> {
     @Option(names = "--new", description = "open a separate change, and leave the earlier one open")
     private boolean separate;
 
+    @Option(
+            names = "--supersedes",
+            paramLabel = "CHANGE",
+            description =
+                    "revise this change of yours, whichever branch it came from: its name, or its pull request's number or URL")
+    private String supersedes;
+
     @Option(names = "--no-scan", description = "leave the scan to the operator")
     private boolean noScan;
 
@@ -100,13 +108,26 @@ public final class ProposeCommand implements Callable<Integer> {
                 folder, title, reason, stackName, expected, replace, reapply, base, separate, !noScan);
         return UserError.reported(spec, () -> {
             try (KubernetesClient client = options.client()) {
-                Proposer.Opened opened = new Proposer(client, namespace, request, this::say, this::warn).open();
+                Proposer.Opened opened = supersedes == null
+                        ? new Proposer(client, namespace, request, this::say, this::warn).open()
+                        : revise(client, request);
                 return report(
                         new ProposalProgress(new StateClient(client), opened.onForge())
                                 .follow(opened.change(), Duration.ofSeconds(wait)),
                         opened.leftOut());
             }
         });
+    }
+
+    private Proposer.Opened revise(KubernetesClient client, ProposalRequest request) {
+        if (separate || reapply || stackName != null) {
+            throw new UserError(
+                    Exit.BAD_INPUT,
+                    "a revision has the stack of the change that it supersedes; leave out --new, --reapply and --stack");
+        }
+        InfrastructureChange earlier = new ChangeFinder(client, namespace).find(supersedes);
+        return new Proposer(client, earlier.getMetadata().getNamespace(), request, this::say, this::warn)
+                .revise(earlier);
     }
 
     private void warn(String line) {

@@ -4,6 +4,7 @@ import dev.holdpoint.api.ChangeRepository;
 import dev.holdpoint.api.ChangeSpec;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.InfrastructureStack;
+import dev.holdpoint.api.PullRequestSource;
 import dev.holdpoint.cli.ChangeState;
 import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.ShellWord;
@@ -59,6 +60,16 @@ public final class Proposer {
     /** Supersedes this change, whichever branch it was proposed from. */
     public Opened revise(InfrastructureChange earlier) {
         String name = earlier.getMetadata().getName();
+        PullRequestSource pull = earlier.getSpec().source.pullRequest;
+        if (pull != null) {
+            throw new UserError(
+                    Exit.BAD_INPUT,
+                    pull.parent == null
+                            ? name + " comes from the branch of pull request " + pull.number
+                                    + "; push to that branch to revise it"
+                            : name + " is one stack's part of " + pull.parent.namespace + "/" + pull.parent.name
+                                    + "; revise that change");
+        }
         if (!earlier.getSpec().requester.equals(cluster.user())) {
             throw new UserError(Exit.BAD_INPUT, name + " belongs to another requester; propose a change of your own");
         }

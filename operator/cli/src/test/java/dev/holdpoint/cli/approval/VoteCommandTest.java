@@ -181,6 +181,24 @@ class VoteCommandTest {
     }
 
     @Test
+    void a_pull_requests_number_is_resolved_before_anything_is_signed() {
+        git("config", "user.signingkey", git.shop.keyFile("ada") + ".pub");
+        git(
+                "-c",
+                "commit.gpgsign=false",
+                "commit",
+                "-q",
+                "--allow-empty",
+                "-m",
+                "Plan\n\nHoldpoint-Change: agents/more-memory");
+        git("push", "-q", "origin", "HEAD:refs/pull/7/head", "HEAD:refs/heads/holdpoint/_pr/agents/more-memory");
+
+        assertThat(vote("approve", "7", clone).output())
+                .startsWith("Pull request 7 is the change agents/more-memory.\n");
+        assertThat(pushed()).isEqualTo(TAGS + "ada/1\n");
+    }
+
+    @Test
     void a_folder_that_is_no_clone_is_named() throws IOException {
         Path elsewhere = Files.createDirectories(folder.resolve("elsewhere"));
         Cli cli = vote("approve", "agents/more-memory", elsewhere);

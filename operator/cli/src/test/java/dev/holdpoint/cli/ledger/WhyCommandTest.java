@@ -145,6 +145,21 @@ class WhyCommandTest {
     }
 
     @Test
+    void the_ledger_names_the_change_of_a_pull_request_that_has_no_branch() {
+        git.append(with(
+                refused("holdpoint-agents/pr-7-1-0a1b2c3d", 1, "edit-outside-stack"),
+                refused("holdpoint-agents/8", 2, "edit-empty")));
+
+        assertThat(Cli.run(new WhyCommand(), "7", "--clone", clone.toString()).output())
+                .contains("is the change holdpoint-agents/pr-7-1-0a1b2c3d", "was refused");
+        assertThat(Cli.run(new WhyCommand(), "8", "--clone", clone.toString()).output())
+                .startsWith("holdpoint-agents/8\n");
+        assertThat(Cli.run(new WhyCommand(), "#7", "--clone", clone.toString(), "--offline")
+                        .output())
+                .contains("leave out --offline");
+    }
+
+    @Test
     void a_rejected_round_waits_for_the_requester() {
         git.append(with(git.shop.vote("ada", "reject", 1)));
         assertThat(why().output()).contains("rejected").endsWith("next: requester\n");

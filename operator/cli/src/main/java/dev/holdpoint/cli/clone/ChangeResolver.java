@@ -1,0 +1,257 @@
+package dev.holdpoint.cli.clone;
+
+import dev.holdpoint.cli.ChangeName;
+import dev.holdpoint.cli.Exit;
+import dev.holdpoint.cli.PullRequestName;
+import dev.holdpoint.cli.UserError;
+import dev.holdpoint.core.ledger.LedgerFolder;
+import dev.holdpoint.kubernetes.Namespaces;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import picocli.CommandLine.Model.CommandSpec;
+
+/**
+ * Finds the changes of a pull request with Git alone, for people who have no account in the cluster.
+ *
+ * @param notes is told which changes a pull request stands for
+ */
+public record ChangeResolver(Clone local, String remote, Consumer<String> notes) {
+    /** The help for an argument that this class resolves. */
+    public static final String CHANGE = "NAME or NAMESPACE/NAME of the change, or its pull request's number or URL";
+
+    private static final String BRANCHES = "refs/heads/holdpoint/";
+    private static final String UNALLOWED = "refs/holdpoint/";
+    private static final Pattern TRAILER = Pattern.compile("^Holdpoint-Change: (\\S+)$", Pattern.MULTILINE);
+    private static final Pattern HTTP = Pattern.compile("https?://(?:[^/]*@)?(.+)");
+    private static final Pattern SSH =
+            Pattern.compile("ssh://(?:[^/]*@)?([^:/]+)(?::[0-9]+)?/(.+)|(?:[^/]*@)?([^:/]+):/?([^/].*)");
+    private static final int MAX_MERGES = 20;
+
+    public static ChangeResolver of(ChangeRemote remote, CommandSpec spec) {
+        return of(remote.local(), remote.name(), spec);
+    }
+
+    public static ChangeResolver of(Clone local, String remote, CommandSpec spec) {
+        return new ChangeResolver(local, remote, line -> {
+            spec.commandLine().getErr().println(line);
+            spec.commandLine().getErr().flush();
+        });
+    }
+
+    /** The named change, or the open changes of a pull request: one for each stack. */
+    public List<ChangeName> all(String given) {
+        return resolve(given, false, (changes, refs) -> changes);
+    }
+
+    public ChangeName one(String given) {
+        return resolve(given, false, (changes, refs) -> single(changes)).getFirst();
+    }
+
+    /** Like {@link #one}, but of several stacks' changes it takes the one that waits for permission. */
+    public ChangeName unallowed(String given) {
+        return resolve(given, false, (changes, refs) -> {
+                    List<ChangeName> waiting = changes.stream()
+                            .filter(it -> refs.containsKey(UNALLOWED + it))
+                            .toList();
+                    return single(waiting.isEmpty() ? changes : waiting);
+                })
+                .getFirst();
+    }
+
+    /** Like {@link #one}, but also finds a change that has ended. The caller has fetched the ledger. */
+    public ChangeName openOrEnded(String given) {
+        return resolve(given, true, (changes, refs) -> single(changes)).getFirst();
+    }
+
+    private List<ChangeName> resolve(
+            String given, boolean ended, BiFunction<List<ChangeName>, Map<String, String>, List<ChangeName>> choice) {
+        Optional<PullRequestName> named = PullRequestName.parse(given);
+        if (named.isEmpty()) {
+            return List.of(ChangeName.given(given));
+        }
+        PullRequestName pull = named.get();
+        pull.repository().ifPresent(this::demandSame);
+        Set<String> recorded = ended ? recorded(pull) : Set.of();
+        String asName = Namespaces.AGENTS + "/" + given;
+        if (recorded.contains(asName) && PullRequestName.mayBeChangeName(given)) {
+            return List.of(ChangeName.given(given));
+        }
+        Map<String, String> refs = refs(pull);
+        Set<String> open = refs.keySet().stream()
+                .filter(ref -> ref.startsWith(BRANCHES) || ref.startsWith(UNALLOWED))
+                .map(ref -> ref.substring((ref.startsWith(BRANCHES) ? BRANCHES : UNALLOWED).length()))
+                .collect(Collectors.toSet());
+        if (open.contains(asName) && PullRequestName.mayBeChangeName(given)) {
+            return List.of(ChangeName.given(given));
+        }
+        List<ChangeName> changes = newest(pull, open);
+        if (changes.isEmpty()) {
+            changes = ofOwnPullRequest(pull, refs, ended);
+        }
+        if (changes.isEmpty()) {
+            changes = newest(pull, recorded);
+        }
+        if (changes.isEmpty()) {
+            throw wrong(pull + " has no " + (ended ? "" : "open ") + "change at " + remote + ". It "
+                    + (ended ? "" : "has ended, ") + "is not planned yet, or edits no stack");
+        }
+        List<ChangeName> chosen = choice.apply(changes, refs);
+        notes.accept("Pull request " + pull.number() + " is the " + (chosen.size() == 1 ? "change " : "changes ")
+                + chosen.stream().map(ChangeName::toString).collect(Collectors.joining(", ")) + ".");
+        return chosen;
+    }
+
+    private static List<ChangeName> single(List<ChangeName> changes) {
+        if (changes.size() > 1) {
+            throw wrong("the pull request has a change for each of its stacks; name one of them:"
+                    + changes.stream().map(change -> "\n  " + change).collect(Collectors.joining()));
+        }
+        return changes;
+    }
+
+    /** The commit of each ref of Holdpoint and of this pull request. */
+    private Map<String, String> refs(PullRequestName pull) {
+        return local.git()
+                .run(
+                        "ls-remote",
+                        "-q",
+                        remote,
+                        BRANCHES + "*",
+                        UNALLOWED + "*",
+                        heads(pull).getFirst(),
+                        heads(pull).getLast())
+                .lines()
+                .map(line -> line.split("\t", 2))
+                .collect(Collectors.toMap(line -> line[1], line -> line[0]));
+    }
+
+    private static List<String> heads(PullRequestName pull) {
+        return List.of("refs/pull/" + pull.number() + "/head", "refs/merge-requests/" + pull.number() + "/head");
+    }
+
+    /** The changes in the ledger whose names start like this pull request's, or are its number. */
+    private Set<String> recorded(PullRequestName pull) {
+        String line = "^Change: " + Namespaces.AGENTS + "/(" + pull.number() + "|pr-" + pull.number() + "-.*)$";
+        return local.ledger(remote).stream()
+                .flatMap(commit -> local.git()
+                        .attempt(
+                                "grep",
+                                "--no-color",
+                                "--no-line-number",
+                                "--no-column",
+                                "-hE",
+                                line,
+                                commit,
+                                "--",
+                                ":(top,glob)" + LedgerFolder.ENTRIES + "/*.txt")
+                        .output()
+                        .lines())
+                .map(found -> found.substring("Change: ".length()))
+                .collect(Collectors.toSet());
+    }
+
+    /** The operator names the changes of an ordinary pull request {@code pr-NUMBER-SEQUENCE-…}. */
+    private static List<ChangeName> newest(PullRequestName pull, Set<String> changes) {
+        Pattern form = Pattern.compile(
+                Namespaces.AGENTS + "/pr-" + pull.number() + "-([0-9]{1,9})-(?:[-a-z0-9]+-)?[0-9a-f]{8}");
+        TreeMap<Integer, List<ChangeName>> bySequence = new TreeMap<>();
+        changes.stream()
+                .sorted()
+                .map(form::matcher)
+                .filter(Matcher::matches)
+                .forEach(name -> bySequence
+                        .computeIfAbsent(Integer.valueOf(name.group(1)), any -> new ArrayList<>())
+                        .add(ChangeName.parse(name.group())));
+        return bySequence.isEmpty() ? List.of() : bySequence.lastEntry().getValue();
+    }
+
+    /**
+     * Anyone can put the trailer into a pull request's commit. For a signature, the head must therefore also be that of one of
+     * Holdpoint's branches, which are deleted when a change ends.
+     */
+    private List<ChangeName> ofOwnPullRequest(PullRequestName pull, Map<String, String> refs, boolean ended) {
+        Optional<String> ref = heads(pull).stream().filter(refs::containsKey).findFirst();
+        if (ref.isEmpty()) {
+            return List.of();
+        }
+        String head = refs.get(ref.get());
+        Optional<String> branch = refs.keySet().stream()
+                .filter(it -> it.startsWith(BRANCHES) && refs.get(it).equals(head))
+                .min(Comparator.naturalOrder());
+        if (branch.isEmpty() && !ended) {
+            return List.of();
+        }
+        local.git().run("fetch", "-q", "--no-tags", remote, ref.get());
+        String message = local.git()
+                .run("rev-list", "--first-parent", "--parents", "-n", String.valueOf(MAX_MERGES), head, "--")
+                .lines()
+                .map(line -> line.split(" ", -1))
+                .filter(ids -> ids.length <= 2)
+                .findFirst()
+                .map(ids -> local.git().run("cat-file", "commit", ids[0]))
+                .orElse("");
+        List<ChangeName> named = TRAILER.matcher(message)
+                .results()
+                .map(it -> it.group(1))
+                .filter(it -> it.matches("[-a-z0-9]+/[-a-z0-9.]+"))
+                .distinct()
+                .map(ChangeName::given)
+                .toList();
+        // Earlier releases opened the pull request from the change's own branch, whose preview has no such trailer.
+        return named.isEmpty()
+                ? branch
+                        .map(it -> it.substring(BRANCHES.length()))
+                        .filter(it -> it.matches("[-a-z0-9]+/[-a-z0-9.]+"))
+                        .map(ChangeName::given)
+                        .stream()
+                        .toList()
+                : named;
+    }
+
+    private void demandSame(String repository) {
+        // The second URL is the first after Git's insteadOf rules.
+        List<String> urls = Stream.of(
+                        local.git().attempt("config", "--get", "remote." + remote + ".url"),
+                        local.git().attempt("remote", "get-url", remote))
+                .map(result -> result.output().strip())
+                .toList();
+        if (urls.stream().noneMatch(url -> isSame(repository, url))) {
+            throw wrong("this pull request is in " + repository + ", which is not the remote " + remote
+                    + " of this clone. Go to a clone of that repository, or name its remote with --remote. If it is the"
+                    + " same repository under another address, give only the number");
+        }
+    }
+
+    /** SSH URLs lack the port and the path of the forge's web pages, and their host may be an alias from {@code ~/.ssh/config}. */
+    static boolean isSame(String repository, String url) {
+        Matcher http = HTTP.matcher(url);
+        if (http.matches()) {
+            return PullRequestName.normalized(http.group(1)).equals(repository);
+        }
+        Matcher ssh = SSH.matcher(url);
+        if (!ssh.matches()) {
+            return false;
+        }
+        int group = ssh.group(1) == null ? 3 : 1;
+        String host = ssh.group(group).toLowerCase(Locale.ROOT);
+        String web = repository.split("[:/]", 2)[0];
+        return repository.endsWith(PullRequestName.normalized("/" + ssh.group(group + 1)))
+                && (!host.contains(".") || host.matches("((alt)?ssh\\.)?" + Pattern.quote(web) + "(-\\w+)?"));
+    }
+
+    private static UserError wrong(String why) {
+        return new UserError(Exit.BAD_INPUT, why);
+    }
+}
