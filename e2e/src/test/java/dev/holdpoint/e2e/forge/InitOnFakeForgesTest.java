@@ -65,10 +65,14 @@ class InitOnFakeForgesTest {
                     .orElseThrow()
                     .id();
 
+            github.github.apps.install("renovate", Set.of());
+
             Cli run = init(
                     github,
                     "--forge",
                     "GitHub",
+                    "--bot",
+                    "renovate[bot]=ben",
                     "--operator-app",
                     operator + "=" + key,
                     "--attestor-app",
@@ -92,6 +96,10 @@ class InitOnFakeForgesTest {
             JsonNode ben = InitWorkstation.spec(pc.folder.roster()).at("/people/1");
             assertThat(ben.path("keys").findValuesAsText("publicKey")).containsExactly(bens);
             assertThat(ben.path("emails").toString()).contains(github.id("ben") + "+ben@users.noreply.");
+            JsonNode bot = InitWorkstation.spec(pc.folder.roster()).at("/agents/1");
+            assertThat(bot.path("account").asText()).isEqualTo("system:serviceaccount:holdpoint-agents:renovate-bot");
+            assertThat(bot.path("emails").toString()).contains("+renovate[bot]@users.noreply.");
+            assertThat(pc.stack("infra").path("requesters").toString()).contains("holdpoint-agents:*");
             assertThat(pc.stack("infra").path("forgeReviews").asText()).isEqualTo("Count");
         }
     }

@@ -6,9 +6,16 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.holdpoint.cli.Cli;
 import dev.holdpoint.cli.Exit;
+import dev.holdpoint.cli.settings.SettingsInput;
 import dev.holdpoint.cli.settings.SettingsSignCommand;
+import dev.holdpoint.core.approval.ForgeAccount;
 import dev.holdpoint.core.approval.Parsed;
+import dev.holdpoint.core.approval.Person;
+import dev.holdpoint.core.approval.Roster;
+import dev.holdpoint.core.approval.SettingsDocument;
+import dev.holdpoint.core.approval.SignaturePolicy;
 import dev.holdpoint.core.approval.SshPrivateKey;
+import dev.holdpoint.core.approval.Standing;
 import dev.holdpoint.e2e.cluster.FileTree;
 import dev.holdpoint.e2e.cluster.TextFile;
 import dev.holdpoint.encryption.PrivateKeys;
@@ -16,6 +23,7 @@ import dev.holdpoint.forge.ForgeAddress;
 import dev.holdpoint.forge.GiteaAudit;
 import dev.holdpoint.git.Trust;
 import dev.holdpoint.ports.ForgeAudit;
+import dev.holdpoint.settings.CanonicalSettings;
 import dev.holdpoint.testing.Processes;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -36,6 +44,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
+import picocli.CommandLine.Model.CommandSpec;
 
 /** {@code holdpoint init} against a real Gitea, with real Git and ssh-keygen. */
 @ExtendWith(GiteaExtension.class)
@@ -279,6 +288,79 @@ class InitOnGiteaTest {
         assertThat(InitWorkstation.contents(pc.folder.root())).isEqualTo(before);
         assertThat(done(sign("ben"))).contains("No signature is missing");
         done(pc.verify());
+    }
+
+    @Test
+    void authors_and_bots_join_on_the_first_run_and_once_it_is_installed() throws IOException {
+        upload(ben, pc.key("ben"));
+        String dan = gitea.user("dan-" + number).name();
+        String bot = gitea.user("renovate-" + number).name();
+        gitea.user(cleo);
+        refused(init("--approver", ada, "--author", cleo, "--yes"), "needs a second approver");
+        refused(init("--approver", ada + "," + ben, "--bot", "operator", "--yes"), "Holdpoint itself uses");
+        refused(
+                init("--approver", ada + "," + ben, "--bot", bot + "=nobody", "--yes"),
+                "the owner nobody is not on the roster");
+        assertThat(done(init("--approver", ada + "," + ben, "--author", cleo, "--yes")))
+                .contains(cleo + ": account", "cannot approve");
+        done(sign("ben"));
+        done(pc.verify());
+        assertThat(init("--author", dan, "--yes").output()).contains("must be installed before");
+
+        Processes.must(
+                pc.home.resolve("infra"),
+                "env",
+                "GIT_SSL_CAINFO=" + caFile,
+                "git",
+                "push",
+                "-q",
+                url.replace("://", "://user:" + gitea.token("operator") + "@"),
+                "main:holdpoint-ledger");
+        String signed = Files.readString(pc.folder.roster()).replace("name: " + cleo, "name: " + cleo + " # on call");
+        Files.writeString(pc.folder.roster(), signed.replace("stacks: []", "stacks: [live-prod]"));
+        assertThat(init("--author", dan, "--yes").output())
+                .contains("10-roster.yaml has no valid signature by your key");
+        Files.writeString(pc.folder.roster(), signed);
+        Path first = Files.writeString(pc.home.resolve("first.yaml"), signed);
+        assertThat(done(init("--author", dan + "," + cleo, "--bot", bot + "=" + dan, "--yes")))
+                .contains(cleo + " is on the roster already", "version 2", "ApproverRoster people: 1 more signature")
+                .doesNotContain("still needs permission");
+        done(sign("ben"));
+
+        CanonicalSettings texts = new CanonicalSettings();
+        SettingsDocument before = texts.document(
+                new SettingsInput(CommandSpec.create()).objects(first).getFirst());
+        SettingsDocument after = texts.document(new SettingsInput(CommandSpec.create())
+                .objects(pc.folder.roster())
+                .getFirst());
+        Roster roster = texts.roster(after).orThrow();
+        assertThat(SignaturePolicy.nextRoster(
+                        after, roster, before, texts.roster(before).orThrow()))
+                .isInstanceOf(Standing.InForce.class);
+        assertThat(roster.content().people())
+                .filteredOn(person -> !person.mayVoteOn("live-prod"))
+                .extracting(Person::name)
+                .containsExactly(cleo, dan);
+        assertThat(roster.behind(new ForgeAccount(gitea.host(), gitea.user(bot).id())))
+                .containsExactly(dan);
+        assertThat(pc.folder.roster()).content().contains("# on call");
+    }
+
+    @Test
+    void the_teams_rules_are_kept_and_its_ci_is_reported() throws IOException {
+        push(Map.of(
+                ".gitea/workflows/plan.yml",
+                "\uFEFFon: push\r\njobs:\r\n  plan:\r\n    steps:\r\n    - run: tofu plan\r\n"));
+
+        assertThat(done(init("--approver", ada, "--yes")))
+                .contains(
+                        ".gitea/workflows/plan.yml:1: runs for Holdpoint's branches and tags",
+                        "tags-ignore: ['holdpoint/[a-z0-9]**']",
+                        "plan.yml:3: job plan runs tofu plan",
+                        "1. Edit the CI files",
+                        "needs no bypass");
+        assertThat(InitWorkstation.spec(pc.folder.repository()).path("forge").toString())
+                .isEqualTo("{\"type\":\"Gitea\",\"branchRules\":\"All\",\"merge\":\"PullRequest\"}");
     }
 
     private Cli sign(String key) {
@@ -540,7 +622,8 @@ class InitOnGiteaTest {
                         ada,
                         "--attestor-token-file",
                         gitea.tokenFile(gitea.user(ben).name()).toString()),
-                ben + " has no access");
+                ben + " has no access",
+                "as a collaborator");
         refused(init("--approver", ada + "," + ada), "name each person once");
         refused(init("--approver", "../admin"), "is not a login");
         refused(init("--approver", ada, "--me", ben), "is not one of the approvers");

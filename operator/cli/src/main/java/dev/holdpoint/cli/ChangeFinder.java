@@ -156,7 +156,7 @@ public record ChangeFinder(KubernetesClient client, String namespace) {
         return left.stream()
                 .max(Comparator.comparing((InfrastructureChange change) ->
                                 change.getMetadata().getCreationTimestamp())
-                        .thenComparing(ChangeFinder::sequence))
+                        .thenComparingInt(ChangeFinder::sequence))
                 .map(newest -> sequence(newest) == 0
                         ? List.of(newest)
                         : left.stream()

@@ -134,7 +134,7 @@ public final class RepositoryIndex {
     }
 
     /** All files and links, sorted. */
-    Set<String> paths() {
+    public Set<String> paths() {
         return items.keySet();
     }
 
@@ -177,7 +177,7 @@ public final class RepositoryIndex {
     }
 
     /** The text of a file or the reason why it has none; empty if there is no such file. */
-    Optional<Parsed<String>> text(String path) {
+    public Optional<Parsed<String>> text(String path) {
         return real(path).map(file -> {
             try {
                 byte[] bytes = entry(file, items.get(file)).content();

@@ -5,7 +5,9 @@ import java.io.StringReader;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.yaml.snakeyaml.LoaderOptions;
@@ -25,8 +27,8 @@ import org.yaml.snakeyaml.nodes.Tag;
  *
  * @param node null where the file has no value
  */
-record YamlValue(String file, Node node) {
-    static YamlValue parse(String file, String text) {
+public record YamlValue(String file, Node node) {
+    public static YamlValue parse(String file, String text) {
         LoaderOptions options = new LoaderOptions();
         options.setMaxAliasesForCollections(100_000);
         options.setCodePointLimit(Tree.MAX_FILE);
@@ -53,21 +55,42 @@ record YamlValue(String file, Node node) {
         return new YamlValue(file, node == null || node.getTag().equals(Tag.NULL) ? null : node);
     }
 
-    boolean isPresent() {
+    public boolean isPresent() {
         return node != null;
     }
 
-    boolean isMapping() {
+    public boolean isMapping() {
         return node instanceof MappingNode;
     }
 
     /** The value of a key, also from a merged mapping. */
-    YamlValue get(String key) {
+    public YamlValue get(String key) {
         if (node != null && !isMapping()) {
             throw wrong("expected a mapping with keys such as " + key);
         }
+        NodeTuple entry = tuples().get(key);
+        return of(file, entry == null ? null : entry.getValueNode());
+    }
+
+    /** The line of a key, from 1; 0 if it is absent. */
+    public int lineOf(String key) {
+        NodeTuple entry = tuples().get(key);
+        return entry == null ? 0 : entry.getKeyNode().getStartMark().getLine() + 1;
+    }
+
+    public Map<String, YamlValue> entries() {
+        if (node != null && !isMapping()) {
+            throw wrong("expected a mapping");
+        }
+        Map<String, YamlValue> entries = new LinkedHashMap<>();
+        tuples().forEach((key, entry) -> entries.put(key, of(file, entry.getValueNode())));
+        return entries;
+    }
+
+    private Map<String, NodeTuple> tuples() {
+        Map<String, NodeTuple> tuples = new LinkedHashMap<>();
         Set<Node> seen = new HashSet<>();
-        Deque<Node> open = new ArrayDeque<>(node == null ? List.of() : List.of(node));
+        Deque<Node> open = new ArrayDeque<>(isMapping() ? List.of(node) : List.of());
         while (!open.isEmpty()) {
             Node at = open.pop();
             if (!seen.add(at)) {
@@ -79,17 +102,50 @@ record YamlValue(String file, Node node) {
                 for (NodeTuple entry : mapping.getValue()) {
                     if (entry.getKeyNode().getTag().equals(Tag.MERGE)) {
                         open.push(entry.getValueNode());
-                    } else if (entry.getKeyNode() instanceof ScalarNode name
-                            && name.getValue().equals(key)) {
-                        return of(file, entry.getValueNode());
+                    } else if (entry.getKeyNode() instanceof ScalarNode name) {
+                        tuples.putIfAbsent(name.getValue(), entry);
                     }
                 }
             }
         }
+        return tuples;
+    }
+
+    /** No value, in the same file. */
+    public YamlValue absent() {
         return of(file, null);
     }
 
-    List<YamlValue> items() {
+    /** The texts of a list, or a single text. */
+    public List<String> oneOrMore() {
+        return node instanceof ScalarNode scalar ? List.of(scalar.getValue()) : texts();
+    }
+
+    /** All values at any depth, one after the other, apart from those below these keys. */
+    public String allText(Set<String> skipped) {
+        StringBuilder text = new StringBuilder();
+        Set<Node> seen = new HashSet<>();
+        Deque<Node> open = new ArrayDeque<>(node == null ? List.of() : List.of(node));
+        while (!open.isEmpty()) {
+            Node at = open.pop();
+            if (!seen.add(at)) {
+                continue;
+            }
+            if (at instanceof ScalarNode scalar) {
+                text.append(scalar.getValue()).append('\n');
+            } else if (at instanceof SequenceNode list) {
+                list.getValue().reversed().forEach(open::push);
+            } else if (at instanceof MappingNode mapping) {
+                mapping.getValue().reversed().stream()
+                        .filter(entry ->
+                                !(entry.getKeyNode() instanceof ScalarNode key && skipped.contains(key.getValue())))
+                        .forEach(entry -> open.push(entry.getValueNode()));
+            }
+        }
+        return text.toString();
+    }
+
+    public List<YamlValue> items() {
         return switch (node) {
             case null -> List.of();
             case SequenceNode list ->
@@ -101,7 +157,7 @@ record YamlValue(String file, Node node) {
         };
     }
 
-    Optional<String> text() {
+    public Optional<String> text() {
         return switch (node) {
             case null -> Optional.empty();
             case ScalarNode scalar -> Optional.of(scalar.getValue());
@@ -113,7 +169,7 @@ record YamlValue(String file, Node node) {
         return items().stream().flatMap(item -> item.text().stream()).toList();
     }
 
-    AdoptionException wrong(String problem) {
+    public AdoptionException wrong(String problem) {
         return new AdoptionException(file + ":" + (node.getStartMark().getLine() + 1) + ": " + problem);
     }
 }

@@ -6,7 +6,6 @@ import dev.holdpoint.forge.ForgeDirectory;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -22,15 +21,9 @@ record Approver(ForgeDirectory.Profile profile, List<SshPublicKey> keys, List<St
     /** @param given {@code LOGIN} or {@code LOGIN=FILE} */
     static Approver find(InitContext context, ForgeDirectory forge, String given) {
         String[] parts = given.strip().split("=", 2);
-        String login = parts[0].replaceFirst("^@", "");
-        if (!login.matches("\\w[-\\w.]{0,254}")) {
-            throw InitContext.wrong("'" + login + "' is not a login; give the user name on " + forge.forge());
-        }
-        ForgeDirectory.Profile profile = forge.user(login)
-                .orElseThrow(() -> InitContext.wrong(forge.forge() + " has no user " + login
-                        + " that the operator's token can see; check the spelling"));
+        ForgeDirectory.Profile profile = ForgeLogin.find(forge, parts[0]);
         if (profile.bot()) {
-            throw InitContext.wrong(login + " is a bot; an approver must be a person");
+            throw InitContext.wrong(profile.login() + " is a bot; an approver must be a person");
         }
         if (parts.length == 2) {
             return new Approver(
@@ -62,10 +55,8 @@ record Approver(ForgeDirectory.Profile profile, List<SshPublicKey> keys, List<St
         return profile.login().equalsIgnoreCase(login.strip().replaceFirst("^@", ""));
     }
 
-    /** The name on the roster, which is also part of tag names. */
+    /** The name on the roster. */
     String name() {
-        String name = profile.login().toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]+", "-");
-        name = name.substring(0, Math.min(name.length(), 63)).replaceAll("^-|-$", "");
-        return name.isEmpty() ? "user-" + profile.id() : name;
+        return ForgeLogin.rosterName(profile);
     }
 }

@@ -41,6 +41,7 @@ final class FirstRun {
     private final Optional<String> reviewsUnsafe;
     private final StarterPolicy policy;
     private final ApproverRoster roster;
+    private final Contributors contributors;
     private final String pin;
     private final SecretsPlace secrets;
     private final NewStacks stacks;
@@ -62,9 +63,12 @@ final class FirstRun {
         reviewsUnsafe = users.reviewsUnsafe(team);
         policy = new StarterPolicy(team.highApprovals(reviewsUnsafe.isEmpty()));
         roster = StarterFiles.roster(team, forge.forge(), cluster.user(), now);
+        contributors = Contributors.find(
+                context, forge, roster.getSpec(), team.caller().map(Team.Caller::name), users.accounts());
+        contributors.addTo(roster.getSpec());
         CanonicalSettings texts = new CanonicalSettings();
         if (texts.roster(roster) instanceof Parsed.Bad<Roster>(var reason)) {
-            throw InitContext.wrong("these approvers make no valid roster: " + reason
+            throw InitContext.wrong("these accounts make no valid roster: " + reason
                     + "; --approver LOGIN=FILE.pub chooses a person's key");
         }
         pin = texts.document(roster).fingerprint().toString();
@@ -130,6 +134,11 @@ final class FirstRun {
         context.row("Image", values.path("image").asText());
         team.agents().forEach((name, owner) -> context.row("Agent", name + ", run by " + owner.name()));
         team.approvers().forEach(this::summarize);
+        contributors.print(context);
+        if (contributors.isEmpty() && reviewsUnsafe.isEmpty()) {
+            context.row(
+                    "Author", "none; other people's and bots' pushes need an approver's permission (--author, --bot)");
+        }
         context.row(
                 "Approvals",
                 (policy.highApprovals() == 1 ? "one for every change" : "one, and two for tiers high and critical")
@@ -140,8 +149,10 @@ final class FirstRun {
                 "",
                 "none for an agent's edits of tags and labels outside production, until "
                         + LocalDate.ofInstant(StarterPolicy.until(now), ZoneOffset.UTC));
+        context.row("Merges", "by the forge after the apply, which waits for all rules of " + repository.baseBranch);
         stacks.print(context);
         stacks.local().print(stacks.stacks(), true);
+        stacks.ci().print(context);
         context.say("");
         warnings().forEach(context::warn);
     }
@@ -195,7 +206,9 @@ final class FirstRun {
         warnings.addAll(cluster.warnings());
         reviewsUnsafe.ifPresent(
                 why -> warnings.add("Pull request reviews will not count, and ordinary pull requests are not planned: "
-                        + why + ". A bot account's token enables both."));
+                        + why
+                        + ". The status holdpoint stays pending on a pull request that edits a stack, so use `holdpoint propose`."
+                        + " A bot account's token enables both."));
         if (values.path("hardening").asText().equals("Audit")) {
             warnings.add(
                     "Cluster hardening starts in Audit, so it cannot break other workloads. `holdpoint doctor` says when to enforce it.");
@@ -205,6 +218,13 @@ final class FirstRun {
                     "There is no stack yet. Push a root module to " + repository.baseBranch + ", then run init again.");
         }
         return warnings;
+    }
+
+    /** The step that follows the installation, because a forge may offer a status only after it was first set. */
+    String protectionStep() {
+        return "Keep the rules of " + repository.baseBranch
+                + ", and require the status holdpoint there. The operator must be allowed to merge pull"
+                + " requests, and needs no bypass. Protect Holdpoint's own branches too (docs/install/forges.md).";
     }
 
     /** Returns the settings files. */

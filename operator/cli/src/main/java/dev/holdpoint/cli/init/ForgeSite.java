@@ -1,8 +1,10 @@
 package dev.holdpoint.cli.init;
 
+import dev.holdpoint.api.BranchRules;
 import dev.holdpoint.api.ChangeRepository;
 import dev.holdpoint.api.ForgeSpec;
 import dev.holdpoint.api.ForgeType;
+import dev.holdpoint.api.MergeMode;
 import dev.holdpoint.api.RepositorySpec;
 import dev.holdpoint.forge.ForgeAddress;
 import dev.holdpoint.forge.ForgeDirectory;
@@ -48,6 +50,10 @@ record ForgeSite(RepositoryUrl url, ForgeType type, Optional<String> caBundle, F
                         "cannot tell which forge runs at " + url.host()
                                 + "; pass --forge Gitea, Forgejo, GitHub or GitLab",
                         ForgeSite::type));
+        return at(url, type, caBundle);
+    }
+
+    static ForgeSite at(RepositoryUrl url, ForgeType type, Optional<String> caBundle) {
         ChangeRepository repository = new ChangeRepository();
         repository.getMetadata().setName(REPOSITORY);
         repository.setSpec(spec(url, type, caBundle));
@@ -78,12 +84,28 @@ record ForgeSite(RepositoryUrl url, ForgeType type, Optional<String> caBundle, F
         spec.caBundle = caBundle.orElse(null);
         spec.forge = new ForgeSpec();
         spec.forge.type = type;
+        spec.forge.branchRules = BranchRules.All;
+        spec.forge.merge = MergeMode.PullRequest;
         spec.forge.url = url.marksGitLabPath() ? url.page() : null;
         return spec;
     }
 
     ForgeDirectory directory(String token) {
         return new ForgeDirectory(type, address, token, caBundle.map(Trust::context));
+    }
+
+    /** Why the forge may hide a repository that exists. */
+    String accessCauses() {
+        return switch (type) {
+            case Gitea, Forgejo ->
+                "Add the account as a collaborator, and check that its token is not limited to public repositories";
+            case GitHub ->
+                "Check that the account has accepted its invitation. A fine-grained token sees only the selected repositories of"
+                        + " its resource owner, and only after the organization has approved it, where that is required. It does not work for an outside"
+                        + " collaborator, or for a collaborator on another person's repository: use a GitHub App (--operator-app) or a classic token there";
+            case GitLab ->
+                "Add the account as a member of the project or its group. A project or group access token works only there";
+        };
     }
 
     String readScope() {

@@ -18,12 +18,17 @@ import java.util.Optional;
 record GitUser(String token, Optional<ForgeDirectory.Profile> account, Map<String, String> app, String defaultBranch) {
     private static final int MAX_TOKEN = 4096;
 
-    /** @param writes false for the reader */
-    static GitUser ofToken(ForgeSite site, String text, boolean writes) {
+    static String token(String text) {
         String token = text.strip();
         if (token.length() > MAX_TOKEN || !token.matches("[!-~]+")) {
             throw InitContext.wrong("expected one token, without spaces or other text");
         }
+        return token;
+    }
+
+    /** @param writes false for the reader */
+    static GitUser ofToken(ForgeSite site, String text, boolean writes) {
+        String token = token(text);
         // GitLab's scope read_repository opens no API, so only the clone can check such a token.
         if (!writes && site.type() == ForgeType.GitLab) {
             return new GitUser(token, site.directory(token).self(), Map.of(), "");
@@ -35,7 +40,7 @@ record GitUser(String token, Optional<ForgeDirectory.Profile> account, Map<Strin
                     "the token cannot read its own account on this " + site.type() + "; it needs " + site.scopes());
         }
         String who = account.map(ForgeDirectory.Profile::login).orElse("the token");
-        ForgeDirectory.Project project = project(site, forge, who);
+        ForgeDirectory.Project project = project(site, forge, who, site.accessCauses());
         if (writes && project.readOnly()) {
             throw InitContext.wrong(who + " cannot push to " + site.url().page() + "; give that account write access");
         }
@@ -55,13 +60,14 @@ record GitUser(String token, Optional<ForgeDirectory.Profile> account, Map<Strin
                 token,
                 Optional.empty(),
                 Map.of("github-app-id", id.strip(), "github-app-private-key", pem),
-                project(site, site.directory(token), "the App").defaultBranch());
+                project(site, site.directory(token), "the App", "Add the repository to the App's installation")
+                        .defaultBranch());
     }
 
-    private static ForgeDirectory.Project project(ForgeSite site, ForgeDirectory forge, String who) {
+    private static ForgeDirectory.Project project(ForgeSite site, ForgeDirectory forge, String who, String causes) {
         return forge.project()
-                .orElseThrow(() ->
-                        InitContext.wrong(site.url().page() + " does not exist, or " + who + " has no access to it"));
+                .orElseThrow(() -> InitContext.wrong(
+                        site.url().page() + " does not exist, or " + who + " has no access to it. " + causes));
     }
 
     boolean isApp() {

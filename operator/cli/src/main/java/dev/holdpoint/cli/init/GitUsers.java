@@ -4,7 +4,6 @@ import dev.holdpoint.api.ForgeType;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.forge.ForgeDirectory;
 import dev.holdpoint.ports.Stalled;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -74,38 +73,29 @@ record GitUsers(GitUser operator, GitUser attestor, GitUser reader) {
                 .map(token -> token.text().get().strip());
     }
 
+    /** The token with which a later run looks up accounts. */
+    static String lookupToken(InitContext context) {
+        return given(context, context.options().tokenFile, "HOLDPOINT_TOKEN")
+                .map(token -> GitUser.token(token.text().get()))
+                .orElseGet(() -> {
+                    if (!context.asks()) {
+                        throw InitContext.wrong(
+                                "--author and --bot need a token that can read the repository and look up users; pass --token-file or set $HOLDPOINT_TOKEN. It is not stored");
+                    }
+                    return context.secret(
+                            "A token that can read the repository and look up users (it is not stored)",
+                            Optional.empty(),
+                            GitUser::token);
+                });
+    }
+
     private static Optional<Given> given(InitContext context, Path file, String variable) {
         if (file != null) {
-            return Optional.of(new Given(file.toString(), new TokenFile(context, file)));
+            return Optional.of(new Given(file.toString(), () -> context.tokenFile(file)));
         }
         return Optional.ofNullable(context.environment().get(variable))
                 .filter(token -> !token.isBlank())
                 .map(token -> new Given("$" + variable, () -> token));
-    }
-
-    /** Reads the file once, because it may be a pipe. */
-    private static final class TokenFile implements Supplier<String> {
-        private final InitContext context;
-        private final Path file;
-        private String text;
-
-        TokenFile(InitContext context, Path file) {
-            this.context = context;
-            this.file = file;
-        }
-
-        @Override
-        public String get() {
-            if (text == null) {
-                if (!Files.exists(file)) {
-                    // The name is not repeated: it may be the token itself.
-                    throw InitContext.wrong(
-                            "a token file does not exist; these flags take the name of a file, not the token");
-                }
-                text = context.files().text(file);
-            }
-            return text;
-        }
     }
 
     private static GitUser checked(ForgeSite site, Given token, boolean writes) {

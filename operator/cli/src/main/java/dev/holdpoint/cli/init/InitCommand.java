@@ -40,7 +40,7 @@ import picocli.CommandLine.Spec;
         abbreviateSynopsis = true,
         description = {
             "Writes one folder with the chart values and signed settings for a repository: roster, policies, a stack for each root module, and guards for its data. Changes nothing in the cluster or on the forge.",
-            "Asks for whatever the flags leave open. Run it again to add the stacks of new root modules; it overwrites no file."
+            "Asks for whatever the flags leave open. Run it again to add the stacks of new root modules, or authors and bots. Of the existing files, it edits only the roster."
         })
 public final class InitCommand implements Callable<Integer> {
     /** The flags that only a first run uses. */
@@ -133,11 +133,13 @@ public final class InitCommand implements Callable<Integer> {
         NewFiles.demandAbsent(run.stacks().files(folder).keySet(), "name a new folder");
         run.summarize();
         context.confirm("\nWrite " + folder.root() + (run.key().isPresent() ? " and sign these settings?" : "?"));
-        finish(context, folder, run.write(), run.key(), run.stacks());
+        List<Path> written = run.write();
+        run.key().ifPresent(key -> sign(context, folder, written, key));
+        printSteps(context, folder, run.stacks(), List.of(), Optional.of(run.protectionStep()));
     }
 
     private void addStacks(InitContext context, InstallFolder folder) {
-        context.say(folder.root() + " is set up already. Its files and keys stay as they are.");
+        context.say(folder.root() + " is set up already. Its keys and stacks stay as they are.");
         List<String> unused = spec.commandLine().getParseResult().matchedOptions().stream()
                 .map(option -> option.longestName())
                 .filter(FIRST_ONLY::contains)
@@ -151,42 +153,59 @@ public final class InitCommand implements Callable<Integer> {
         Optional<UserKey> key = run.key();
         NewFiles.demandAbsent(run.stacks().files(folder).keySet(), "rename or remove that file");
         run.summarize();
-        if (run.stacks().stacks().isEmpty()) {
+        boolean hasStacks = !run.stacks().stacks().isEmpty();
+        if (!hasStacks) {
             context.say("");
             context.say("There is no new stack to add.");
-            finish(context, folder, List.of(), Optional.empty(), run.stacks());
-        } else {
-            if (options.commit != null) {
-                ProposedCommit.show(context, run.stacks());
-            }
-            context.confirm("\nAdd " + (key.isPresent() ? "and sign " : "") + "these stacks?");
-            finish(context, folder, run.write(), key, run.stacks());
+        } else if (options.commit != null) {
+            ProposedCommit.show(context, run.stacks());
         }
+        if (hasStacks || run.addition().isPresent()) {
+            context.confirm("\nAdd " + (key.isPresent() ? "and sign " : "") + "these "
+                    + (run.addition().isEmpty() ? "stacks" : hasStacks ? "stacks and accounts" : "accounts") + "?");
+        }
+        List<String> forRoster = run.addition().map(RosterAddition::write).orElse(List.of());
+        if (hasStacks) {
+            List<Path> written = run.write();
+            key.ifPresent(it -> sign(context, folder, written, it));
+        }
+        printSteps(context, folder, run.stacks(), forRoster, Optional.empty());
     }
 
     /** Signs only what this run wrote and showed. Other files may have been edited by anyone. */
-    private void finish(
-            InitContext context, InstallFolder folder, List<Path> written, Optional<UserKey> key, NewStacks stacks) {
-        String sign = "holdpoint settings sign -f " + ShellWord.of(folder.settings());
-        key.ifPresent(it -> {
-            try {
-                int count = new SettingsSigner(context.files(), it.file())
-                        .sign(written, signer -> {
-                            if (!signer.equals(it.key())) {
-                                throw new CommandLine.ParameterException(
-                                        spec.commandLine(),
-                                        it.file() + " does not match its .pub file, so the roster lists another key");
-                            }
-                        })
-                        .size();
-                context.say("Signed " + count + (count == 1 ? " setting" : " settings") + " with " + it.file() + ".");
-            } catch (CommandLine.ParameterException e) {
-                throw InitContext.wrong(e.getMessage() + ". The files are written; sign them with: " + sign + " --key "
-                        + ShellWord.of(it.file()));
-            }
-        });
-        List<String> missing = MissingSignatures.of(context.settings(folder), roster(context, folder));
+    private void sign(InitContext context, InstallFolder folder, List<Path> written, UserKey key) {
+        try {
+            int count = new SettingsSigner(context.files(), key.file())
+                    .sign(written, signer -> {
+                        if (!signer.equals(key.key())) {
+                            throw new CommandLine.ParameterException(
+                                    spec.commandLine(),
+                                    key.file() + " does not match its .pub file, so the roster lists another key");
+                        }
+                    })
+                    .size();
+            context.say("Signed " + count + (count == 1 ? " setting" : " settings") + " with " + key.file() + ".");
+        } catch (CommandLine.ParameterException e) {
+            throw InitContext.wrong(e.getMessage() + ". The files are written; sign them with: " + signCommand(folder)
+                    + " --key " + ShellWord.of(key.file()));
+        }
+    }
+
+    private static String signCommand(InstallFolder folder) {
+        return "holdpoint settings sign -f " + ShellWord.of(folder.settings());
+    }
+
+    /** @param forRoster the signatures that a new version of the roster lacks */
+    private void printSteps(
+            InitContext context,
+            InstallFolder folder,
+            NewStacks stacks,
+            List<String> forRoster,
+            Optional<String> afterInstall) {
+        List<String> missing = new ArrayList<>(forRoster);
+        missing.addAll(MissingSignatures.of(context.settings(folder), roster(context, folder)));
         List<String> steps = new ArrayList<>(stacks.cloud().roles().steps());
+        stacks.ci().step().ifPresent(steps::add);
         stacks.stacks().stream()
                 .map(Adoption.DraftedStack::stack)
                 .filter(stack -> stack.needs().stream().anyMatch(need -> need.kind() != AdoptReport.NeedKind.STATE))
@@ -197,7 +216,7 @@ public final class InitCommand implements Callable<Integer> {
             context.say("");
             context.say("Signatures are missing:");
             missing.forEach(line -> context.say("  " + line));
-            steps.add("Each of them reads the settings and signs, one after the other: " + sign);
+            steps.add("Each of them reads the settings and signs, one after the other: " + signCommand(folder));
         }
         steps.add("holdpoint install " + ShellWord.of(folder.root())
                 + (options.secrets == null ? "" : " --secrets " + ShellWord.of(options.secrets))
@@ -207,6 +226,7 @@ public final class InitCommand implements Callable<Integer> {
                         .map(flag -> " " + flag[0] + " " + ShellWord.of(flag[1]))
                         .collect(Collectors.joining()));
 
+        afterInstall.ifPresent(steps::add);
         context.say("");
         context.say("Next:");
         for (int i = 0; i < steps.size(); i++) {

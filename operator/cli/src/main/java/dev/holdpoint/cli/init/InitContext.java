@@ -11,7 +11,9 @@ import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.ports.Unavailable;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.io.PrintWriter;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -26,17 +28,28 @@ import picocli.CommandLine;
  * The inputs of one run: flags, environment, files and answers.
  *
  * @param prompter empty without a terminal
+ * @param tokenFiles the text of those that were read
  */
 record InitContext(
         InitOptions options,
         Map<String, String> environment,
         SettingsInput files,
         PrintWriter out,
-        Optional<Prompter> prompter) {
+        Optional<Prompter> prompter,
+        Map<Path, String> tokenFiles) {
     private static final Pattern CERTIFICATE =
             Pattern.compile("-----BEGIN CERTIFICATE-----[A-Za-z0-9+/=\\s]+-----END CERTIFICATE-----");
     private static final Pattern LINE = Pattern.compile("\\S.{0,110}(?=\\s|$)|\\S+");
     private static final int MAX_BUNDLE = 65_536;
+
+    InitContext(
+            InitOptions options,
+            Map<String, String> environment,
+            SettingsInput files,
+            PrintWriter out,
+            Optional<Prompter> prompter) {
+        this(options, environment, files, out, prompter, new HashMap<>());
+    }
 
     static UserError wrong(String message) {
         return new UserError(Exit.BAD_INPUT, AdoptText.printable(message));
@@ -124,6 +137,17 @@ record InitContext(
         return text.startsWith("~/")
                 ? Path.of(environment.getOrDefault("HOME", System.getProperty("user.home")), text.substring(2))
                 : Path.of(text);
+    }
+
+    /** Reads the file once, because it may be a pipe. */
+    String tokenFile(Path file) {
+        return tokenFiles.computeIfAbsent(file, any -> {
+            if (!Files.exists(file)) {
+                // The name is not repeated: it may be the token itself.
+                throw wrong("a token file does not exist; these flags take the name of a file, not the token");
+            }
+            return files.text(file);
+        });
     }
 
     /** Only the certificates of a PEM file, because it may also contain a private key. */

@@ -94,6 +94,21 @@ final class InitOptions {
     List<String> agents = new ArrayList<>();
 
     @Option(
+            names = "--author",
+            paramLabel = "LOGIN",
+            split = ",",
+            description = "a person whose pull requests are planned, and who does not approve; also on a later run")
+    List<String> authors = new ArrayList<>();
+
+    @Option(
+            names = "--bot",
+            paramLabel = "LOGIN[=OWNER]",
+            split = ",",
+            description =
+                    "a bot whose pull requests are planned, such as 'renovate[bot]', and the person who is responsible for it (default: you); also on a later run")
+    List<String> bots = new ArrayList<>();
+
+    @Option(
             names = "--image",
             paramLabel = "NAME@DIGEST",
             description = "Holdpoint's image (default: that of this release)")

@@ -28,7 +28,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Adds the stacks of new root modules to a folder that {@code init} wrote earlier. It changes no file that is there. */
+/** Adds the stacks of new root modules, and new authors and bots, to a folder that {@code init} wrote earlier. */
 final class LaterRun {
     private final InitContext context;
     private final InstallFolder folder;
@@ -37,6 +37,7 @@ final class LaterRun {
     private final NewStacks stacks;
     private final Roster roster;
     private final Optional<UserKey> key;
+    private final Optional<RosterAddition> addition;
 
     LaterRun(InitContext context, InstallFolder folder, Roster roster) {
         this.context = context;
@@ -51,10 +52,14 @@ final class LaterRun {
                     + ShellWord.of(folder.repository()) + " --key "
                     + ShellWord.of(key.orElseThrow().file()));
         }
+        addition = context.options().authors.isEmpty() && context.options().bots.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new RosterAddition(context, folder, repository.getSpec(), key));
         String name = repository.getMetadata().getName();
         List<InfrastructureStack> known = all(InfrastructureStack.class).toList();
         // The file could name any host, so a token is sent only to a URL that the user typed.
         Optional<String> login = GitUsers.readToken(context)
+                .or(() -> addition.map(RosterAddition::token))
                 .filter(any -> context.options().repo != null)
                 .map(token -> "reader:" + token);
         template = template(
@@ -141,6 +146,11 @@ final class LaterRun {
         return key;
     }
 
+    /** Empty if the roster stays as it is. */
+    Optional<RosterAddition> addition() {
+        return addition.filter(it -> !it.isEmpty());
+    }
+
     /** The caller's key, if the roster lets it sign settings. */
     private Optional<UserKey> signingKey() {
         Path given = context.options().key;
@@ -160,6 +170,8 @@ final class LaterRun {
     void summarize() {
         stacks.print(context);
         stacks.local().print(stacks.stacks(), false);
+        stacks.ci().print(context);
+        addition.ifPresent(it -> it.summarize(all(InfrastructureStack.class).toList()));
         if (stacks.stacks().isEmpty()) {
             return;
         }

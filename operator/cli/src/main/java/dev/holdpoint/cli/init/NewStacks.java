@@ -16,6 +16,7 @@ import dev.holdpoint.cli.adopt.AdoptionException;
 import dev.holdpoint.cli.adopt.CheckoutStatus;
 import dev.holdpoint.cli.adopt.RepositoryIndex;
 import dev.holdpoint.cli.adopt.SettingsYaml;
+import dev.holdpoint.cli.ci.CiFiles;
 import dev.holdpoint.cli.install.InstallFolder;
 import dev.holdpoint.core.verdict.catalog.Catalog;
 import dev.holdpoint.core.verdict.catalog.Holds;
@@ -46,7 +47,8 @@ record NewStacks(
         List<Adoption.DraftedStack> stacks,
         Map<String, GuardSpec> guards,
         CloudIdentities cloud,
-        LocalFiles local) {
+        LocalFiles local,
+        CiReport ci) {
     private static final String HEADING =
             "Written by `holdpoint init`. After an edit, `holdpoint settings edit` raises the version and signs it again.";
     private static final int MAX_TYPES = 64;
@@ -89,11 +91,14 @@ record NewStacks(
                     && !taken.contains(identity(spec))
                     && proposed.map(it -> it.folders().contains(spec.path)).orElse(true);
             LocalFiles local = new LocalFiles(context, repository);
+            RepositoryIndex index =
+                    RepositoryIndex.of(checkout, status.ignored()).with(local.copy());
             NewStacks found = of(
-                    preview(context.options(), checkout, status, folder, template, isNew, local, taken),
+                    preview(context.options(), index, status, folder, template, isNew, local, taken),
                     isNew,
                     template.cloud(),
-                    local);
+                    local,
+                    new CiReport(proposed.isPresent() ? List.of() : CiFiles.check(index)));
             local.checkFlags(found.stacks);
             return found;
         } catch (AdoptionException e) {
@@ -105,14 +110,13 @@ record NewStacks(
 
     private static Adoption.Preview preview(
             InitOptions options,
-            Path checkout,
+            RepositoryIndex index,
             CheckoutStatus status,
             InstallFolder folder,
             Template template,
             BiPredicate<String, StackSpec> isNew,
             LocalFiles local,
-            Set<Object> taken)
-            throws IOException {
+            Set<Object> taken) {
         AdoptOptions adopt = new AdoptOptions(
                 template.repository(),
                 List.of(StarterPolicy.PRODUCTION),
@@ -125,7 +129,7 @@ record NewStacks(
                         : Optional.of(template.downloads().modules()),
                 local.values(taken::contains));
         return Adoption.preview(
-                RepositoryIndex.of(checkout, status.ignored()).with(local.copy()),
+                index,
                 adopt,
                 folder.stacks(),
                 status.notes(),
@@ -143,7 +147,11 @@ record NewStacks(
     }
 
     private static NewStacks of(
-            Adoption.Preview preview, BiPredicate<String, StackSpec> isNew, CloudIdentities cloud, LocalFiles local) {
+            Adoption.Preview preview,
+            BiPredicate<String, StackSpec> isNew,
+            CloudIdentities cloud,
+            LocalFiles local,
+            CiReport ci) {
         cloud.checkFlags(preview.drafts().stream()
                 .map(draft -> draft.stack().name())
                 .collect(Collectors.toCollection(TreeSet::new)));
@@ -167,7 +175,8 @@ record NewStacks(
                 supported,
                 guards,
                 cloud,
-                local);
+                local,
+                ci);
     }
 
     /** Recognizes a stack that the user renamed. */

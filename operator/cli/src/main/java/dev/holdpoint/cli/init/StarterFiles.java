@@ -8,6 +8,7 @@ import dev.holdpoint.api.PersonSpec;
 import dev.holdpoint.api.RosterProfile;
 import dev.holdpoint.api.RosterSpec;
 import dev.holdpoint.cli.adopt.SettingsYaml;
+import dev.holdpoint.forge.ForgeDirectory;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -57,20 +58,31 @@ final class StarterFiles {
         return roster;
     }
 
-    private static PersonSpec person(Approver approver, String forge, Instant now) {
+    /** A person without keys. */
+    static PersonSpec person(ForgeDirectory.Profile profile, String forge) {
         PersonSpec person = new PersonSpec();
-        person.name = approver.name();
-        String fullName =
-                approver.profile().fullName().replaceAll("[\\p{C}\\p{Z}]+", " ").strip();
+        person.name = ForgeLogin.rosterName(profile);
+        String fullName = profile.fullName().replaceAll("[\\p{C}\\p{Z}]+", " ").strip();
         person.fullName = fullName.isEmpty()
                 ? null
                 : fullName.codePoints()
                         .limit(MAX_FULL_NAME)
                         .mapToObj(Character::toString)
                         .collect(Collectors.joining());
-        person.emails = approver.profile().emails().isEmpty()
-                ? null
-                : approver.profile().emails();
+        person.emails = profile.emails().isEmpty() ? null : profile.emails();
+        person.forgeAccounts = List.of(account(profile, forge));
+        return person;
+    }
+
+    static ForgeAccountSpec account(ForgeDirectory.Profile profile, String forge) {
+        ForgeAccountSpec account = new ForgeAccountSpec();
+        account.forge = forge;
+        account.id = profile.id();
+        return account;
+    }
+
+    private static PersonSpec person(Approver approver, String forge, Instant now) {
+        PersonSpec person = person(approver.profile(), forge);
         person.keys = approver.keys().isEmpty()
                 ? null
                 : approver.listedKeys().stream()
@@ -81,17 +93,13 @@ final class StarterFiles {
                             return listed;
                         })
                         .toList();
-        ForgeAccountSpec account = new ForgeAccountSpec();
-        account.forge = forge;
-        account.id = approver.profile().id();
-        person.forgeAccounts = List.of(account);
         return person;
     }
 
     static String text(ApproverRoster roster) {
         return SettingsYaml.document(
                 List.of(
-                        "The people who may approve, and the agents that they are responsible for.",
+                        "The people, and the agents that they are responsible for. A person with `stacks: []` approves nothing.",
                         Boolean.TRUE.equals(roster.getSpec().solo)
                                 ? "solo lets one person approve their own and their agents' changes (docs/install/work-alone.md)."
                                 : "Everyone who has a key here signs the first version."),
@@ -156,6 +164,7 @@ final class StarterFiles {
     | Give an agent access | `holdpoint agent kubeconfig %2$s --out ~/%2$s.kubeconfig` |
     | Edit a setting | `holdpoint settings edit -f settings/FILE` |
     | Add stacks for new root modules | `holdpoint init .` |
+                | Add an author or a bot | `holdpoint init . --repo URL --author LOGIN`, or `--bot LOGIN` |
     """.formatted(signing, team.agents().keySet().iterator().next());
     }
 }

@@ -73,10 +73,21 @@ public record DocumentEditor(SettingsInput input, Path file, int index, Approver
         write(
                 SettingsRevision.revise(input.text(file), index, version)
                         .flatMap(text -> SettingsRevision.withField(text, index, field, yaml))
-                        .orElseThrow(() -> new UserError(
-                                Exit.BAD_INPUT,
-                                file + " cannot be edited line by line; write its spec as indented lines")),
+                        .orElseThrow(this::notEditable),
                 key);
+    }
+
+    /** Sets the version, adds items to the lists with these names, and replaces all signatures by the user's. */
+    public void append(long version, Map<String, List<?>> items, UserKey key) {
+        Optional<String> edited = SettingsRevision.revise(input.text(file), index, version);
+        for (Map.Entry<String, List<?>> list : items.entrySet()) {
+            edited = edited.flatMap(text -> ListAppend.append(text, index, list.getKey(), list.getValue()));
+        }
+        write(edited.orElseThrow(this::notEditable), key);
+    }
+
+    private UserError notEditable() {
+        return new UserError(Exit.BAD_INPUT, file + " cannot be edited line by line; write its spec as indented lines");
     }
 
     /** Signs a copy, so that a wrong passphrase leaves the file as it was. */
