@@ -30,6 +30,7 @@ import dev.holdpoint.reconcile.context.ChangeContextLoader;
 import dev.holdpoint.reconcile.context.ChangeGroup;
 import dev.holdpoint.reconcile.context.StateView;
 import dev.holdpoint.reconcile.edits.OnBase;
+import dev.holdpoint.reconcile.round.EarlierRounds;
 import dev.holdpoint.reconcile.round.RoundJudge;
 import dev.holdpoint.reconcile.runs.ApplyRuns;
 import dev.holdpoint.reconcile.runs.RunRoles;
@@ -51,6 +52,7 @@ final class AttestObserver {
 
     private final ReviewReader reviews;
     private final Changes changes;
+    private final EarlierRounds earlier;
 
     AttestObserver(Ports ports, AttestorDependencies parts, ReviewReader reviews, Changes changes) {
         this.changes = changes;
@@ -60,6 +62,11 @@ final class AttestObserver {
         this.parts = parts;
         this.applies = new ApplyRuns(ports.runs(), ports.clock(), ports.steady());
         this.elsewhere = new HeldElsewhere(ports.stateStore(), ports.rounds());
+        this.earlier = new EarlierRounds(
+                ports.rounds(),
+                round -> ports.plans()
+                        .find(round.subject().uid(), round.round())
+                        .map(plan -> () -> ports.plans().bytes(plan)));
     }
 
     AttestorObservation observe(InfrastructureChange change) {
@@ -167,6 +174,7 @@ final class AttestObserver {
                                 context,
                                 approved,
                                 reading.reviews(),
+                                earlier,
                                 context.history().timeOfNext(ports.clock().instant())));
         facts.unrecorded = late.map(
                         counted -> counted.unrecorded(context.history().recorded(context.uid(), facts.round))
@@ -228,8 +236,8 @@ final class AttestObserver {
         if (preview.isPresent()) {
             facts.derived = parts.judge().compare(context, standing.get(), plan.get(), preview.get());
             Instant now = context.history().timeOfNext(ports.clock().instant());
-            Function<ReviewReader.Reading, RoundJudge.Counted> counting =
-                    it -> parts.judge().count(context, standing.get(), sources.get(), preview.get(), it.reviews(), now);
+            Function<ReviewReader.Reading, RoundJudge.Counted> counting = it -> parts.judge()
+                    .count(context, standing.get(), sources.get(), preview.get(), it.reviews(), earlier, now);
             Optional<RoundJudge.Counted> idle =
                     reviews.remembered(context, plan.get()).map(counting).filter(it -> decidesNothing(context, it));
             Optional<ReviewReader.Reading> reading =
@@ -249,6 +257,10 @@ final class AttestObserver {
                     && facts.derived instanceof PreviewCheck.Same
                     && !(facts.ballot instanceof BallotView.Denied)) {
                 reading.ifPresent(ReviewReader.Reading::demandComplete);
+            }
+            if (facts.derived instanceof PreviewCheck.Same
+                    && facts.basis.stale().isEmpty()) {
+                earlier.remember(count.poll());
             }
             votes = Optional.of(count);
         }

@@ -119,7 +119,10 @@ final class AttestRole implements Role {
             outcome.trouble().filter(trouble -> !outcome.isAlarm()).ifPresent(why -> cannotGoOn(change, why));
             return;
         }
-        String message = outcome.trouble().orElse(decision.because()) + shortfall(seen) + evaluation(seen);
+        String message = outcome.trouble().orElse(decision.because())
+                + shortfall(seen)
+                + VoteReport.notKept(seen)
+                + evaluation(seen);
         Actor next = outcome.until().isPresent()
                 ? outcome.awaited()
                 : outcome.trouble().isPresent() ? Actor.PLATFORM : decision.next();

@@ -2,16 +2,20 @@ package dev.holdpoint.attestor;
 
 import dev.holdpoint.api.ChangeStatus;
 import dev.holdpoint.api.VoteStatus;
+import dev.holdpoint.core.approval.ApprovalStatement;
 import dev.holdpoint.core.approval.Ballot;
 import dev.holdpoint.core.approval.ReviewVerifier;
 import dev.holdpoint.core.approval.Vote;
 import dev.holdpoint.core.digest.Sha256;
+import dev.holdpoint.core.ledger.History;
 import dev.holdpoint.core.text.Excerpt;
+import dev.holdpoint.ports.ChangeObservation;
 import dev.holdpoint.review.derive.VoteCount;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Writes the votes of a round into a change's status: also those that do not count, each with its reason. */
 final class VoteReport {
@@ -24,17 +28,24 @@ final class VoteReport {
         if (seen.votes().isEmpty()) {
             return;
         }
+        if (seen.snapshot().basis().stale().isPresent()
+                && !ChangeObservation.of(seen.change()).keptRounds().isEmpty()) {
+            // The next round may be long in coming, and retention keeps only the earlier plans that the votes name.
+            return;
+        }
         VoteCount count = seen.votes().get().votes();
+        List<Vote> kept = seen.votes().get().kept().votes();
         List<VoteStatus> votes = new ArrayList<>();
-        for (Vote vote : count.sound()) {
+        for (Vote vote : Stream.concat(kept.stream(), count.sound().stream()).toList()) {
             if (vote.evidence().channel() == Vote.Channel.SIGNED_TAG) {
                 VoteStatus one = vote(vote.evidence().ref(), vote.person());
                 one.decision = vote.decision().word();
+                one.keptFrom = keptFrom(vote);
                 votes.add(one);
             }
         }
         // Reviews that count come first: on a public repository strangers could fill the list.
-        count.reviews().stream()
+        reviews(seen, kept)
                 .map(VoteReport::review)
                 .sorted(Comparator.comparing((VoteStatus one) -> one.decision == null))
                 .forEach(votes::add);
@@ -48,6 +59,36 @@ final class VoteReport {
         status.approvals = counted(count.ballot()) + "/" + required(seen);
     }
 
+    /** Says why the approvals of an earlier round do not count, as the end of the message of a change that waits for approvals. */
+    static String notKept(AttestorObservation seen) {
+        return seen.votes()
+                .filter(it -> it.votes().ballot() instanceof Ballot.Pending)
+                .flatMap(it -> it.kept().lost())
+                .map(why -> "; " + why)
+                .orElse("");
+    }
+
+    /** A kept review takes the place of its result in this round, which says that it is for an earlier one. */
+    private static Stream<ReviewVerifier.Result> reviews(AttestorObservation seen, List<Vote> kept) {
+        History history = seen.context().orElseThrow().history();
+        List<ReviewVerifier.Result.Counts> counting = new ArrayList<>();
+        for (Vote vote : kept) {
+            history.reviews(seen.change().getMetadata().getUid(), keptFrom(vote)).stream()
+                    .filter(it -> it.review().digest().equals(vote.digest()))
+                    .forEach(it -> counting.add(new ReviewVerifier.Result.Counts(it.review(), vote)));
+        }
+        return Stream.concat(
+                counting.stream(),
+                seen.votes().orElseThrow().votes().reviews().stream()
+                        .filter(it -> !(it instanceof ReviewVerifier.Result.Ignored ignored
+                                && counting.stream()
+                                        .anyMatch(one -> one.review().isSameAs(ignored.review())))));
+    }
+
+    private static Integer keptFrom(Vote vote) {
+        return vote.keptFrom().map(ApprovalStatement::round).orElse(null);
+    }
+
     private static VoteStatus review(ReviewVerifier.Result result) {
         VoteStatus status = new VoteStatus();
         switch (result) {
@@ -55,6 +96,7 @@ final class VoteReport {
                 status.review = review.id();
                 status.person = vote.person();
                 status.decision = vote.decision().word();
+                status.keptFrom = keptFrom(vote);
             }
             case ReviewVerifier.Result.Ignored(var review, var person, var finding) -> {
                 status.review = review.id();

@@ -41,6 +41,7 @@ import dev.holdpoint.reconcile.Outcome;
 import dev.holdpoint.reconcile.ShopWorld;
 import dev.holdpoint.reconcile.context.ChangeContext;
 import dev.holdpoint.reconcile.context.LedgerHeads;
+import dev.holdpoint.reconcile.round.KeptApprovals;
 import dev.holdpoint.reconcile.round.RenderCache;
 import dev.holdpoint.reconcile.round.RoundJudge;
 import dev.holdpoint.reconcile.round.RoundReader;
@@ -134,7 +135,7 @@ class AttestPerformerTest {
                 Optional.empty(),
                 Optional.empty(),
                 Optional.of(new Preview(derived, template, new TreeMap<>())),
-                Optional.of(new RoundJudge.Counted(world.shop.poll(1), tags, votes, List.of())));
+                Optional.of(new RoundJudge.Counted(world.shop.poll(1), tags, votes, List.of(), KeptApprovals.NONE)));
     }
 
     private Optional<Long> order() {

@@ -7,6 +7,7 @@ import dev.holdpoint.api.PlanSpec;
 import dev.holdpoint.api.StateVersion;
 import dev.holdpoint.controller.runs.RunDriver;
 import dev.holdpoint.core.digest.Sha256;
+import dev.holdpoint.core.ledger.PlanApproved;
 import dev.holdpoint.ports.ChangeOperation;
 import dev.holdpoint.ports.NotYet;
 import dev.holdpoint.ports.RunApi;
@@ -128,8 +129,22 @@ final class ControllerRunApi implements RunApi {
                 plan.map(p -> Assignments.render(context, ports.plans().bytes(p), lock(p)));
             case APPLY ->
                 plan.map(p -> Assignments.apply(context, standing, ports.plans().bytes(p), lock(p), state(context))
-                        .replacing(StateRestores.replaced(context, ports.stateStore())));
+                        .replacing(StateRestores.replaced(context, ports.stateStore()))
+                        .after(earlierPlans(context, p)));
         };
+    }
+
+    /** The plans whose approvals the order keeps. The apply pod refuses to start if one that it needs is missing. */
+    private List<byte[]> earlierPlans(ChangeContext context, InfrastructurePlan plan) {
+        return context
+                .history()
+                .order(context.uid(), plan.getSpec().round, Sha256.parse(plan.getSpec().digest))
+                .flatMap(order -> context.history().approval(new PlanApproved.Place(context.stack(), order)))
+                .stream()
+                .flatMap(approved -> approved.ballot().kept().stream())
+                .flatMap(kept -> ports.plans().find(context.uid(), kept.round()).stream())
+                .map(ports.plans()::bytes)
+                .toList();
     }
 
     /**

@@ -3,8 +3,12 @@ package dev.holdpoint.ports;
 import dev.holdpoint.api.ChangeStatus;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.Phase;
+import dev.holdpoint.api.VoteStatus;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * The fields of a change that determine whether its plans are still needed.
@@ -13,9 +17,16 @@ import java.util.Optional;
  * @param plan name of the plan in its status, which may be from an earlier round
  * @param order its order number, once approved
  * @param recorded whether the ledger records its end
+ * @param keptRounds the earlier rounds whose approvals count in the round that the attestor counted last
  */
 public record ChangeObservation(
-        String uid, Optional<Phase> phase, int round, Optional<String> plan, Optional<Long> order, boolean recorded) {
+        String uid,
+        Optional<Phase> phase,
+        int round,
+        Optional<String> plan,
+        Optional<Long> order,
+        boolean recorded,
+        Set<Integer> keptRounds) {
     /**
      * Type of the condition by which the operator says that the end of a change stands in the ledger, that its stack waits for it
      * no more and that no apply of it works. Until then the attestor looks its order up by its plan.
@@ -33,7 +44,11 @@ public record ChangeObservation(
                 status.conditions != null
                         && status.conditions.stream()
                                 .anyMatch(c -> c.getType().equals(RECORDED)
-                                        && c.getStatus().equals("True")));
+                                        && c.getStatus().equals("True")),
+                Objects.requireNonNullElse(status.votes, List.<VoteStatus>of()).stream()
+                        .map(vote -> vote.keptFrom)
+                        .filter(Objects::nonNull)
+                        .collect(Collectors.toSet()));
     }
 
     /** Whether it has come to an end, which no change ever leaves. */

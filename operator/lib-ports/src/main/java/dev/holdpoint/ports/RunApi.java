@@ -73,6 +73,7 @@ public interface RunApi {
      * @param reader reads the repository and can push nothing; for the sidecar of an apply, which keeps it in memory alone
      * @param inputs variables and secrets; for plan and apply
      * @param replaced for the apply run of a restore, the current state; {@code state} is then the one that replaces it
+     * @param earlierPlans for an apply, the plans of the earlier rounds whose approvals are kept
      */
     record Assignment(
             String engine,
@@ -88,10 +89,12 @@ public interface RunApi {
             Map<String, String> environment,
             Optional<GitLogin> reader,
             RunInputs inputs,
-            Optional<byte[]> replaced) {
+            Optional<byte[]> replaced,
+            List<byte[]> earlierPlans) {
         public Assignment {
             files = Map.copyOf(files);
             environment = Map.copyOf(environment);
+            earlierPlans = List.copyOf(earlierPlans);
         }
 
         /** An assignment without variables or secrets. */
@@ -122,7 +125,8 @@ public interface RunApi {
                     environment,
                     reader,
                     RunInputs.NONE,
-                    Optional.empty());
+                    Optional.empty(),
+                    List.of());
         }
 
         /** An assignment without a cloud, and without Git. */
@@ -168,7 +172,8 @@ public interface RunApi {
                     cloud,
                     reader,
                     inputs,
-                    replaced);
+                    replaced,
+                    earlierPlans);
         }
 
         /** The same with what reads the repository. */
@@ -187,7 +192,8 @@ public interface RunApi {
                     environment,
                     Optional.of(login),
                     inputs,
-                    replaced);
+                    replaced,
+                    earlierPlans);
         }
 
         /** The same with another dependency lock. */
@@ -206,7 +212,8 @@ public interface RunApi {
                     environment,
                     reader,
                     inputs,
-                    replaced);
+                    replaced,
+                    earlierPlans);
         }
 
         /** The same with these variables and secrets. */
@@ -225,7 +232,8 @@ public interface RunApi {
                     environment,
                     reader,
                     given,
-                    replaced);
+                    replaced,
+                    earlierPlans);
         }
 
         /** The same with the state that a restore replaces. */
@@ -244,7 +252,28 @@ public interface RunApi {
                     environment,
                     reader,
                     inputs,
-                    current);
+                    current,
+                    earlierPlans);
+        }
+
+        /** The same with the plans of the rounds whose approvals are kept. */
+        public Assignment after(List<byte[]> earlier) {
+            return new Assignment(
+                    engine,
+                    engineVersion,
+                    engineSha256,
+                    stackPath,
+                    files,
+                    manifest,
+                    lockFile,
+                    state,
+                    plan,
+                    limitSeconds,
+                    environment,
+                    reader,
+                    inputs,
+                    replaced,
+                    earlier);
         }
     }
 

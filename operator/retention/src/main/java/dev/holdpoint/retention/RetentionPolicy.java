@@ -12,7 +12,8 @@ import java.util.Set;
 /**
  * Decides which stored plans and Secrets are still needed. Anything not known to be finished is needed. Unneeded data
  * never becomes needed again, because rounds only increase and an ended change stays ended, so a slightly stale read is
- * harmless.
+ * harmless. The exception is a plan whose approvals the attestor has yet to keep: the grace period covers that wait, and
+ * without the plan people are asked again.
  *
  * @param changes all existing changes, by UID
  * @param granted UIDs of the changes that have a grant
@@ -68,6 +69,9 @@ public record RetentionPolicy(
     private static Optional<String> ofLiving(PlanObservation plan, ChangeObservation change) {
         if (plan.round() >= change.round()) {
             return Optional.of("it is the plan of this round");
+        }
+        if (change.keptRounds().contains(plan.round())) {
+            return Optional.of("approvals of it are kept, and the apply pod compares it with the current plan");
         }
         return change.plan().equals(Optional.of(plan.name()))
                 ? Optional.of("the status of its change speaks of it until there is another")

@@ -28,11 +28,13 @@ class RetentionPolicyTest {
     }
 
     private static ChangeObservation change(Phase phase, int round) {
-        return new ChangeObservation(UID, Optional.ofNullable(phase), round, Optional.empty(), Optional.of(4L), false);
+        return new ChangeObservation(
+                UID, Optional.ofNullable(phase), round, Optional.empty(), Optional.of(4L), false, Set.of());
     }
 
     private static ChangeObservation recorded(Phase phase) {
-        return new ChangeObservation(UID, Optional.of(phase), 1, Optional.of("plan-1"), Optional.of(4L), true);
+        return new ChangeObservation(
+                UID, Optional.of(phase), 1, Optional.of("plan-1"), Optional.of(4L), true, Set.of());
     }
 
     private static RetentionPolicy need(ChangeObservation change, StackObservation stack, String... granted) {
@@ -62,8 +64,16 @@ class RetentionPolicyTest {
     @Test
     void a_plan_that_the_status_speaks_of_stays_until_there_is_another() {
         ChangeObservation planning = new ChangeObservation(
-                UID, Optional.of(Phase.Planning), 2, Optional.of("plan-1"), Optional.empty(), false);
+                UID, Optional.of(Phase.Planning), 2, Optional.of("plan-1"), Optional.empty(), false, Set.of());
         assertThat(need(planning, FREE).of(FIRST)).isPresent();
+    }
+
+    @Test
+    void a_plan_whose_approvals_are_kept_stays_and_the_one_after_it_goes() {
+        ChangeObservation waiting = new ChangeObservation(
+                UID, Optional.of(Phase.Approved), 3, Optional.of("plan-3"), Optional.empty(), false, Set.of(1));
+        assertThat(need(waiting, FREE).of(plan(1))).isPresent();
+        assertThat(need(waiting, FREE).of(plan(2))).isEmpty();
     }
 
     @Test

@@ -26,6 +26,7 @@ import dev.holdpoint.core.change.Tree;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.plan.Effect;
 import dev.holdpoint.core.plan.PlanContents;
+import dev.holdpoint.core.plan.PlanEffects;
 import dev.holdpoint.core.plan.PlanOutline;
 import dev.holdpoint.core.plan.PlanReading;
 import dev.holdpoint.core.plan.PriorState;
@@ -125,6 +126,11 @@ class PlanDerivationTest {
             @Override
             public PlanReading plan(byte[] text) {
                 return engine.plan(text);
+            }
+
+            @Override
+            public Optional<PlanEffects> effects(byte[] file) {
+                return engine.effects(file);
             }
 
             @Override

@@ -15,6 +15,7 @@ import dev.holdpoint.core.ledger.StagingRecord;
 import dev.holdpoint.core.ledger.VoteRecorded;
 import dev.holdpoint.settings.Takeovers;
 import java.time.temporal.ChronoUnit;
+import java.util.stream.Collectors;
 
 /** Formats ledger entries as table rows. */
 final class LedgerTable {
@@ -55,6 +56,10 @@ final class LedgerTable {
                 change(approved.template()) + ", plan " + runConfig(approved.plan()) + ": order "
                         + approved.place().order() + " of " + approved.place().stack() + ", by "
                         + by(approved.ballot())
+                        + approved.ballot().kept().stream()
+                                .map(it -> "; kept from round " + it.round() + ", plan " + runConfig(it.plan()) + ": "
+                                        + String.join(", ", it.approvers()))
+                                .collect(Collectors.joining())
                         + approved.staging().map(StagingRecord::words).orElse("")
                         + approved.providers().map(ProviderPermission::words).orElse("");
             case ChangeRefused refused ->

@@ -128,7 +128,9 @@ public final class VerifyCommand implements Callable<Integer> {
                     null,
                     ApprovalProof.of(sound.history())));
         } else {
-            witnessed(ApprovalProof.of(sound.history()));
+            List<ApprovalProof> approvals = ApprovalProof.of(sound.history());
+            witnessed(approvals);
+            kept(approvals);
             conclude(sound, pinned, noted);
         }
         return anchored ? Exit.DONE : Exit.STALLED;
@@ -150,6 +152,15 @@ public final class VerifyCommand implements Callable<Integer> {
         if (witnessed > 0) {
             out().println("Approvals: " + (approvals.size() - witnessed) + " signed by the person, " + witnessed
                     + " given on the forge and proven only by the attestor's signature.");
+        }
+    }
+
+    private void kept(List<ApprovalProof> approvals) {
+        long kept = approvals.stream().filter(it -> it.keptFrom() != null).count();
+        if (kept > 0) {
+            out().println(
+                            "Approvals kept from an earlier round: " + kept
+                                    + ". The ledger has no plan files, so only the attestor's signature proves that both plans had the same effects.");
         }
     }
 

@@ -3,11 +3,14 @@ package dev.holdpoint.cli.init;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdpoint.api.ChangePolicy;
+import dev.holdpoint.api.PolicySpec;
 import dev.holdpoint.cli.Cli;
 import dev.holdpoint.cli.check.CheckCommand;
+import dev.holdpoint.core.verdict.Tier;
 import dev.holdpoint.core.verdict.catalog.Catalog;
 import dev.holdpoint.core.verdict.check.AutoApprovalRule;
 import dev.holdpoint.review.catalog.CatalogFiles;
+import dev.holdpoint.review.derive.KeptTiers;
 import dev.holdpoint.settings.SettingsFile;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -35,6 +38,19 @@ class StarterPolicyTest {
                 .allSatisfy(type -> assertThat(AutoApprovalRule.unfit(catalog.facts(type, type)))
                         .as(type)
                         .isEmpty());
+    }
+
+    @Test
+    void approvals_are_kept_outside_production_only() throws Exception {
+        PolicySpec production = ((ChangePolicy)
+                        SettingsFile.read("policy", documents.getFirst()).getFirst())
+                .getSpec();
+        PolicySpec other =
+                ((ChangePolicy) SettingsFile.read("policy", documents.getLast()).getFirst()).getSpec();
+
+        assertThat(KeptTiers.of(List.of(other))).containsExactly(Tier.LOW, Tier.NORMAL);
+        assertThat(KeptTiers.of(List.of(production))).isEmpty();
+        assertThat(KeptTiers.of(List.of(other, production))).isEmpty();
     }
 
     @Test

@@ -80,10 +80,12 @@ public sealed interface Ballot {
         for (Vote vote : votes) {
             if (vote.decision() != Decision.APPROVE
                     || withdrawn.contains(vote.person())
-                    || rejected.contains(vote.person())) {
+                    || rejected.contains(vote.person())
+                    // An approval from before a rejection cannot overrule it.
+                    || (vote.keptFrom().isPresent() && !rejected.isEmpty())) {
                 continue;
             }
-            if (recorded.votes().contains(vote.digest())) {
+            if (vote.keptFrom().isPresent() || recorded.votes().contains(vote.digest())) {
                 counted.merge(vote.person(), vote, Ballot::stronger);
             } else {
                 unrecorded.add(vote.person());

@@ -52,6 +52,19 @@ public record ForgeReview(
         return new ForgeReview(account, pullRequest, id, decision, commit, submitted, dismissed, addresses);
     }
 
+    /** The same review as one of this commit, and dismissed or not. */
+    public ForgeReview with(String otherCommit, boolean nowDismissed) {
+        return new ForgeReview(account, pullRequest, id, decision, otherCommit, submitted, nowDismissed, typed);
+    }
+
+    /** Whether both are one review on the forge. Their commits may differ, because one head can serve several rounds. */
+    public boolean isSameAs(ForgeReview other) {
+        return account.equals(other.account)
+                && pullRequest == other.pullRequest
+                && id == other.id
+                && decision == other.decision;
+    }
+
     /** Each account's latest review, oldest first. Earlier ones never count, even when the latest is dismissed. */
     public static List<ForgeReview> latest(List<ForgeReview> all) {
         Map<ForgeAccount, ForgeReview> latest = new HashMap<>();

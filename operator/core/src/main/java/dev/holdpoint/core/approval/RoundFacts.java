@@ -12,6 +12,12 @@ import dev.holdpoint.core.digest.Sha256;
  * @param state registered now
  */
 public record RoundFacts(int round, Sha256 plan, Sha256 inputs, Sha256 settings, ApprovalStatement.State state) {
+    /** The facts as a statement names them, for a round that is over or already has its order. */
+    public static RoundFacts asNamed(ApprovalStatement template) {
+        ApprovalStatement.Pins pins = template.pins();
+        return new RoundFacts(template.round(), pins.plan(), pins.inputs(), pins.settings(), template.state());
+    }
+
     /** Whether nothing moved since a round was put before the reviewers. */
     public boolean fit(ApprovalStatement template) {
         ApprovalStatement.Pins pins = template.pins();

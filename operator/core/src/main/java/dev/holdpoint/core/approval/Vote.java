@@ -2,6 +2,7 @@ package dev.holdpoint.core.approval;
 
 import dev.holdpoint.core.digest.Sha256;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * One person's verified vote for one round. Only {@link VoteVerifier} and {@link ReviewVerifier} make one, so that
@@ -21,6 +22,7 @@ public final class Vote {
     private final String person;
     private final Decision decision;
     private final Evidence evidence;
+    private final Optional<ApprovalStatement> keptFrom;
 
     /**
      * What a vote rests on, for the ledger.
@@ -40,6 +42,16 @@ public final class Vote {
     }
 
     Vote(ApprovalStatement template, String person, Decision decision, Evidence evidence) {
+        this(template, person, decision, evidence, Optional.empty());
+    }
+
+    private Vote(
+            ApprovalStatement template,
+            String person,
+            Decision decision,
+            Evidence evidence,
+            Optional<ApprovalStatement> keptFrom) {
+        this.keptFrom = keptFrom;
         this.template = template;
         this.person = person;
         this.decision = decision;
@@ -49,6 +61,16 @@ public final class Vote {
     /** What was voted on: change, round and plan. */
     public ApprovalStatement template() {
         return template;
+    }
+
+    /** For {@link Carryover}: this recorded approval, counting in a later round. */
+    Vote keptFor(ApprovalStatement later) {
+        return new Vote(later, person, decision, evidence, Optional.of(template));
+    }
+
+    /** The earlier round that the person approved, if this vote is kept from one. */
+    public Optional<ApprovalStatement> keptFrom() {
+        return keptFrom;
     }
 
     /** The voter's name on the roster. */

@@ -1,5 +1,9 @@
 package dev.holdpoint.core.approval;
 
+import java.util.HashSet;
+import java.util.Optional;
+import java.util.Set;
+
 /**
  * The round that votes are verified against. The verifier derives it; no part is read from a vote.
  *
@@ -7,5 +11,19 @@ package dev.holdpoint.core.approval;
  * @param previewCommit the id of the operator's preview commit, which every vote's tag must point at
  * @param stack the stack that would change
  * @param origin the requester and the authors of the change
+ * @param basis present if the stack's policies keep approvals
  */
-public record VoteContext(ApprovalStatement template, String previewCommit, String stack, Origin origin) {}
+public record VoteContext(
+        ApprovalStatement template, String previewCommit, String stack, Origin origin, Optional<RoundBasis> basis) {
+    /** A round whose approvals are never kept. */
+    public VoteContext(ApprovalStatement template, String previewCommit, String stack, Origin origin) {
+        this(template, previewCommit, stack, origin, Optional.empty());
+    }
+
+    /** The same round, in which the authors of a later one may not vote either. */
+    public VoteContext alsoBarring(Origin later) {
+        Set<String> emails = new HashSet<>(origin.emails());
+        emails.addAll(later.emails());
+        return new VoteContext(template, previewCommit, stack, new Origin(origin.requester(), emails), basis);
+    }
+}

@@ -2,6 +2,7 @@ package dev.holdpoint.core.ledger;
 
 import dev.holdpoint.core.approval.Recorded;
 import dev.holdpoint.core.approval.SettingsDocument;
+import dev.holdpoint.core.approval.VoteContext;
 import dev.holdpoint.core.digest.Sha256;
 import java.time.Instant;
 import java.util.List;
@@ -38,6 +39,9 @@ public interface History {
 
     /** The forge reviews of one round that were recorded and not dismissed since, oldest first. */
     List<ReviewWitnessed> reviews(String changeUid, int round);
+
+    /** The rounds of a change that have a recorded vote or review, oldest first, each as its latest entry describes it. */
+    List<VoteContext> polls(String changeUid);
 
     /** The order number that this approval got: this change, round and plan. */
     Optional<Long> order(String changeUid, int round, Sha256 plan);

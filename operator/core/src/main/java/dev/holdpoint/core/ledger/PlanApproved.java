@@ -3,7 +3,9 @@ package dev.holdpoint.core.ledger;
 import dev.holdpoint.core.approval.Approval;
 import dev.holdpoint.core.approval.ApprovalStatement;
 import dev.holdpoint.core.approval.AutoApproval;
+import dev.holdpoint.core.approval.Origin;
 import dev.holdpoint.core.approval.Quorum;
+import dev.holdpoint.core.approval.RoundBasis;
 import dev.holdpoint.core.approval.VoteContext;
 import dev.holdpoint.core.digest.Sha256;
 import java.time.Instant;
@@ -23,6 +25,7 @@ import java.util.TreeMap;
  * @param recovery the recovery points of the resources that the plan destroys, if the stack has Holdpoint check them
  * @param staging present if the stack names a staging stack, or is one
  * @param providers present if a person allowed providers that the stack does not list
+ * @param basis present if the stack's policies keep approvals
  */
 public record PlanApproved(
         ApprovalStatement template,
@@ -32,7 +35,8 @@ public record PlanApproved(
         Enclosed review,
         List<RecoveryEvidence> recovery,
         Optional<StagingRecord> staging,
-        Optional<ProviderPermission> providers)
+        Optional<ProviderPermission> providers,
+        Optional<RoundBasis> basis)
         implements Fact {
     /** The template, not filled in. */
     public static final String TEMPLATE = "template.txt";
@@ -60,14 +64,30 @@ public record PlanApproved(
      *
      * @param approvers names on the roster of that time, in order
      * @param cover why nobody was needed, where people said so beforehand
+     * @param kept the earlier rounds in which some of the approvers approved, oldest first
      */
-    public record Tally(Quorum quorum, List<String> approvers, Optional<AutoApproval> cover) {
+    public record Tally(Quorum quorum, List<String> approvers, Optional<AutoApproval> cover, List<KeptRound> kept) {
         /** @throws IllegalArgumentException if people were needed though a standing rule is named */
         public Tally {
             approvers = approvers.stream().sorted().toList();
+            kept = List.copyOf(kept);
+            FactReader.demand(
+                    approvers.containsAll(
+                            kept.stream().flatMap(it -> it.approvers().stream()).toList()),
+                    "an approval is kept for somebody who is not among the approvers");
             FactReader.demand(
                     cover.isEmpty() || quorum.equals(Quorum.nobody()),
                     "an auto-approval rule is named, and people were needed");
+        }
+
+        /** Without kept approvals. */
+        public Tally(Quorum quorum, List<String> approvers, Optional<AutoApproval> cover) {
+            this(quorum, approvers, cover, List.of());
+        }
+
+        /** The earlier round in which this person approved; empty if it was the approved round itself. */
+        public Optional<KeptRound> keptFor(String person) {
+            return kept.stream().filter(it -> it.approvers().contains(person)).findFirst();
         }
 
         /** Of people. */
@@ -95,27 +115,45 @@ public record PlanApproved(
                 approval.template(),
                 poll.previewCommit(),
                 new Place(poll.stack(), order),
-                new Tally(approval.quorum(), approval.approvers(), cover),
-                Enclosed.of(review));
+                new Tally(approval.quorum(), approval.approvers(), cover, KeptRound.of(approval.votes())),
+                Enclosed.of(review),
+                List.of(),
+                Optional.empty(),
+                Optional.empty(),
+                poll.basis());
     }
 
     /** Without evidence of any hold. */
     public PlanApproved(ApprovalStatement template, String previewCommit, Place place, Tally ballot, Enclosed review) {
-        this(template, previewCommit, place, ballot, review, List.of(), Optional.empty(), Optional.empty());
+        this(
+                template,
+                previewCommit,
+                place,
+                ballot,
+                review,
+                List.of(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty());
     }
 
     public PlanApproved withRecovery(List<RecoveryEvidence> evidence) {
-        return new PlanApproved(template, previewCommit, place, ballot, review, evidence, staging, providers);
+        return new PlanApproved(template, previewCommit, place, ballot, review, evidence, staging, providers, basis);
     }
 
     public PlanApproved with(StagingRecord evidence) {
         return new PlanApproved(
-                template, previewCommit, place, ballot, review, recovery, Optional.of(evidence), providers);
+                template, previewCommit, place, ballot, review, recovery, Optional.of(evidence), providers, basis);
     }
 
     public PlanApproved with(ProviderPermission permission) {
         return new PlanApproved(
-                template, previewCommit, place, ballot, review, recovery, staging, Optional.of(permission));
+                template, previewCommit, place, ballot, review, recovery, staging, Optional.of(permission), basis);
+    }
+
+    /** The approved round, with the requester and authors that its votes name. */
+    public VoteContext poll(Origin origin) {
+        return new VoteContext(template, previewCommit, place.stack(), origin, basis);
     }
 
     /** The digest of the bytes that may be applied. */
@@ -131,11 +169,16 @@ public record PlanApproved(
                 in.template(TEMPLATE),
                 in.text("Preview-Commit"),
                 new Place(in.text("Stack"), in.number("Order")),
-                new Tally(quorum, names.equals(NOBODY) ? List.of() : List.of(names.split(COMMA, -1)), cover(in)),
+                new Tally(
+                        quorum,
+                        names.equals(NOBODY) ? List.of() : List.of(names.split(COMMA, -1)),
+                        cover(in),
+                        KeptRound.read(in)),
                 Enclosed.of(in.attachment(REVIEW)),
                 RecoveryEvidence.read(in),
                 StagingRecord.read(in),
-                ProviderPermission.read(in));
+                ProviderPermission.read(in),
+                VoteContextRecord.readBasis(in));
     }
 
     private static Optional<AutoApproval> cover(FactReader in) {
@@ -170,6 +213,8 @@ public record PlanApproved(
             fields.put(STANDING_VERSION, Long.toString(cover.version()));
             fields.put(STANDING_UNTIL, cover.until().toString());
         });
+        KeptRound.addFields(ballot.kept(), fields);
+        basis.ifPresent(it -> VoteContextRecord.addFields(it, fields));
         staging.ifPresent(it -> it.addFields(fields));
         providers.ifPresent(it -> it.addFields(fields));
         return fields;
@@ -190,6 +235,7 @@ public record PlanApproved(
 
     @Override
     public Fact remembered() {
-        return new PlanApproved(template, previewCommit, place, ballot, review.named(), recovery, staging, providers);
+        return new PlanApproved(
+                template, previewCommit, place, ballot, review.named(), recovery, staging, providers, basis);
     }
 }

@@ -3,6 +3,7 @@ package dev.holdpoint.core.ledger;
 import dev.holdpoint.core.approval.Decision;
 import dev.holdpoint.core.approval.Recorded;
 import dev.holdpoint.core.approval.SettingsDocument;
+import dev.holdpoint.core.approval.VoteContext;
 import dev.holdpoint.core.digest.Sha256;
 import java.time.Duration;
 import java.time.Instant;
@@ -14,6 +15,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /** Answers from entries that {@link Chain} has proven. Nobody adds to it after that. */
 final class ProvenHistory implements History {
@@ -23,6 +26,7 @@ final class ProvenHistory implements History {
     private final List<Proven> proven = new ArrayList<>();
     private final Map<Round, Notes> rounds = new HashMap<>();
     private final Map<Round, List<ReviewWitnessed>> reviews = new HashMap<>();
+    private final Map<String, List<VoteContext>> polls = new HashMap<>();
     private final Map<OrderKey, Long> orders = new HashMap<>();
     private final Map<PlanApproved.Place, PlanApproved> approvals = new HashMap<>();
     private final Map<PlanApproved.Place, String> intents = new HashMap<>();
@@ -41,6 +45,7 @@ final class ProvenHistory implements History {
         proven.addAll(before.proven);
         rounds.putAll(before.rounds);
         reviews.putAll(before.reviews);
+        polls.putAll(before.polls);
         orders.putAll(before.orders);
         approvals.putAll(before.approvals);
         intents.putAll(before.intents);
@@ -92,6 +97,7 @@ final class ProvenHistory implements History {
                         it.poll().template().subject().uid(),
                         it.poll().template().round());
                 rounds.put(round, rounds.getOrDefault(round, Notes.NONE).with(it));
+                add(it.poll());
             }
             case ReviewWitnessed it -> add(it);
             case PlanApproved it -> {
@@ -109,7 +115,21 @@ final class ProvenHistory implements History {
         }
     }
 
+    private void add(VoteContext poll) {
+        String uid = poll.template().subject().uid();
+        SortedMap<Integer, VoteContext> byRound = new TreeMap<>();
+        polls(uid).forEach(it -> byRound.put(it.template().round(), it));
+        byRound.put(poll.template().round(), poll);
+        polls.put(uid, List.copyOf(byRound.values()));
+    }
+
+    @Override
+    public List<VoteContext> polls(String changeUid) {
+        return polls.getOrDefault(changeUid, List.of());
+    }
+
     private void add(ReviewWitnessed seen) {
+        add(seen.poll());
         String uid = seen.poll().template().subject().uid();
         int round = seen.poll().template().round();
         List<ReviewWitnessed> standing = new ArrayList<>(reviews(uid, round));

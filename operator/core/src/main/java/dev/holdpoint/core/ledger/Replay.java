@@ -1,8 +1,11 @@
 package dev.holdpoint.core.ledger;
 
 import dev.holdpoint.core.approval.ApprovalStatement;
+import dev.holdpoint.core.approval.Carryover;
 import dev.holdpoint.core.approval.Decision;
+import dev.holdpoint.core.approval.Parsed;
 import dev.holdpoint.core.approval.SettingsDocument;
+import dev.holdpoint.core.approval.VoteContext;
 import dev.holdpoint.core.digest.Sha256;
 import java.time.Instant;
 import java.util.HashSet;
@@ -96,6 +99,13 @@ final class Replay {
         }
         Set<String> unheard = new HashSet<>(approved.ballot().approvers());
         unheard.removeAll(history.standingApprovals(uid, round));
+        for (KeptRound kept : approved.ballot().kept()) {
+            Optional<String> problem = kept(approved, kept);
+            if (problem.isPresent()) {
+                return Optional.of("it keeps approvals of round " + kept.round() + ", but " + problem.get());
+            }
+            kept.approvers().forEach(unheard::remove);
+        }
         if (!unheard.isEmpty()) {
             return Optional.of("no " + Decision.APPROVE.word() + " is recorded that stands, of " + unheard);
         }
@@ -104,6 +114,26 @@ final class Replay {
                 people >= approved.ballot().quorum().required(),
                 "it names " + people + " approvers where "
                         + approved.ballot().quorum().required() + " were required");
+    }
+
+    private Optional<String> kept(PlanApproved approved, KeptRound kept) {
+        String uid = approved.template().subject().uid();
+        Optional<VoteContext> earlier = history.polls(uid).stream()
+                .filter(it -> it.template().round() == kept.round()
+                        && it.template().pins().plan().equals(kept.plan()))
+                .findFirst();
+        if (earlier.isEmpty()) {
+            return Optional.of("no vote on that plan is recorded");
+        }
+        KeepRules rules = new KeepRules(
+                history, earlier.get(), approved.poll(earlier.get().origin()));
+        if (rules.carryover() instanceof Parsed.Bad<Carryover>(var reason)) {
+            return Optional.of(reason);
+        }
+        Set<String> standing = history.standingApprovals(uid, kept.round());
+        standing.removeAll(rules.recorded().withdrawn());
+        return wrongUnless(
+                standing.containsAll(kept.approvers()), "one of them is not recorded, or was withdrawn or dismissed");
     }
 
     private Optional<String> refused(ChangeRefused refused) {

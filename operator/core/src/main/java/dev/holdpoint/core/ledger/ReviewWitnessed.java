@@ -36,15 +36,8 @@ public record ReviewWitnessed(VoteContext poll, String person, ForgeReview revie
 
     /** The entry that takes this approval back. */
     public ReviewWitnessed dismissal() {
-        ForgeReview dismissed = new ForgeReview(
-                review.account(),
-                review.pullRequest(),
-                review.id(),
-                review.decision(),
-                review.commit(),
-                review.submitted(),
-                true);
-        return new ReviewWitnessed(poll, person, dismissed, published);
+        return new ReviewWitnessed(
+                poll, person, review.with(review.commit(), true).withTyped(Set.of()), published);
     }
 
     static ReviewWitnessed read(FactReader in) {

@@ -1,11 +1,14 @@
 package dev.holdpoint.core.ledger;
 
 import dev.holdpoint.core.approval.Origin;
+import dev.holdpoint.core.approval.RoundBasis;
 import dev.holdpoint.core.approval.VoteContext;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -21,7 +24,28 @@ final class VoteContextRecord {
                 in.template(VoteRecorded.TEMPLATE),
                 in.text("Preview-Commit"),
                 in.text("Stack"),
-                new Origin(lines[0], emails));
+                new Origin(lines[0], emails),
+                readBasis(in));
+    }
+
+    static Optional<RoundBasis> readBasis(FactReader in) {
+        return in.optional("Base-Commit")
+                .map(base -> new RoundBasis(
+                        Instant.parse(in.text("Planned")),
+                        base,
+                        in.optional("Source-Commit"),
+                        in.digest("Base-Tree-SHA256"),
+                        in.digest("Tree-SHA256"),
+                        in.digest("Findings-SHA256")));
+    }
+
+    static void addFields(RoundBasis basis, Map<String, String> fields) {
+        fields.put("Planned", basis.planned().toString());
+        fields.put("Base-Commit", basis.baseCommit());
+        basis.sourceCommit().ifPresent(commit -> fields.put("Source-Commit", commit));
+        fields.put("Base-Tree-SHA256", basis.baseTree().hex());
+        fields.put("Tree-SHA256", basis.tree().hex());
+        fields.put("Findings-SHA256", basis.findings().hex());
     }
 
     /** A new map, for the caller to add to. */
@@ -30,6 +54,7 @@ final class VoteContextRecord {
         fields.put("Stack", poll.stack());
         fields.put("Preview-Commit", poll.previewCommit());
         fields.put("Plan-SHA256", poll.template().pins().plan().hex());
+        poll.basis().ifPresent(basis -> addFields(basis, fields));
         return fields;
     }
 

@@ -4,6 +4,7 @@ import dev.holdpoint.api.InfrastructurePlan;
 import dev.holdpoint.core.approval.ApprovalStatement;
 import dev.holdpoint.core.approval.AutoApproval;
 import dev.holdpoint.core.approval.Origin;
+import dev.holdpoint.core.approval.Quorum;
 import dev.holdpoint.core.approval.Recorded;
 import dev.holdpoint.core.approval.ReviewVerifier;
 import dev.holdpoint.core.approval.RoundFacts;
@@ -14,7 +15,6 @@ import dev.holdpoint.core.flow.PreviewCheck;
 import dev.holdpoint.core.ledger.Fact;
 import dev.holdpoint.core.ledger.PlanApproved;
 import dev.holdpoint.core.ledger.ReviewWitnessed;
-import dev.holdpoint.core.ledger.VoteRecorded;
 import dev.holdpoint.core.verdict.Verdict;
 import dev.holdpoint.ports.Refs;
 import dev.holdpoint.ports.Stalled;
@@ -28,13 +28,13 @@ import dev.holdpoint.review.derive.RoundLock;
 import dev.holdpoint.review.derive.RoundSources;
 import dev.holdpoint.review.derive.VoteCount;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /**
  * Compares the published preview with the caller's own derivation, and counts the votes. The attestor and the apply pod
@@ -96,11 +96,18 @@ public final class RoundJudge {
      *
      * @param reviews the entries about forge reviews that the ledger lacks
      */
-    public record Counted(VoteContext poll, List<SignedTag> tags, VoteCount votes, List<ReviewWitnessed> reviews) {
+    public record Counted(
+            VoteContext poll,
+            List<SignedTag> tags,
+            VoteCount votes,
+            List<ReviewWitnessed> reviews,
+            KeptApprovals kept) {
         /** All that the attestor must append to the ledger before the count is final. */
         public List<Fact> unrecorded(Recorded recorded) {
-            return Stream.<Fact>concat(votes.toRecord(poll, tags, recorded).stream(), reviews.stream())
-                    .toList();
+            List<Fact> facts = new ArrayList<>(votes.toRecord(poll, tags, recorded));
+            facts.addAll(reviews);
+            facts.addAll(kept.unrecorded());
+            return facts;
         }
     }
 
@@ -118,26 +125,22 @@ public final class RoundJudge {
         }
     }
 
-    /** Verifies and counts all tags of the round, and the forge reviews that the ledger records. */
-    public Counted count(
-            ChangeContext context, ChangeBranch.Standing standing, RoundSources sources, Preview preview, Instant now) {
-        return count(context, standing, sources, preview, RoundReviews.recorded(context, sources.plan()), now);
-    }
-
-    /** Verifies and counts all tags of the round, and these forge reviews. */
+    /** Verifies and counts all tags of the round, these forge reviews, and the approvals that are kept from earlier rounds. */
     public Counted count(
             ChangeContext context,
             ChangeBranch.Standing standing,
             RoundSources sources,
             Preview preview,
             RoundReviews reviews,
+            EarlierRounds earlier,
             Instant now) {
         InfrastructurePlan plan = sources.plan();
         VoteContext poll = new VoteContext(
                 preview.template(),
                 standing.head(),
                 context.stack(),
-                new Origin(context.change().getSpec().requester, standing.emails()));
+                new Origin(context.change().getSpec().requester, standing.emails()),
+                EarlierRounds.basis(context, standing, sources, preview));
         String prefix = preview.template().tagPrefix();
         demandAllRead(context.refs(), prefix);
         List<SignedTag> tags = context.repository().tags(context.refs(), prefix);
@@ -147,11 +150,17 @@ public final class RoundJudge {
                 RoundReader.inputs(context, standing, plan),
                 context.settings().digest(),
                 new StateView(context.state()).templateState());
+        // A kept approval was verified against its own round, so nothing else checks that this round is current.
+        KeptApprovals kept =
+                facts.fit(poll.template()) && now.isBefore(poll.template().expires())
+                        ? earlier.keep(context, standing, sources, poll, reviews, now)
+                        : KeptApprovals.NONE;
         return counted(
                 context,
                 poll,
                 tags,
                 reviews,
+                kept,
                 new VoteCount.Standing(
                         facts,
                         context.history().recorded(context.uid(), plan.getSpec().round),
@@ -165,43 +174,47 @@ public final class RoundJudge {
             VoteContext poll,
             List<SignedTag> tags,
             RoundReviews reviews,
+            KeptApprovals kept,
             VoteCount.Standing standing,
             Instant now) {
         List<ReviewVerifier.Result> verified = reviews.verify(context, poll, standing.facts(), now);
-        VoteCount votes = VoteCount.of(poll, context.settings().roster(), tags, verified, standing, now);
-        return new Counted(poll, tags, votes, reviews.unrecorded(context, poll, verified));
+        VoteCount votes = VoteCount.of(poll, context.settings().roster(), tags, verified, kept.votes(), standing, now);
+        return new Counted(poll, tags, votes, reviews.unrecorded(context, poll, verified), kept);
     }
 
     /**
      * Votes that came after the approval, by what was approved. A reject that was seen once holds even when its tag is
      * deleted, and an order may wait long behind others: so it has to come into the ledger before its pod looks.
      */
-    public Counted late(ChangeContext context, PlanApproved approved, RoundReviews reviews, Instant now) {
-        ApprovalStatement template = approved.template();
-        VoteContext poll =
-                new VoteContext(template, approved.previewCommit(), context.stack(), origin(context, template));
+    public Counted late(
+            ChangeContext context, PlanApproved approved, RoundReviews reviews, EarlierRounds earlier, Instant now) {
+        VoteContext poll = approved.poll(origin(context, approved.template()));
+        Counted own = asNamed(context, poll, reviews, approved.ballot().quorum(), now);
+        return approved.ballot().kept().isEmpty()
+                ? own
+                : new Counted(
+                        poll, own.tags(), own.votes(), own.reviews(), earlier.unrecorded(context, poll, reviews, now));
+    }
+
+    /** Verifies a round's own votes against the facts that its statement names. */
+    static Counted asNamed(ChangeContext context, VoteContext poll, RoundReviews reviews, Quorum quorum, Instant now) {
+        ApprovalStatement template = poll.template();
         List<SignedTag> tags = context.repository().tags(context.refs(), template.tagPrefix());
-        ApprovalStatement.Pins pins = template.pins();
+        Recorded recorded = context.history().recorded(context.uid(), template.round());
         return counted(
                 context,
                 poll,
                 tags,
                 reviews,
-                new VoteCount.Standing(
-                        new RoundFacts(template.round(), pins.plan(), pins.inputs(), pins.settings(), template.state()),
-                        context.history().recorded(context.uid(), template.round()),
-                        approved.ballot().quorum(),
-                        Optional.empty()),
+                KeptApprovals.NONE,
+                new VoteCount.Standing(RoundFacts.asNamed(template), recorded, quorum, Optional.empty()),
                 now);
     }
 
-    /** From the votes before: the branch may be unreadable by now, and an order has to come to its end all the same. */
+    /** From the latest vote, which may be a kept one: the branch may be unreadable by now, and an order must still come to its end. */
     private static Origin origin(ChangeContext context, ApprovalStatement template) {
-        return context.history().proven().stream()
-                .flatMap(entry -> entry.fact() instanceof VoteRecorded vote
-                        ? Stream.of(vote.poll())
-                        : entry.fact() instanceof ReviewWitnessed review ? Stream.of(review.poll()) : Stream.empty())
-                .filter(poll -> poll.template().equals(template))
+        return context.history().polls(context.uid()).reversed().stream()
+                .filter(poll -> poll.template().equals(template) || poll.basis().isPresent())
                 .map(VoteContext::origin)
                 .findFirst()
                 .orElseGet(() -> new Origin(context.change().getSpec().requester, Set.of()));

@@ -6,6 +6,8 @@ import dev.holdpoint.core.approval.ForgeReview;
 import dev.holdpoint.core.approval.ReviewVerifier;
 import dev.holdpoint.core.approval.RoundFacts;
 import dev.holdpoint.core.approval.VoteContext;
+import dev.holdpoint.core.approval.VoteFinding;
+import dev.holdpoint.core.approval.VoteStep;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.ledger.ReviewWitnessed;
 import dev.holdpoint.reconcile.context.ChangeContext;
@@ -14,6 +16,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -23,21 +26,73 @@ import java.util.stream.Collectors;
  *
  * @param latest each account's latest review
  * @param published when the round's plan was published
+ * @param isLive whether they were read from the forge, so that a missing one was deleted or replaced there
  */
-public record RoundReviews(List<ForgeReview> latest, Instant published) {
+public record RoundReviews(List<ForgeReview> latest, Instant published, boolean isLive) {
 
     /** From all reviews of the pull request, as the forge lists them now. */
     public static RoundReviews live(List<ForgeReview> all, InfrastructurePlan plan) {
-        return new RoundReviews(ForgeReview.latest(all), published(plan));
+        return new RoundReviews(ForgeReview.latest(all), published(plan), true);
     }
 
     /** From the ledger. */
     public static RoundReviews recorded(ChangeContext context, InfrastructurePlan plan) {
-        return live(
-                context.history().reviews(context.uid(), plan.getSpec().round).stream()
-                        .map(ReviewWitnessed::review)
-                        .toList(),
-                plan);
+        return recorded(context, plan.getSpec().round, published(plan));
+    }
+
+    private static RoundReviews recorded(ChangeContext context, int round, Instant published) {
+        List<ForgeReview> all = context.history().reviews(context.uid(), round).stream()
+                .map(ReviewWitnessed::review)
+                .toList();
+        return new RoundReviews(ForgeReview.latest(all), published, false);
+    }
+
+    /**
+     * Those of these reviews that belong to an earlier round: the ones that the ledger has for it, and the ones that were given
+     * too late to be recorded before it ended.
+     *
+     * @param next when the next known round was published; empty if that is the current one
+     */
+    RoundReviews ofEarlier(ChangeContext context, VoteContext earlier, Optional<Instant> next, VoteContext current) {
+        Instant planned = earlier.basis().orElseThrow().planned();
+        int round = earlier.template().round();
+        if (!isLive) {
+            return recorded(context, round, planned);
+        }
+        List<ForgeReview> given = new ArrayList<>();
+        for (ForgeReview review : latest) {
+            List<ReviewWitnessed> entries = entriesOf(context, review);
+            entries.stream()
+                    .filter(seen -> seen.poll().template().round() == round)
+                    .forEach(seen -> given.add(seen.review().with(seen.review().commit(), review.dismissed())));
+            boolean meanwhile = !review.submitted().isBefore(planned)
+                    && next.map(review.submitted()::isBefore).orElse(true);
+            if (entries.isEmpty()
+                    && (review.commit().equals(earlier.previewCommit()) || (meanwhile && isTooLate(review, current)))) {
+                given.add(review.with(earlier.previewCommit(), review.dismissed()));
+            }
+        }
+        return new RoundReviews(given, planned, true);
+    }
+
+    /**
+     * An approval must be of a head that is bound to the current round, and so has shown no other effects. A rejection of any head
+     * stops approvals from being kept; one of the current head counts in the current round.
+     */
+    private boolean isTooLate(ForgeReview review, VoteContext current) {
+        boolean bound = review.commit().equals(current.previewCommit());
+        return review.decision() == Decision.APPROVE
+                ? bound && review.submitted().isBefore(published)
+                : !bound;
+    }
+
+    /** The ledger's standing entries for a review, in any round of the change. */
+    private static List<ReviewWitnessed> entriesOf(ChangeContext context, ForgeReview review) {
+        return context.history().polls(context.uid()).stream()
+                .flatMap(poll ->
+                        context.history().reviews(context.uid(), poll.template().round()).stream())
+                .filter(seen -> seen.review().isSameAs(review))
+                .toList();
     }
 
     private static Instant published(InfrastructurePlan plan) {
@@ -54,7 +109,27 @@ public record RoundReviews(List<ForgeReview> latest, Instant published) {
                 context.history().reviews(context.uid(), poll.template().round());
         return latest.stream()
                 .map(review -> verifier.verify(withRecordedText(review, recorded), facts, now))
+                .map(result ->
+                        result instanceof ReviewVerifier.Result.Counts counts ? inOneRound(context, counts) : result)
                 .toList();
+    }
+
+    /** One head can serve several rounds, and the forge's clock may be ahead. A review still belongs to its first round only. */
+    private static ReviewVerifier.Result inOneRound(ChangeContext context, ReviewVerifier.Result.Counts counts) {
+        int first = entriesOf(context, counts.review()).stream()
+                .mapToInt(seen -> seen.poll().template().round())
+                .min()
+                .orElse(Integer.MAX_VALUE);
+        return first >= counts.vote().template().round()
+                ? counts
+                : new ReviewVerifier.Result.Ignored(
+                        counts.review(),
+                        Optional.of(counts.vote().person()),
+                        new VoteFinding(
+                                VoteStep.PLACE,
+                                "vote-elsewhere",
+                                "the review is for round " + first + "; read the plan and review again",
+                                VoteFinding.NextActor.APPROVERS));
     }
 
     /** Typed addresses stay once the ledger has them, so an edit of the text cannot make the attestor and the apply pod disagree. */

@@ -2,6 +2,7 @@ package dev.holdpoint.review.derive;
 
 import dev.holdpoint.api.DriftReport;
 import dev.holdpoint.api.PolicySpec;
+import dev.holdpoint.core.plan.PlanEffects;
 import dev.holdpoint.core.plan.RegisteredState;
 import dev.holdpoint.core.plan.ResourceIdentity;
 import dev.holdpoint.core.verdict.catalog.Catalog;
@@ -27,6 +28,9 @@ public interface Derivation {
 
     /** Addresses of the managed things in a state as {@code state pull} prints it; empty when it cannot be read. */
     Optional<Set<String>> managed(byte[] state);
+
+    /** See {@link Formats#effects}. */
+    Optional<PlanEffects> effects(byte[] planFile);
 
     /** The parsed state; empty when it cannot be read. */
     Optional<RegisteredState> state(byte[] state);

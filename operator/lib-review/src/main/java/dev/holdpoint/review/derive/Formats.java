@@ -1,10 +1,12 @@
 package dev.holdpoint.review.derive;
 
 import dev.holdpoint.core.plan.PlanContents;
+import dev.holdpoint.core.plan.PlanEffects;
 import dev.holdpoint.core.plan.PlanReading;
 import dev.holdpoint.core.plan.StateReading;
 import dev.holdpoint.core.plan.Value;
 import java.util.Map;
+import java.util.Optional;
 
 /** Parses the engines' formats. Parsing is pure, and bad input is returned as a value. */
 public interface Formats {
@@ -23,6 +25,9 @@ public interface Formats {
      * @param root folder in the repository that the engine worked in
      */
     PlanFileReading planFile(byte[] file, String root);
+
+    /** What the apply of a plan file would do; empty if it cannot be read. */
+    Optional<PlanEffects> effects(byte[] file);
 
     /** What became of opening a plan file. */
     sealed interface PlanFileReading {

@@ -9,6 +9,7 @@ import dev.holdpoint.core.approval.SignedAutoApprovalRule;
 import dev.holdpoint.core.plan.EffectCounts;
 import dev.holdpoint.core.plan.Plan;
 import dev.holdpoint.core.plan.PlanContents;
+import dev.holdpoint.core.plan.PlanEffects;
 import dev.holdpoint.core.plan.PlanReading;
 import dev.holdpoint.core.plan.RegisteredState;
 import dev.holdpoint.core.plan.ResourceIdentity;
@@ -100,6 +101,11 @@ public final class PlanDerivation implements Derivation {
     @Override
     public Catalog catalog(List<PolicySpec> policies) {
         return EffectivePolicies.catalog(catalog, policies);
+    }
+
+    @Override
+    public Optional<PlanEffects> effects(byte[] planFile) {
+        return formats.effects(planFile);
     }
 
     @Override

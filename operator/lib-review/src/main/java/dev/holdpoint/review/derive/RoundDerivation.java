@@ -12,6 +12,7 @@ import dev.holdpoint.core.change.Tree;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.ledger.Entry;
 import dev.holdpoint.core.plan.Inputs;
+import dev.holdpoint.core.plan.PlanEffects;
 import dev.holdpoint.core.plan.ResourceIdentity;
 import dev.holdpoint.core.scan.QuietChange;
 import dev.holdpoint.core.scan.ScanFinding;
@@ -139,6 +140,11 @@ public final class RoundDerivation {
     /** See {@link Derivation#problem}. */
     public Optional<String> problem(PolicySpec policy) {
         return derivation.problem(policy);
+    }
+
+    /** See {@link Derivation#effects}. */
+    public Optional<PlanEffects> effects(byte[] planFile) {
+        return derivation.effects(planFile);
     }
 
     /** See {@link Derivation#managed}. */

@@ -21,6 +21,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * All tags and forge reviews of one round, each verified, and what they amount to.
@@ -59,15 +60,16 @@ public record VoteCount(
 
     /** Verifies and counts. Junk under a person's name is a finding and stops nobody else's vote. */
     public static VoteCount of(VoteContext poll, Roster roster, List<SignedTag> tags, Standing standing, Instant now) {
-        return of(poll, roster, tags, List.of(), standing, now);
+        return of(poll, roster, tags, List.of(), List.of(), standing, now);
     }
 
-    /** The same with forge reviews, which are verified already. */
+    /** The same with forge reviews and approvals kept from earlier rounds, which are verified already. */
     public static VoteCount of(
             VoteContext poll,
             Roster roster,
             List<SignedTag> tags,
             List<ReviewVerifier.Result> reviews,
+            List<Vote> kept,
             Standing standing,
             Instant now) {
         VoteVerifier verifier = new VoteVerifier(poll, roster);
@@ -84,11 +86,12 @@ public record VoteCount(
                 sound.add(counts.vote());
             }
         }
-        Ballot ballot = Ballot.judge(poll.template(), sound, standing.recorded(), standing.quorum());
+        List<Vote> all = Stream.concat(sound.stream(), kept.stream()).toList();
+        Ballot ballot = Ballot.judge(poll.template(), all, standing.recorded(), standing.quorum());
         // Who rejects is heard, whatever was said beforehand; and no use is counted of what people approved themselves.
         Optional<AutoApproval> cover = ballot instanceof Ballot.Pending ? standing.cover() : Optional.empty();
         if (cover.isPresent()) {
-            ballot = Ballot.judge(poll.template(), sound, standing.recorded(), Quorum.nobody());
+            ballot = Ballot.judge(poll.template(), all, standing.recorded(), Quorum.nobody());
         }
         return new VoteCount(List.copyOf(sound), List.copyOf(unsound), ballot, cover, reviews);
     }

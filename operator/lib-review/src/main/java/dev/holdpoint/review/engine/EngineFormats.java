@@ -1,11 +1,13 @@
 package dev.holdpoint.review.engine;
 
 import dev.holdpoint.core.plan.PlanContents;
+import dev.holdpoint.core.plan.PlanEffects;
 import dev.holdpoint.core.plan.PlanReading;
 import dev.holdpoint.core.plan.StateReading;
 import dev.holdpoint.core.plan.Value;
 import dev.holdpoint.review.derive.Formats;
 import java.util.Map;
+import java.util.Optional;
 
 /** The formats of Terraform and OpenTofu, which are one in what we read of them. */
 public final class EngineFormats implements Formats {
@@ -32,6 +34,17 @@ public final class EngineFormats implements Formats {
     @Override
     public PlanFileReading planFile(byte[] file, String root) {
         return read(PlanFile.open(file), root, PlanFileContents::of);
+    }
+
+    @Override
+    public Optional<PlanEffects> effects(byte[] file) {
+        try {
+            return PlanFile.open(file) instanceof PlanFile.Opening.Opened(var plan)
+                    ? Optional.of(PlanFileEffects.of(plan))
+                    : Optional.empty();
+        } catch (InvalidPlanFile e) {
+            return Optional.empty();
+        }
     }
 
     /** One that was made anywhere, with any backend; to judge it, never to apply it. */

@@ -69,7 +69,7 @@ final class PlanMessage {
         return number >= 0 && number < VERBS.size() ? VERBS.get((int) number) : "";
     }
 
-    private static Mode mode(String address) {
+    static Mode mode(String address) {
         return switch (Address.type(address)) {
             case "data" -> Mode.DATA;
             case "ephemeral" -> Mode.EPHEMERAL;

@@ -3,6 +3,7 @@ package dev.holdpoint.review.engine;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 
 /**
@@ -90,6 +91,11 @@ final class WireMessage {
     /** Whether a field occurs at all. */
     boolean has(int number) {
         return fields.stream().anyMatch(field -> field.number == number);
+    }
+
+    /** All fields, in their order. */
+    List<Field> fields() {
+        return Collections.unmodifiableList(fields);
     }
 
     /** How many fields there are. */

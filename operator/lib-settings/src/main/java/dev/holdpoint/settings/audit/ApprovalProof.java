@@ -2,13 +2,16 @@ package dev.holdpoint.settings.audit;
 
 import dev.holdpoint.core.approval.ApprovalStatement;
 import dev.holdpoint.core.approval.Decision;
+import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.ledger.History;
+import dev.holdpoint.core.ledger.KeptRound;
 import dev.holdpoint.core.ledger.PlanApproved;
 import dev.holdpoint.core.ledger.Proven;
 import dev.holdpoint.core.ledger.VoteRecorded;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -16,8 +19,9 @@ import java.util.Set;
  *
  * @param entry the number of the ledger entry that approved the plan
  * @param proof {@link #SIGNED} or {@link #WITNESSED}
+ * @param keptFrom the earlier round that the person approved; null if it was this one
  */
-public record ApprovalProof(long entry, String change, int round, String person, String proof) {
+public record ApprovalProof(long entry, String change, int round, String person, String proof, Integer keptFrom) {
     /** The person signed a tag, which anybody can verify against the roster. */
     public static final String SIGNED = "signed";
 
@@ -26,19 +30,36 @@ public record ApprovalProof(long entry, String change, int round, String person,
 
     /** All approvals that approved plans rest on, in the order of the ledger. */
     public static List<ApprovalProof> of(History history) {
-        record Signer(ApprovalStatement template, String person) {}
+        record Signer(String changeUid, int round, Sha256 plan, String person) {}
         Set<Signer> signers = new HashSet<>();
         List<ApprovalProof> proofs = new ArrayList<>();
         for (Proven proven : history.proven()) {
             if (proven.fact() instanceof VoteRecorded vote && vote.decision() == Decision.APPROVE) {
-                signers.add(new Signer(vote.poll().template(), vote.person()));
+                ApprovalStatement template = vote.poll().template();
+                signers.add(new Signer(
+                        template.subject().uid(),
+                        template.round(),
+                        template.pins().plan(),
+                        vote.person()));
             } else if (proven.fact() instanceof PlanApproved approved) {
                 ApprovalStatement template = approved.template();
                 String change = template.subject().namespace() + "/"
                         + template.subject().name();
                 for (String person : approved.ballot().approvers()) {
-                    String proof = signers.contains(new Signer(template, person)) ? SIGNED : WITNESSED;
-                    proofs.add(new ApprovalProof(proven.entry().number(), change, template.round(), person, proof));
+                    Optional<KeptRound> kept = approved.ballot().keptFor(person);
+                    Signer signer = new Signer(
+                            template.subject().uid(),
+                            kept.map(KeptRound::round).orElse(template.round()),
+                            kept.map(KeptRound::plan).orElse(approved.plan()),
+                            person);
+                    String proof = signers.contains(signer) ? SIGNED : WITNESSED;
+                    proofs.add(new ApprovalProof(
+                            proven.entry().number(),
+                            change,
+                            template.round(),
+                            person,
+                            proof,
+                            kept.map(KeptRound::round).orElse(null)));
                 }
             }
         }

@@ -3,6 +3,7 @@ package dev.holdpoint.settings.audit;
 import dev.holdpoint.core.approval.ApprovalStatement;
 import dev.holdpoint.core.approval.AutoApproval;
 import dev.holdpoint.core.approval.Ballot;
+import dev.holdpoint.core.approval.Carryover;
 import dev.holdpoint.core.approval.Parsed;
 import dev.holdpoint.core.approval.Quorum;
 import dev.holdpoint.core.approval.Recorded;
@@ -17,6 +18,7 @@ import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.ledger.ChangeEnded;
 import dev.holdpoint.core.ledger.ChangeRefused;
 import dev.holdpoint.core.ledger.History;
+import dev.holdpoint.core.ledger.KeptRound;
 import dev.holdpoint.core.ledger.PlanApproved;
 import dev.holdpoint.core.ledger.PodIntended;
 import dev.holdpoint.core.ledger.Proven;
@@ -24,6 +26,7 @@ import dev.holdpoint.core.ledger.ReviewWitnessed;
 import dev.holdpoint.core.ledger.SettingsRecorded;
 import dev.holdpoint.core.ledger.VoteRecorded;
 import dev.holdpoint.core.verdict.Tier;
+import dev.holdpoint.review.derive.KeptTiers;
 import dev.holdpoint.review.derive.Quorums;
 import dev.holdpoint.settings.StackDocuments;
 import java.time.Instant;
@@ -35,19 +38,21 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 
 /**
  * Verifies every recorded decision again, from its attachments and the roster of its time: each vote through all steps,
  * and each approval against its settings and the quorum that they require.
  *
  * <p>Some facts cannot be checked without the cluster and rest on the attestor's signature: that the plan's verdict has
- * this tier, and that plan, inputs and state were current. The same applies to the existence of a forge review; who may
+ * this tier, that plan, inputs and state were current, and that a plan with kept approvals has the effects of the earlier one. The same applies to the existence of a forge review; who may
  * give one, and for which commit, is checked.
  */
 public final class DecisionAudit {
     private final RecordedSettings settings;
     private final Map<Round, List<VoteRecorded>> heard = new HashMap<>();
     private final Map<Round, List<ReviewWitnessed>> witnessed = new HashMap<>();
+    private final Map<Round, VoteContext> polls = new HashMap<>();
     private List<Proven> before = List.of();
 
     private record Round(String changeUid, int round) {
@@ -85,14 +90,17 @@ public final class DecisionAudit {
         Instant time = proven.entry().time();
         return switch (proven.fact()) {
             case VoteRecorded vote -> {
+                polls.put(Round.of(vote.poll().template()), vote.poll());
                 heard.computeIfAbsent(Round.of(vote.poll().template()), round -> new ArrayList<>())
                         .add(vote);
                 yield roster.isEmpty()
                         ? Optional.of("no roster was in force")
                         : problem(judged(vote, vote.poll(), roster.get(), time));
             }
-            case ReviewWitnessed seen ->
-                roster.isEmpty() ? Optional.of("no roster was in force") : review(seen, roster.get(), time);
+            case ReviewWitnessed seen -> {
+                polls.put(Round.of(seen.poll().template()), seen.poll());
+                yield roster.isEmpty() ? Optional.of("no roster was in force") : review(seen, roster.get(), time);
+            }
             case PlanApproved approved ->
                 roster.isEmpty()
                         ? Optional.of("no roster was in force")
@@ -119,7 +127,7 @@ public final class DecisionAudit {
 
     private static Parsed<Vote> judged(ReviewWitnessed seen, VoteContext poll, Roster roster, Instant time) {
         return switch (new ReviewVerifier(poll, roster, seen.published())
-                .verify(seen.review(), asNamed(poll.template()), time)) {
+                .verify(seen.review(), RoundFacts.asNamed(poll.template()), time)) {
             case ReviewVerifier.Result.Ignored ignored ->
                 new Parsed.Bad<>(
                         "the review does not count: " + ignored.finding().message());
@@ -131,11 +139,6 @@ public final class DecisionAudit {
         };
     }
 
-    private static RoundFacts asNamed(ApprovalStatement template) {
-        ApprovalStatement.Pins pins = template.pins();
-        return new RoundFacts(template.round(), pins.plan(), pins.inputs(), pins.settings(), template.state());
-    }
-
     private static Optional<String> problem(Parsed<Vote> vote) {
         return switch (vote) {
             case Parsed.Ok<Vote> ok -> Optional.empty();
@@ -145,7 +148,8 @@ public final class DecisionAudit {
 
     private static Parsed<Vote> judged(VoteRecorded recorded, VoteContext poll, Roster roster, Instant time) {
 
-        return switch (new VoteVerifier(poll, roster).verify(recorded.tag(), asNamed(poll.template()), time)) {
+        return switch (new VoteVerifier(poll, roster)
+                .verify(recorded.tag(), RoundFacts.asNamed(poll.template()), time)) {
             case VoteCheck.Unsound unsound ->
                 new Parsed.Bad<>(
                         "the vote does not verify: " + unsound.finding().message());
@@ -209,21 +213,30 @@ public final class DecisionAudit {
     }
 
     private Optional<String> ballot(PlanApproved approved, Quorum quorum, Roster roster, Instant time) {
-        List<VoteRecorded> votes = heard.getOrDefault(Round.of(approved.template()), List.of());
-        List<Vote> sound = new ArrayList<>();
-        for (VoteRecorded vote : votes) {
-            judged(vote, poll(approved, vote.poll()), roster, time).ok().ifPresent(sound::add);
-        }
         // The recorded settings are those that the approval names: quorum() has compared their digest.
-        boolean countsReviews = StackDocuments.recorded(before, approved.place().stack())
-                .filter(StackDocuments::countsReviews)
-                .isPresent();
-        List<ReviewWitnessed> reviews =
-                countsReviews ? witnessed.getOrDefault(Round.of(approved.template()), List.of()) : List.of();
-        for (ReviewWitnessed seen : reviews) {
-            judged(seen, poll(approved, seen.poll()), roster, time).ok().ifPresent(sound::add);
+        StackDocuments documents =
+                StackDocuments.recorded(before, approved.place().stack()).orElseThrow();
+        Round own = Round.of(approved.template());
+        List<Vote> sound = sound(own, voted -> approved.poll(voted.origin()), documents, roster, time);
+        for (KeptRound kept : approved.ballot().kept()) {
+            if (!KeptTiers.of(documents.policySpecs().orThrow())
+                    .contains(approved.template().tier())) {
+                return Optional.of(
+                        "it keeps approvals, and the settings that were recorded before it do not allow that at its tier");
+            }
+            // The chain has checked the two rounds, and what happened between them.
+            VoteContext earlier = polls.get(new Round(own.changeUid(), kept.round()));
+            Round round = Round.of(earlier.template());
+            sound.addAll(Carryover.between(earlier, approved.poll(earlier.origin()))
+                    .orThrow()
+                    .keep(
+                            sound(round, voted -> earlier.alsoBarring(voted.origin()), documents, roster, time),
+                            recorded(round))
+                    .stream()
+                    .filter(vote -> kept.approvers().contains(vote.person()))
+                    .toList());
         }
-        Ballot ballot = Ballot.judge(approved.template(), sound, recorded(votes, reviews), quorum);
+        Ballot ballot = Ballot.judge(approved.template(), sound, recorded(own), quorum);
         return switch (ballot) {
             case Ballot.Pending pending ->
                 Optional.of("its quorum is not there: " + String.join(", ", pending.missing()));
@@ -239,18 +252,30 @@ public final class DecisionAudit {
         };
     }
 
-    private static VoteContext poll(PlanApproved approved, VoteContext voted) {
-        return new VoteContext(
-                approved.template(), approved.previewCommit(), approved.place().stack(), voted.origin());
+    /** The recorded votes of a round that verify against the context that {@code poll} makes of their own. */
+    private List<Vote> sound(
+            Round round, UnaryOperator<VoteContext> poll, StackDocuments documents, Roster roster, Instant time) {
+        List<Vote> sound = new ArrayList<>();
+        for (VoteRecorded vote : heard.getOrDefault(round, List.of())) {
+            judged(vote, poll.apply(vote.poll()), roster, time).ok().ifPresent(sound::add);
+        }
+        if (documents.countsReviews()) {
+            for (ReviewWitnessed seen : witnessed.getOrDefault(round, List.of())) {
+                judged(seen, poll.apply(seen.poll()), roster, time).ok().ifPresent(sound::add);
+            }
+        }
+        return sound;
     }
 
     /** A rejection by review needs no entry here: the chain itself refuses an approval after one. */
-    private static Recorded recorded(List<VoteRecorded> votes, List<ReviewWitnessed> reviews) {
+    private Recorded recorded(Round round) {
         Set<Sha256> digests = new HashSet<>();
-        reviews.forEach(seen -> digests.add(seen.review().digest()));
+        witnessed
+                .getOrDefault(round, List.of())
+                .forEach(seen -> digests.add(seen.review().digest()));
         Set<String> rejected = new HashSet<>();
         Set<String> withdrawn = new HashSet<>();
-        for (VoteRecorded vote : votes) {
+        for (VoteRecorded vote : heard.getOrDefault(round, List.of())) {
             digests.add(vote.digest());
             switch (vote.decision()) {
                 case APPROVE -> {}

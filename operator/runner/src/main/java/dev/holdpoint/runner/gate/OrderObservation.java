@@ -18,7 +18,9 @@ import dev.holdpoint.reconcile.branch.ChangeBranch;
 import dev.holdpoint.reconcile.context.ChangeContext;
 import dev.holdpoint.reconcile.context.ChangeContextLoader;
 import dev.holdpoint.reconcile.context.StateView;
+import dev.holdpoint.reconcile.round.EarlierRounds;
 import dev.holdpoint.reconcile.round.RoundJudge;
+import dev.holdpoint.reconcile.round.RoundReviews;
 import dev.holdpoint.reconcile.state.StateImports;
 import dev.holdpoint.reconcile.state.StateRestores;
 import dev.holdpoint.review.derive.Preview;
@@ -41,12 +43,19 @@ final class OrderObservation {
     private final RunApi.Assignment assignment;
     private Optional<Set<String>> secrets = Optional.empty();
     private boolean isImport;
+    private final EarlierRounds earlier;
 
     OrderObservation(Ports ports, GateDependencies parts, GateSubject subject, RunApi.Assignment assignment) {
         this.ports = ports;
         this.parts = parts;
         this.subject = subject;
         this.assignment = assignment;
+        this.earlier = new EarlierRounds(
+                ports.rounds(),
+                round -> assignment.earlierPlans().stream()
+                        .filter(plan -> Sha256.of(plan).equals(round.pins().plan()))
+                        .findFirst()
+                        .map(plan -> () -> plan));
     }
 
     /** What one reading of all sources came to. */
@@ -156,7 +165,14 @@ final class OrderObservation {
             }
         }
         RoundJudge.Counted counted = parts.judge()
-                .count(context, standing, sources, preview, ports.clock().instant());
+                .count(
+                        context,
+                        standing,
+                        sources,
+                        preview,
+                        RoundReviews.recorded(context, sources.plan()),
+                        earlier,
+                        ports.clock().instant());
         return switch (counted.votes().ballot()) {
             case Ballot.Granted granted -> new Look(context, Approval.of(granted), Optional.empty());
             case Ballot.Denied denied -> Look.stops("rejected by " + String.join(", ", new TreeSet<>(denied.by())));
@@ -164,7 +180,8 @@ final class OrderObservation {
                 Look.stops(preview.derived()
                         .cover()
                         .map(cover -> cover.words() + ", is no longer valid, and nobody approved instead")
-                        .orElse("the change no longer has the required approvals"));
+                        .orElse("the change no longer has the required approvals"
+                                + counted.kept().lost().map(why -> "; " + why).orElse("")));
         };
     }
 

@@ -1,6 +1,7 @@
 package dev.holdpoint.runner.transport;
 
 import dev.holdpoint.core.change.Tree;
+import dev.holdpoint.core.ledger.KeptRound;
 import dev.holdpoint.ports.GitLogin;
 import dev.holdpoint.ports.RunApi;
 import dev.holdpoint.ports.RunApi.Assignment;
@@ -49,11 +50,16 @@ final class Wire {
 
     /** An assignment followed by the state that it replaces. All other assignments keep their format across an upgrade. */
     private static final int RESTORE = 9;
+    /** The same, followed by the plans of earlier rounds. */
+    private static final int KEPT = 10;
 
     private Wire() {}
 
     static void write(Assignment assignment, OutputStream out) throws IOException {
-        FrameWriter frame = new FrameWriter(out, assignment.replaced().isPresent() ? RESTORE : ASSIGNMENT);
+        int kind = !assignment.earlierPlans().isEmpty()
+                ? KEPT
+                : assignment.replaced().isPresent() ? RESTORE : ASSIGNMENT;
+        FrameWriter frame = new FrameWriter(out, kind);
         frame.text(assignment.engine());
         frame.text(assignment.engineVersion());
         frame.text(assignment.engineSha256());
@@ -77,8 +83,14 @@ final class Wire {
             frame.text(reader.user());
             frame.text(reader.secret());
         }
-        if (assignment.replaced().isPresent()) {
+        if (kind != ASSIGNMENT) {
             frame.maybe(assignment.replaced());
+        }
+        if (kind == KEPT) {
+            frame.number(assignment.earlierPlans().size());
+            for (byte[] plan : assignment.earlierPlans()) {
+                frame.bytes(plan);
+            }
         }
         frame.end();
     }
@@ -110,7 +122,7 @@ final class Wire {
     static Assignment readAssignment(InputStream in) throws IOException {
         FrameReader frame = new FrameReader(in);
         int kind = frame.kind();
-        if (kind != ASSIGNMENT && kind != RESTORE) {
+        if (kind != ASSIGNMENT && kind != RESTORE && kind != KEPT) {
             throw new MalformedMessage("this is no assignment");
         }
         String engine = frame.text(MAX_WORD);
@@ -129,7 +141,11 @@ final class Wire {
                 // A token may be longer than any word.
                 ? Optional.of(new GitLogin(frame.text(MAX_WORD), frame.text(MAX_WORD), frame.text(MAX_TEXT)))
                 : Optional.empty();
-        Optional<byte[]> replaced = kind == RESTORE ? frame.maybe(MAX_BLOB) : Optional.empty();
+        Optional<byte[]> replaced = kind == ASSIGNMENT ? Optional.empty() : frame.maybe(MAX_BLOB);
+        List<byte[]> earlier = new ArrayList<>();
+        for (int left = kind == KEPT ? frame.upTo(KeptRound.MAX) : 0; left > 0; left--) {
+            earlier.add(frame.bytes(MAX_BLOB));
+        }
         frame.end();
         return new Assignment(
                 engine,
@@ -145,7 +161,8 @@ final class Wire {
                 environment,
                 reader,
                 inputs,
-                replaced);
+                replaced,
+                earlier);
     }
 
     private static List<String> words(FrameReader frame) throws IOException {

@@ -42,7 +42,8 @@ class WireTest {
                     Map.of("size", "3"),
                     new SecretValues(Map.of("password", "one"), Map.of("TOKEN", "two\nlines")),
                     List.of("terraform_data.web[\"a b\"]", "terraform_data.db")),
-            Optional.empty());
+            Optional.empty(),
+            List.of());
 
     @Test
     void an_assignment_arrives_as_it_was_sent() throws IOException {
@@ -58,6 +59,15 @@ class WireTest {
         assertThat(Wire.readAssignment(in(bytes(restore))))
                 .usingRecursiveComparison()
                 .isEqualTo(restore);
+    }
+
+    @Test
+    void an_assignment_arrives_with_the_plans_whose_approvals_are_kept() throws IOException {
+        Assignment kept = ASSIGNMENT.after(List.of(new byte[] {4, 5}, new byte[] {6}));
+
+        assertThat(Wire.readAssignment(in(bytes(kept))))
+                .usingRecursiveComparison()
+                .isEqualTo(kept);
     }
 
     @Test
