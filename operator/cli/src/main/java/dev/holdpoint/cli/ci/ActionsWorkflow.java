@@ -55,7 +55,10 @@ record ActionsWorkflow(YamlValue workflow) {
                     .isPresent()) {
                 return;
             }
+            // A workflow of this repository is checked on its own.
+            Optional<String> called = job.get("uses").text().filter(it -> !it.startsWith("./"));
             EngineUse.in(job.allText(NOT_CODE))
+                    .or(() -> called.flatMap(EngineUse::inReferences))
                     .ifPresentOrElse(
                             use -> found.add(finding(
                                     jobs.lineOf(name),

@@ -30,10 +30,13 @@ public final class CiFiles {
     private CiFiles() {}
 
     public static List<CiFinding> check(RepositoryIndex index) {
+        // An included file can have any name.
+        String gitLab = index.text(GITLAB).flatMap(Parsed::ok).orElse("");
         return index.paths().stream()
                 .filter(path ->
                         Stream.of(WORKFLOW, ACTION, GITLAB_INCLUDE, ATLANTIS).anyMatch(kind -> kind.test(path))
-                                || PlainCiFile.of(path).isPresent())
+                                || PlainCiFile.of(path).isPresent()
+                                || ((path.endsWith(".yml") || path.endsWith(".yaml")) && gitLab.contains(path)))
                 .flatMap(path -> switch (index.text(path)
                         .orElse(new Parsed.Bad<>("it links to no file of the repository"))) {
                     case Parsed.Ok<String>(var text) -> check(path, text).stream();

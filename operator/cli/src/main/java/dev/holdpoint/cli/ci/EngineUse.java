@@ -1,5 +1,6 @@
 package dev.holdpoint.cli.ci;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.MatchResult;
@@ -30,6 +31,9 @@ final class EngineUse {
     private static final Pattern INSTALLER = Pattern.compile(
             "\\bsetup-(?:terraform|opentofu|terragrunt)\\b|\\bhashicorp/terraform(?![-\\w/])|\\bopentofu/opentofu\\b|\\balpine/terragrunt\\b|\\bterraform-images\\b|\\btfenv install");
 
+    private static final Pattern NAMED_FILE =
+            Pattern.compile("(?i)(?<![-\\w])[-\\w]*(?:terraform|tofu|terragrunt)[-\\w.]*\\.ya?ml");
+
     private static final Pattern FORMATS = Pattern.compile(ENGINE + OPTIONS + "(?:fmt|hclfmt|hcl fmt)\\b");
     private static final Pattern SCRIPT = Pattern.compile("\\b(?:make|task|just) +\\w|\\.sh\\b");
 
@@ -54,7 +58,16 @@ final class EngineUse {
                 .map(name -> "uses " + name);
     }
 
+    /** The same for references to CI files elsewhere, of which only the names are known. */
+    static Optional<String> inReferences(String text) {
+        return in(text).or(() -> first(NAMED_FILE, text).map(name -> "uses " + name));
+    }
+
+    /** Prefers a match that plans or applies. */
     private static Optional<String> first(Pattern pattern, String code) {
-        return pattern.matcher(code).results().findFirst().map(MatchResult::group);
+        return pattern.matcher(code)
+                .results()
+                .map(MatchResult::group)
+                .min(Comparator.comparing(name -> !name.contains("plan") && !name.contains("apply")));
     }
 }

@@ -89,7 +89,7 @@ record GitLabPipeline(YamlValue config) {
                     "starts pipelines for Holdpoint's " + String.join(" and ", kinds),
                     workflowFilter(jobs.values())));
         }
-        EngineUse.in(config.get("include").allText(Set.of()))
+        EngineUse.inReferences(config.get("include").allText(Set.of()))
                 .ifPresent(use -> found.add(
                         new CiFinding(config.file(), config.lineOf("include"), use, PlainCiFile.GITLAB_JOBS)));
         jobs.forEach((name, job) -> EngineUse.in(code(job))
@@ -190,11 +190,11 @@ record GitLabPipeline(YamlValue config) {
     private static boolean isListed(YamlValue refs, Start start) {
         return refs.oneOrMore().stream()
                 .map(entry -> entry.replaceFirst("@[-\\w./]+$", ""))
-                .anyMatch(entry -> entry.equals(start.keyword)
-                        || (start != Start.MERGE_REQUEST
-                                && (entry.equals("pushes")
-                                        || GitLabCondition.matches(entry, start.ref)
-                                                .orElse(false))));
+                .anyMatch(entry -> start == Start.MERGE_REQUEST
+                        ? entry.matches("merge_requests?")
+                        : entry.equals(start.keyword)
+                                || entry.matches("push(es)?")
+                                || GitLabCondition.matches(entry, start.ref).orElse(false));
     }
 
     private static Truth anyOf(YamlValue conditions, Start start) {

@@ -2,9 +2,15 @@ package dev.holdpoint.cli.ci;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdpoint.cli.adopt.RepositoryIndex;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -119,6 +125,25 @@ final class CiFilesTest {
         assertThat(CiFiles.check(GITLAB, ".base:\n  " + rules + "\ntest: {extends: .base, script: [make]}"))
                 .extracting(CiFinding::problem)
                 .isEqualTo(kinds == null ? List.of() : List.of("starts pipelines for Holdpoint's " + kinds));
+    }
+
+    @Test
+    void files_that_are_included_are_read_or_judged_by_their_names(@TempDir Path root) throws IOException {
+        Files.writeString(root.resolve("infra.yml"), "plan: {script: [tofu plan]}");
+        Files.writeString(
+                root.resolve(GITLAB),
+                "include: [infra.yml, {project: a/b, file: ci/terraform.yml}]\nworkflow: {rules: [{if: $CI_MERGE_REQUEST_IID}]}\nplan: {script: [terraform plan], only: [merge_request]}");
+
+        assertThat(CiFiles.check(RepositoryIndex.of(root, Set.of())))
+                .extracting(CiFinding::problem)
+                .containsExactly("uses terraform.yml", "job plan runs terraform plan", "runs tofu plan");
+        assertThat(CiFiles.check(RepositoryIndex.of(root, Set.of())))
+                .noneMatch(found -> found.remedy().equals(CiFinding.AT_CUTOVER));
+        assertThat(only(
+                                WORKFLOW,
+                                "on: pull_request\njobs: {a: {uses: o/r/.github/workflows/build-terraform-oidc.yml@v1}}")
+                        .problem())
+                .isEqualTo("job a uses build-terraform-oidc.yml");
     }
 
     @Test
