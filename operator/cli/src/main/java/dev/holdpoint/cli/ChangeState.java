@@ -45,10 +45,12 @@ public final class ChangeState {
     /** Whether the change has its approvals, and the forge would not merge its pull request yet. */
     public static boolean waitsForBranchRules(InfrastructureChange change) {
         return waitsForBranchRules(phase(change), message(change));
-}
+    }
 
-private static boolean waitsForBranchRules(Phase phase, String message) {
-return (phase == Phase.AwaitingApproval || phase == Phase.Approved) && message != null && message.startsWith(BRANCH_RULES);
+    private static boolean waitsForBranchRules(Phase phase, String message) {
+        return (phase == Phase.AwaitingApproval || phase == Phase.Approved)
+                && message != null
+                && message.startsWith(BRANCH_RULES);
     }
 
     /** Null unless an approval or a permission is missing. */
@@ -58,7 +60,8 @@ return (phase == Phase.AwaitingApproval || phase == Phase.Approved) && message !
 
     /** The phase and the message, for a terminal. */
     public static String statusLine(Phase phase, String message) {
-        return waitsForBranchRules(phase, message) ? "Status: " + message
+        return waitsForBranchRules(phase, message)
+                ? "Status: " + message
                 : "Status: " + phase + (message == null ? "" : ". " + message);
     }
 

@@ -15,6 +15,8 @@ import java.util.stream.Stream;
 
 /** Holdpoint's three Git users, of which the operator and the attestor may share a token. If the operator is an App, so is the reader unless it has a token. */
 record GitUsers(GitUser operator, GitUser attestor, GitUser reader) {
+    private static final String FINE_GRAINED = "github_pat_";
+
     /** A token that the user supplied, and where it is from. */
     private record Given(String source, Supplier<String> text) {}
 
@@ -154,6 +156,10 @@ record GitUsers(GitUser operator, GitUser attestor, GitUser reader) {
                     "The operator and the attestor share one account. That is weaker: the forge cannot keep the operator from rewriting the ledger's branch.");
         }
 
+        if (attestor.token().startsWith(FINE_GRAINED)) {
+            warnings.add(
+                    "The attestor has a fine-grained token, and GitHub gives those no permission for checks. If it cannot read a required check, approved changes keep waiting. Use a GitHub App (--attestor-app).");
+        }
         return warnings;
     }
 
