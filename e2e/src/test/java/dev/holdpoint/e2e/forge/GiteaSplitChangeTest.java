@@ -60,7 +60,8 @@ class GiteaSplitChangeTest extends OnSeveralStacks {
         assertThat(hosted.comments(number))
                 .singleElement()
                 .asString()
-                .contains("3 stacks", "## Stack `app`", "## Stack `dns`", "## Stack `network`", Shop.AGENT);
+                .contains("3 stacks", "## Stacks `app`, `dns`, `network`", "`claude (agent)`")
+                .doesNotContain(Shop.AGENT);
         approve("ben");
         stacks.workUntil(
                 "the review of the agent's owner",

@@ -41,8 +41,7 @@ abstract class SeveralStacksContract extends OnSeveralStacks {
                 .asString()
                 .contains(
                         "**Waiting for approval** · 3 stacks",
-                        "## Stack `app`",
-                        "## Stack `dns`",
+                        "## Stacks `app`, `dns`",
                         "## Stack `network`",
                         "holdpoint approve holdpoint-agents/pr-")
                 .doesNotContain("does not cover");

@@ -37,7 +37,7 @@ final class DownloadedProviderTest {
             place.awaitCleanEnd("too-new");
 
             String review = apply(place, Asks.create("pet", FILE, PET.formatted(">= 3.1"), 1));
-            assertThat(review).contains("`hashicorp/random` runs at version 3.9.0");
+            assertThat(review).contains("pins `hashicorp/random 3.9.0`");
             assertThat(States.text(place)).contains("random_pet");
             assertThat(cacheLog(place, "operator")).containsOnlyOnce("hashicorp/random version=3.9.0 downloaded");
             assertThat(cacheLog(place, "attestor")).containsOnlyOnce("hashicorp/random version=3.9.0 downloaded");

@@ -34,6 +34,7 @@ import dev.holdpoint.review.derive.StackSecretValues;
 import dev.holdpoint.review.derive.StackVariables;
 import dev.holdpoint.review.engine.EngineFormats;
 import dev.holdpoint.review.scan.StaticScan;
+import dev.holdpoint.review.text.RosterNames;
 import dev.holdpoint.runner.EngineRun;
 import dev.holdpoint.settings.CanonicalSettings;
 import dev.holdpoint.testing.MemoryGate;
@@ -192,6 +193,7 @@ final class PlayedStack {
                 new GuardLifts(Map.of()),
                 List.of(),
                 List.of(),
+                RosterNames.of(settings.roster(), change.getSpec().askedBy()),
                 plan,
                 planFile,
                 json,

@@ -200,7 +200,7 @@ final class UpgradeRoundTest {
     void a_new_major_version_of_a_provider() throws Exception {
         adopt(MAIN, PROVIDER.formatted("acme/random", "~> 5.40"));
         planWithoutPermission(Map.of(MAIN, PROVIDER.formatted("acme/random", "~> 6.2")));
-        assertThat(apply()).contains("constraint of provider `acme/random` changes", "runs at version 6.2.0");
+        assertThat(apply()).contains("constraint of provider `acme/random` changes", "pins `acme/random 6.2.0`");
     }
 
     @Test

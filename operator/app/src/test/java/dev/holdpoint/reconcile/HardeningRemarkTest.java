@@ -22,7 +22,7 @@ final class HardeningRemarkTest {
             ShopAtWork roles = new ShopAtWork(world);
             world.says(new CanaryMessages(List.of(), Optional.empty(), Shop.RELEASE, Hardening.Audit));
             roles.publish();
-            assertThat(new BaseBranchShop(world, roles).review()).contains("Cluster hardening is in Audit");
+            assertThat(new BaseBranchShop(world, roles).review()).contains("hardening is in `Audit`");
 
             world.says(new CanaryMessages(List.of(), Optional.empty(), Shop.RELEASE, Hardening.Enforce));
             roles.control();

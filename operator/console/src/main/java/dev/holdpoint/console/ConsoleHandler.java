@@ -81,11 +81,11 @@ final class ConsoleHandler extends Handler.Abstract {
         }
         Matcher stack = STACK.matcher(path);
         if (stack.matches()) {
-            return StackPages.one(cluster, stack.group(1), now);
+            return StackPages.one(cluster, mirrors.names(), stack.group(1), now);
         }
         return switch (path) {
-            case "/" -> ChangeLists.waiting(cluster, now);
-            case "/changes" -> ChangeLists.all(cluster, query, now);
+            case "/" -> ChangeLists.waiting(cluster, mirrors.names(), now);
+            case "/changes" -> ChangeLists.all(cluster, mirrors.names(), query, now);
             case "/stacks" -> StackPages.all(cluster, query, now);
             case "/ledger" -> LedgerSearchPage.of(cluster, mirrors, query, now);
             default -> WebPage.message(404, "No such page", "Check the address.", "/", "Waiting changes");

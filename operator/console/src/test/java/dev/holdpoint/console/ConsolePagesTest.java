@@ -88,6 +88,16 @@ class ConsolePagesTest {
     }
 
     @Test
+    void requesters_have_their_names_from_the_roster() throws IOException {
+        String account = shop.work.change().getSpec().requester;
+        String agent = account.substring(account.lastIndexOf(':') + 1) + " (agent)";
+
+        for (String path : new String[] {"/changes", "/changes?q=(agent)", change}) {
+            assertThat(get(path)).contains(agent).doesNotContain(account);
+        }
+    }
+
+    @Test
     void text_of_requesters_stays_text() throws IOException {
         for (String title : ConsoleShop.HOSTILE_TITLES) {
             InfrastructureChange hostile = shop.add("hostile", title, Phase.AwaitingApproval, "approvers");
@@ -137,7 +147,7 @@ class ConsolePagesTest {
                 round: 2
                 previousRound: {round: 1, reason: The base moved., differences: [Now destroys a database.]}
                 findings: [{rule: stateful-destroy, severity: ask, saw: It stores data., remedy: [Keep it.]}]
-                votes: [{person: ben, decision: none, finding: ben owns the agent}, {person: cleo, decision: approve, review: 3}]
+                votes: [{person: ben, decision: none, finding: ben owns the agent}, {person: cleo, decision: approve, review: 3, keptFrom: 1}]
                 staging: {message: Staging applied it.}
                 recoveryPoints: [{address: aws_db_instance.a, state: Available, arn: snapshot-7}]
                 order: {claimedAt: "2026-11-20T12:05:00Z"}
@@ -149,7 +159,8 @@ class ConsolePagesTest {
         assertThat(get(path))
                 .contains(
                         "Review of round 2", "It stores data.", "Keep it.", "ben owns the agent", "Staging applied it.")
-                .contains("snapshot-7", "Apply started", "0 done, 1 failed", "Denied", "aws_vpc.b");
+                .contains(
+                        "kept from round 1", "snapshot-7", "Apply started", "0 done, 1 failed", "Denied", "aws_vpc.b");
         assertThat(get(path)).contains("Since round 1</h3>", "The base moved.", "Now destroys a database.");
         assertThat(get(path + "?round=1"))
                 .contains("A later round", "has no review in Git")

@@ -356,9 +356,7 @@ class PlanDerivationTest {
     /** Nobody shall take what one person tries out for what two must sign, nor a key on a disk for a human. */
     @Test
     void a_review_says_what_its_votes_can_not_show() {
-        assertThat(review(derive(update())))
-                .contains("no key lives on a FIDO2 device")
-                .doesNotContain("evaluation");
+        assertThat(review(derive(update()))).contains("no hardware key").doesNotContain("evaluation");
         profile = RosterProfile.Evaluation;
         assertThat(review(derive(update()))).contains("profile `evaluation`");
     }

@@ -15,7 +15,7 @@ import picocli.CommandLine;
 
 /** Rounds that an older version opened must end at an upgrade that would review them in other words. */
 class PreviewFormatTest {
-    private static final String KNOWN = "format 11 21ab3d5dbfad0df653f48be8b6c2867fad3657f5b7e0ab137951bf8c5436fc77";
+    private static final String KNOWN = "format 12 a1adbd1ccea11c5eabb1ce5719853d26f1ceca9e6c7ab0712b909d52db8fbf01";
 
     private static ReviewModel judged(String plan) {
         ReviewCommand command = new ReviewCommand();

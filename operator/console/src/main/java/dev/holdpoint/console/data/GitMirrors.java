@@ -2,12 +2,14 @@ package dev.holdpoint.console.data;
 
 import dev.holdpoint.api.ChangeRepository;
 import dev.holdpoint.api.LedgerHead;
+import dev.holdpoint.core.approval.Roster;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.ledger.History;
 import dev.holdpoint.ports.LedgerReader;
 import dev.holdpoint.ports.Repository;
 import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.ports.Unavailable;
+import dev.holdpoint.settings.RosterHistory;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -28,6 +30,8 @@ import org.slf4j.LoggerFactory;
 public final class GitMirrors {
     private static final Logger LOG = LoggerFactory.getLogger(GitMirrors.class);
     private static final Duration FRESH_FOR = Duration.ofSeconds(3);
+
+    private static final Duration ROSTER_FRESH_FOR = Duration.ofMinutes(1);
 
     private final ClusterView cluster;
     private final Function<ChangeRepository, Access> access;
@@ -58,6 +62,17 @@ public final class GitMirrors {
                 .orElseGet(() -> GitSnapshot.failed("There is no ChangeRepository " + repository + "."));
     }
 
+    /** Names by the roster that was last fetched. Only a repository's first fetch is waited for, so lists stay fast without Git. */
+    public RequesterNames names() {
+        long deadline = System.nanoTime() + patience.toNanos();
+        return new RequesterNames(cluster.repositories().stream()
+                .flatMap(it -> mirrors
+                        .computeIfAbsent(it.getMetadata().getName(), name -> new Mirror())
+                        .roster(it, Duration.ofNanos(deadline - System.nanoTime()))
+                        .stream())
+                .max(Comparator.comparingLong(Roster::version)));
+    }
+
     /** The newest entry that a stack of the repository has seen. A ledger without it was cut or rolled back. */
     private Optional<Sha256> knownHead(ChangeRepository repository) {
         Set<String> stacks = cluster.stacks().stream()
@@ -75,20 +90,30 @@ public final class GitMirrors {
     private final class Mirror {
         private volatile GitSnapshot last = GitSnapshot.failed("The first fetch is still running. Reload in a moment.");
         private volatile Instant ended = Instant.MIN;
+        private volatile Optional<Roster> roster = Optional.empty();
         private Thread fetch;
 
         GitSnapshot read(ChangeRepository repository) {
-            try {
-                // Until the first fetch ends there is nothing to show instead.
-                running(repository).join(ended.equals(Instant.MIN) ? patience.multipliedBy(3) : patience);
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-            }
+            // Until the first fetch ends there is nothing to show instead.
+            await(running(repository, FRESH_FOR), ended.equals(Instant.MIN) ? patience.multipliedBy(3) : patience);
             return last;
         }
 
-        private synchronized Thread running(ChangeRepository repository) {
-            if (fetch == null || (!fetch.isAlive() && ended.plus(FRESH_FOR).isBefore(clock.instant()))) {
+        Optional<Roster> roster(ChangeRepository repository, Duration firstWait) {
+            await(running(repository, ROSTER_FRESH_FOR), ended.equals(Instant.MIN) ? firstWait : Duration.ZERO);
+            return roster;
+        }
+
+        private static void await(Thread fetch, Duration most) {
+            try {
+                fetch.join(most);
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+            }
+        }
+
+        private synchronized Thread running(ChangeRepository repository, Duration freshFor) {
+            if (fetch == null || (!fetch.isAlive() && ended.plus(freshFor).isBefore(clock.instant()))) {
                 fetch = Thread.ofPlatform().name("git-fetch").daemon().start(() -> {
                     last = fetch(repository);
                     ended = clock.instant();
@@ -102,6 +127,7 @@ public final class GitMirrors {
                 Access git = access.apply(repository);
                 // The refs are read second, so their ledger commit contains every verified entry.
                 History ledger = git.ledger().read(knownHead(repository));
+                roster = RosterHistory.at(ledger, ledger.head().hex());
                 var fetched = new GitSnapshot.Fetched(
                         git.repository(), git.repository().fetch(), ledger, clock.instant());
                 return new GitSnapshot(Optional.of(fetched), Optional.empty());

@@ -1,6 +1,7 @@
 package dev.holdpoint.console.page;
 
 import dev.holdpoint.console.data.ChangeRow;
+import dev.holdpoint.console.data.RequesterNames;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -22,7 +23,7 @@ record ChangeItem(
             .thenComparing(ChangeRow::name)
             .thenComparing(ChangeRow::namespace);
 
-    static ChangeItem of(ChangeRow row, Instant now) {
+    static ChangeItem of(ChangeRow row, RequesterNames names, Instant now) {
         return new ChangeItem(
                 row,
                 PageLinks.change(row.id()),
@@ -33,7 +34,7 @@ record ChangeItem(
                         .filter(it -> !it.isEmpty())
                         .map(ChangeItem::effect)
                         .toList(),
-                row.requester().replaceFirst("^system:serviceaccount:holdpoint-agents:", "agent "),
+                names.of(row),
                 PageLinks.external(row.pullRequest()),
                 ShownTime.of(row.created(), now));
     }

@@ -3,6 +3,7 @@ package dev.holdpoint.console.page;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.console.data.ChangeRow;
 import dev.holdpoint.console.data.ClusterView;
+import dev.holdpoint.console.data.RequesterNames;
 import dev.holdpoint.core.flow.Actor;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -21,16 +22,16 @@ public final class ChangeLists {
 
     private ChangeLists() {}
 
-    public static WebPage waiting(ClusterView cluster, Instant now) {
+    public static WebPage waiting(ClusterView cluster, RequesterNames names, Instant now) {
         List<ChangeRow> open = cluster.changes().stream()
                 .filter(it -> !it.hasEnded())
                 .sorted(RISKIEST_THEN_OLDEST)
                 .toList();
-        Queue approvals = queue("Waiting for approval", Actor.APPROVERS, open, now);
+        Queue approvals = queue("Waiting for approval", Actor.APPROVERS, open, names, now);
         List<Queue> others = Stream.of(
-                        queue("Waiting for an administrator", Actor.PLATFORM, open, now),
-                        queue("In progress", Actor.HOLDPOINT, open, now),
-                        queue("Waiting for the requester", Actor.REQUESTER, open, now))
+                        queue("Waiting for an administrator", Actor.PLATFORM, open, names, now),
+                        queue("In progress", Actor.HOLDPOINT, open, names, now),
+                        queue("Waiting for the requester", Actor.REQUESTER, open, names, now))
                 .filter(it -> it.count() > 0)
                 .toList();
         return WebPage.of(
@@ -40,7 +41,7 @@ public final class ChangeLists {
                 Map.of("approvals", approvals, "others", others, "stacks", StackItem.needingAttention(cluster, now)));
     }
 
-    private static Queue queue(String heading, Actor next, List<ChangeRow> open, Instant now) {
+    private static Queue queue(String heading, Actor next, List<ChangeRow> open, RequesterNames names, Instant now) {
         List<ChangeRow> all =
                 open.stream().filter(it -> next(it).equals(next.word())).toList();
         return new Queue(
@@ -48,7 +49,7 @@ public final class ChangeLists {
                 all.size(),
                 all.stream()
                         .limit(PageQuery.ROWS)
-                        .map(it -> ChangeItem.of(it, now))
+                        .map(it -> ChangeItem.of(it, names, now))
                         .toList(),
                 all.size() > PageQuery.ROWS ? "/changes?next=" + next.word() : "");
     }
@@ -63,13 +64,14 @@ public final class ChangeLists {
                 : change.nextActor();
     }
 
-    public static WebPage all(ClusterView cluster, PageQuery query, Instant now) {
+    public static WebPage all(ClusterView cluster, RequesterNames names, PageQuery query, Instant now) {
         List<ChangeRow> found = cluster.changes().stream()
                 .filter(it -> query.allows(
                                 "phase", it.merged() ? "Applied" : it.phase().name())
                         && query.allows("stack", it.stack())
                         && query.allows("next", next(it)))
-                .filter(query.search(it -> String.join(" ", it.id(), it.title(), it.stack(), it.requester())))
+                .filter(query.search(
+                        it -> String.join(" ", it.id(), it.title(), it.stack(), it.requester(), names.of(it))))
                 .sorted(ChangeItem.NEWEST_FIRST)
                 .toList();
         List<Choice> phases = new ArrayList<>();
@@ -91,6 +93,6 @@ public final class ChangeLists {
                         "phases", phases,
                         "stacks", Choice.among(stacks, query.get("stack")),
                         "actors", Choice.among(Stream.of(Actor.values()).map(Actor::word), query.get("next")),
-                        "list", query.page(found, it -> ChangeItem.of(it, now))));
+                        "list", query.page(found, it -> ChangeItem.of(it, names, now))));
     }
 }

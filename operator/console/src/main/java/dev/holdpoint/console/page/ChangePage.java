@@ -79,7 +79,7 @@ public final class ChangePage {
                 "/changes",
                 row.title(),
                 new Model(
-                        ChangeItem.of(row, now),
+                        ChangeItem.of(row, mirrors.names(), now),
                         status,
                         !row.hasEnded(),
                         approvable,
@@ -113,7 +113,9 @@ public final class ChangePage {
             case "withdraw" -> Badge.plain("Withdrawn");
             default -> Badge.plain("Does not count");
         };
-        return new Line(vote.person, "", badge, vote.review == null ? "Signed tag" : "Review of the pull request");
+        String kept = vote.keptFrom == null ? "" : ", kept from round " + vote.keptFrom;
+        return new Line(
+                vote.person, "", badge, (vote.review == null ? "Signed tag" : "Review of the pull request") + kept);
     }
 
     private static Line member(MemberStatus member) {

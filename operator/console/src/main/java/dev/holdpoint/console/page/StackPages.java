@@ -5,6 +5,7 @@ import dev.holdpoint.api.GuardSpec;
 import dev.holdpoint.api.GuardStatus;
 import dev.holdpoint.api.LockStatus;
 import dev.holdpoint.console.data.ClusterView;
+import dev.holdpoint.console.data.RequesterNames;
 import dev.holdpoint.ports.CopyHealth;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.time.Instant;
@@ -47,16 +48,16 @@ public final class StackPages {
                 Map.of("q", query.get("q"), "attention", attention, "list", query.page(found, it -> it)));
     }
 
-    public static WebPage one(ClusterView cluster, String name, Instant now) {
+    public static WebPage one(ClusterView cluster, RequesterNames names, String name, Instant now) {
         return StackItem.all(cluster, now).stream()
                 .filter(it -> it.name().equals(name))
                 .findFirst()
-                .map(it -> WebPage.of("stack", "/stacks", name, model(cluster, it, now)))
+                .map(it -> WebPage.of("stack", "/stacks", name, model(cluster, names, it, now)))
                 .orElseGet(() -> WebPage.message(
                         404, "No such stack", "The cluster has no stack " + name + ".", "/stacks", "All stacks"));
     }
 
-    private static Model model(ClusterView cluster, StackItem stack, Instant now) {
+    private static Model model(ClusterView cluster, RequesterNames names, StackItem stack, Instant now) {
         LockStatus lock = stack.state().lock;
         var drift = stack.status().drift;
         return new Model(
@@ -77,7 +78,7 @@ public final class StackPages {
                         .filter(it -> it.stack().equals(stack.name()))
                         .sorted(ChangeItem.NEWEST_FIRST)
                         .limit(RECENT)
-                        .map(it -> ChangeItem.of(it, now))
+                        .map(it -> ChangeItem.of(it, names, now))
                         .toList(),
                 "/changes?stack=" + PageQuery.encoded(stack.name()));
     }

@@ -24,6 +24,9 @@ public final class Roster {
     public static final String SOLO =
             "no second person looks at changes: the roster sets `solo`, so its only member approves alone";
 
+    /** What {@link #isEvaluation()} means, in a clause. */
+    public static final String EVALUATION = "profile `evaluation`: one person's signature brings settings into force";
+
     private final RosterContent content;
 
     private Roster(RosterContent content) {
@@ -206,7 +209,7 @@ public final class Roster {
             remarks.add(HUMANS_UNPROVEN);
         }
         if (isEvaluation()) {
-            remarks.add("profile `evaluation`: one person's signature brings settings into force");
+            remarks.add(EVALUATION);
         }
         return remarks;
     }

@@ -25,6 +25,7 @@ import dev.holdpoint.reconcile.edits.UnappliedCommits;
 import dev.holdpoint.reconcile.modules.ModulePins;
 import dev.holdpoint.review.derive.RoundDerivation;
 import dev.holdpoint.review.derive.RoundSources;
+import dev.holdpoint.review.text.RosterNames;
 import dev.holdpoint.settings.AutoApprovalHistory;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -99,6 +100,8 @@ public final class ChangeBranch {
                     context.lifts(plan),
                     rules(context, plan),
                     remarks(context, plan),
+                    RosterNames.of(
+                            context.rosterAt(plan), context.change().getSpec().askedBy()),
                     plan,
                     planFile,
                     planJson,

@@ -9,6 +9,7 @@ import dev.holdpoint.reconcile.context.ChangeGroup;
 import dev.holdpoint.reconcile.edits.ChangeDiff;
 import dev.holdpoint.reconcile.edits.OtherStacks;
 import dev.holdpoint.reconcile.edits.SharedEdits;
+import dev.holdpoint.review.text.Remarks;
 import dev.holdpoint.settings.AutoApprovalHistory;
 import dev.holdpoint.settings.RecordedStack;
 import java.util.ArrayList;
@@ -53,8 +54,7 @@ record SharedEditRemarks(OtherStacks others, String base, List<String> edited, L
         }
         List<String> remarks = new ArrayList<>();
         if (group.size() > 1) {
-            remarks.add(
-                    "The pull request changes " + group.size() + " stacks. Each of the others has a plan of its own");
+            remarks.add(Remarks.severalStacks(group.size()));
         }
         if (ChangeGroup.isFollowUp(context.change())) {
             remarks.add(

@@ -146,11 +146,14 @@ public record ChangeContext(
                 .toList();
     }
 
+    /** The roster when the plan was made, so that a later one does not change a published review. */
+    public Roster rosterAt(InfrastructurePlan plan) {
+        return RosterHistory.at(history, plan.getSpec().ledger).orElse(settings.roster());
+    }
+
     /** The remarks on the roster and on the installation, as they were when the plan was made. */
     public List<String> remarks(InfrastructurePlan plan) {
-        List<String> remarks = new ArrayList<>(RosterHistory.at(history, plan.getSpec().ledger)
-                .orElse(settings.roster())
-                .remarks());
+        List<String> remarks = new ArrayList<>(rosterAt(plan).remarks());
         // The ledger may record a new roster only after the plan was made. Settings-SHA256 pins this one remark
         // instead.
         remarks.remove(Roster.SOLO);

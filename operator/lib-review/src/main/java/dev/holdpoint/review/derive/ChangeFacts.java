@@ -9,7 +9,7 @@ import java.util.Optional;
  *
  * @param title the requester's words: a claim
  * @param reasoning the requester's words: a claim
- * @param requester user name in the cluster
+ * @param requester the name that the review shows
  * @param intent what the requester expects; empty: no delete, replace or forget
  * @param replace addresses whose replacement is requested
  * @param base commit of the base branch that the change stands on

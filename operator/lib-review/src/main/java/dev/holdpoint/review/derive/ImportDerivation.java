@@ -141,7 +141,7 @@ public final class ImportDerivation {
                         sources.plan().getSpec().round,
                         scrub.apply(change.getSpec().title),
                         scrub.apply(change.getSpec().reasoning),
-                        change.getSpec().requester,
+                        sources.requester(),
                         RoundDerivation.branch(change))
                 .planned(sources.planFile());
     }

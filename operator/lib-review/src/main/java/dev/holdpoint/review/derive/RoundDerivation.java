@@ -201,7 +201,7 @@ public final class RoundDerivation {
                         sources.plan().getSpec().round,
                         change.getSpec().title,
                         change.getSpec().reasoning,
-                        change.getSpec().askedBy(),
+                        sources.requester(),
                         Optional.ofNullable(change.getSpec().intent),
                         ReplaceAddresses.of(change.getSpec().replace),
                         sources.base(),

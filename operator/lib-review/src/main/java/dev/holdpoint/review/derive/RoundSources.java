@@ -16,6 +16,7 @@ import java.util.Optional;
  * @param lifts of the guards in force, as the ledger has them
  * @param standing the auto-approval rules of the policies in force, as the ledger had them when the plan was made
  * @param remarks about the roster under which the plan was made: another one since then makes no other review
+ * @param requester the requester's name on that roster
  * @param plan the plan object of the round; of its fields only what the API server set and what is proven by bytes is
  *     believed
  * @param planFile bytes of the plan, proven by the digest
@@ -36,6 +37,7 @@ public record RoundSources(
         GuardLifts lifts,
         List<SignedAutoApprovalRule> standing,
         List<String> remarks,
+        String requester,
         InfrastructurePlan plan,
         byte[] planFile,
         byte[] planJson,

@@ -13,6 +13,8 @@ import java.util.stream.Collectors;
 
 /** The review's {@code diff} block: resources in falling order of risk, then outputs, then the collapsed attributes. */
 final class ChangesSection {
+    static final String HEADING = "\n### Changes\n";
+
     /** Kept free for the heading, the fences and the counts of what is not shown. */
     private static final int FRAME = 500;
 
@@ -45,9 +47,7 @@ final class ChangesSection {
         if (!outputs.isEmpty()) {
             shown.add(outputs);
         }
-        return resources.isEmpty() && shown.isEmpty()
-                ? ""
-                : "\n### Changes\n" + fence(shown) + more + details(collapsed, left);
+        return resources.isEmpty() && shown.isEmpty() ? "" : HEADING + fence(shown) + more + details(collapsed, left);
     }
 
     private static List<ClassifiedChange> byRisk(ReviewModel model, Set<String> flagged) {

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /** Findings as Markdown: one line each, and the advice once for all findings that share it. */
 final class FindingList {
@@ -20,7 +21,13 @@ final class FindingList {
     /** The address, what was found, and the rule. */
     static String line(Finding finding) {
         return (finding.address().isEmpty() ? "" : "**" + MarkdownText.code(finding.address()) + "**: ")
-                + MarkdownText.words(finding.saw(), LONGEST_SAW) + " (" + MarkdownText.code(finding.rule()) + ")";
+                + sentence(finding, false);
+    }
+
+    /** @param refusing whether to say that the rule refuses the plan, where no heading does */
+    static String sentence(Finding finding, boolean refusing) {
+        return MarkdownText.words(finding.saw(), LONGEST_SAW) + (refusing ? " (refused by " : " (")
+                + MarkdownText.code(finding.rule()) + ")";
     }
 
     /** Short lines for the findings that have no room for their text. */
@@ -38,8 +45,13 @@ final class FindingList {
                         finding.rule() + finding.why() + finding.nextActor() + finding.remedy(),
                         any -> new ArrayList<>())
                 .add(finding));
+        // The address is repeated only to tell apart several pieces of advice of one rule.
+        Map<String, Long> perRule = groups.values().stream()
+                .collect(Collectors.groupingBy(group -> group.getFirst().rule(), Collectors.counting()));
         return groups.values().stream()
-                .map(group -> advice(group.getFirst(), group.size() == 1 && findings.size() > 1))
+                .map(group -> advice(
+                        group.getFirst(),
+                        group.size() == 1 && perRule.get(group.getFirst().rule()) > 1))
                 .toList();
     }
 

@@ -6,16 +6,15 @@ import dev.holdpoint.core.approval.CombinedStatement;
 import dev.holdpoint.core.flow.GroupMember;
 import dev.holdpoint.core.flow.GroupMember.Progress;
 import dev.holdpoint.core.text.CommandText;
-import java.util.Comparator;
 import java.util.EnumSet;
-import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * The comment on a pull request whose stacks are planned together: a table, then a section per stack.
+ * The comment on a pull request whose stacks are planned together: a table, the plans, then what all stacks share.
  *
  * @param marker the comment's first line
  * @param followUp how often a part of the pull request was merged before
@@ -60,9 +59,10 @@ public record GroupText(String marker, int followUp, String commit, List<Section
             if (isDeferred()) {
                 return "No plan yet";
             }
-            return member.progress() == Progress.APPROVED || member.progress() == Progress.DELAYED
-                    ? "Approved"
-                    : change.map(it -> new PullRequestText(it).summary()).orElse("Planning");
+            String summary =
+                    change.map(it -> new StateText(it.getStatus()).summary()).orElse("Planning");
+            boolean approved = member.progress() == Progress.APPROVED || member.progress() == Progress.DELAYED;
+            return approved && !summary.equals(StateText.WAITS_FOR_RULES) ? "Approved" : summary;
         }
     }
 
@@ -101,17 +101,34 @@ public record GroupText(String marker, int followUp, String commit, List<Section
     public String summary() {
         long applied = count(Progress.APPLIED);
         if (applied > 0) {
-            return applied == sections.size() ? "Applied" : "Applied " + applied + " of " + sections.size() + " stacks";
+            return applied == sections.size()
+                    ? (has(StateText.NOT_MERGED) ? StateText.NOT_MERGED : "Applied")
+                    : "Applied " + applied + " of " + sections.size() + " stacks";
         }
         return sections.stream()
                 .filter(Section::isStopped)
                 .map(Section::state)
                 .findFirst()
-                .orElseGet(() -> count(Progress.PLANNING) > 0
-                        ? "Planning"
-                        : count(Progress.UNAPPROVED) > 0
-                                ? "Waiting for approval"
-                                : count(Progress.APPLYING) > 0 ? "Applying" : "Approved, waiting for the apply");
+                .orElseGet(this::progress);
+    }
+
+    private String progress() {
+        if (count(Progress.PLANNING) > 0) {
+            return has(StateText.WAITS_FOR_PERMISSION) ? StateText.WAITS_FOR_PERMISSION : "Planning";
+        }
+        if (sections.stream()
+                .anyMatch(it -> it.member().progress() == Progress.UNAPPROVED
+                        && !it.state().startsWith("Approved"))) {
+            return "Waiting for approval";
+        }
+        if (count(Progress.APPLYING) > 0) {
+            return "Applying";
+        }
+        return has(StateText.WAITS_FOR_RULES) ? StateText.WAITS_FOR_RULES : "Approved, waiting for the apply";
+    }
+
+    private boolean has(String state) {
+        return sections.stream().anyMatch(it -> it.state().equals(state));
     }
 
     private long count(Progress progress) {
@@ -122,32 +139,39 @@ public record GroupText(String marker, int followUp, String commit, List<Section
 
     /** @param limit the most characters */
     public String comment(int limit) {
+        List<StackSections.Stack> stacks = sections.stream()
+                .flatMap(it -> StackSections.Stack.of(it).stream())
+                .toList();
+        // The branch rules are the pull request's, so all stacks wait for the same ones.
         String head = marker + "**" + summary() + "** · " + (followUp > 0 ? "follow-up for " : "")
-                + sections.size() + (sections.size() == 1 ? " stack" : " stacks") + " at " + commit + "\n\n"
-                + table() + next();
-        // Short sections leave their room to the long ones.
-        IdentityHashMap<Section, String> texts = new IdentityHashMap<>();
-        int room = limit - head.length();
-        for (Section section : sections.stream()
-                .sorted(Comparator.comparing(
-                        it -> it.review().map(String::length).orElse(0)))
-                .toList()) {
-            String text = section(section, room / (sections.size() - texts.size()));
-            texts.put(section, text);
-            room -= text.length();
-        }
+                + sections.size() + (sections.size() == 1 ? " stack" : " stacks") + " at " + commit + "\n"
+                + distinct(stacks, it -> it.state().branchRules()) + "\n" + table() + next();
+        String setup = distinct(stacks, it -> it.review().setup());
+        String shared = MarkdownCut.fit(
+                howToApprove(stacks) + distinct(stacks, it -> it.review().claim()),
+                limit / 4,
+                "The rest is in each `REVIEW.md`.");
+        String tail = (shared + setup).isEmpty() ? "" : "\n---\n" + shared + setup;
         return MarkdownCut.fit(
-                head + sections.stream().map(texts::get).collect(Collectors.joining()),
+                head + StackSections.of(stacks, limit - head.length() - tail.length()) + tail,
                 limit,
-                "**The comment is too long. Read each stack's `REVIEW.md` in the pull request's files before you approve.**");
+                "**The comment is too long. Read each stack's `REVIEW.md` before you approve.**\n" + setup);
+    }
+
+    private static String distinct(List<StackSections.Stack> stacks, Function<StackSections.Stack, String> text) {
+        return stacks.stream().map(text).distinct().collect(Collectors.joining());
     }
 
     private String table() {
-        StringBuilder table =
-                new StringBuilder("| Stack | State | Tier | Plan | Applied after |\n|---|---|---|---|---|\n");
+        StringBuilder table = new StringBuilder(
+                "| Stack | State | Tier | Plan | Applied after | Review |\n|---|---|---|---|---|---|\n");
         for (Section section : sections) {
             Optional<ChangeStatus> status = section.change().map(InfrastructureChange::getStatus);
-            table.append("| " + MarkdownText.code(section.member().stack()) + " | " + section.state() + " | "
+            table.append("| " + MarkdownText.code(section.member().stack()) + " | " + section.state()
+                    + status.filter(any -> !section.isDeferred())
+                            .map(it -> new StateText(it).facts().replace("|", "\\|"))
+                            .orElse("")
+                    + " | "
                     + status.map(it -> it.tier)
                             .map(tier -> tier.name().toLowerCase(Locale.ROOT))
                             .orElse("")
@@ -157,6 +181,7 @@ public record GroupText(String marker, int followUp, String commit, List<Section
                             .sorted()
                             .map(MarkdownText::code)
                             .collect(Collectors.joining(", "))
+                    + " | " + (section.fullReview().isEmpty() ? "" : PullRequestText.link(section.fullReview()))
                     + " |\n");
         }
         return table.toString();
@@ -172,43 +197,51 @@ public record GroupText(String marker, int followUp, String commit, List<Section
         if (count(Progress.PLANNING) > 0) {
             return "\nWait until all stacks are planned: an earlier review of the pull request does not count.\n";
         }
-        List<CombinedStatement.Section> open =
-                sections.stream().flatMap(it -> it.open().stream()).toList();
-        if (sections.stream().anyMatch(Section::isStopped)) {
-            return count(Progress.FAILED) > 0 || open.isEmpty()
-                    ? ""
-                    : "\nNo stack is applied until all can be approved.\n";
-        }
-        return open.size() < 2 || count(Progress.UNAPPROVED) == 0 ? "" : howToApprove(open);
+        boolean blocked = sections.stream().anyMatch(Section::isStopped) && count(Progress.FAILED) == 0;
+        return blocked && !open().isEmpty() ? "\nNo stack is applied until all can be approved.\n" : "";
     }
 
-    private static String howToApprove(List<CombinedStatement.Section> open) {
-        String changes = open.stream()
+    private List<CombinedStatement.Section> open() {
+        return sections.stream().flatMap(it -> it.open().stream()).toList();
+    }
+
+    private String howToApprove(List<StackSections.Stack> stacks) {
+        List<StackSections.Stack> waiting = stacks.stream()
+                .filter(it ->
+                        it.state().needsApprovals() && !it.review().approval().isEmpty())
+                .toList();
+        if (waiting.isEmpty()) {
+            return "";
+        }
+        String each = waiting.stream()
+                .flatMap(it -> ApproverCommand.of(it.change()).stream())
+                .map(command -> "\n" + MarkdownText.command(command))
+                .collect(Collectors.joining());
+        boolean together = open().size() > 1
+                && count(Progress.APPLIED) + count(Progress.PLANNING) == 0
+                && sections.stream().noneMatch(Section::isStopped);
+        String commands = together
+                ? "\n" + MarkdownText.command(approveAll()) + HowToApprove.REJECT + "\nFor a single stack:\n" + each
+                : each + HowToApprove.REJECT;
+        return HowToApprove.HEADING
+                + (together
+                        ? "\nOne approval covers all plans above, and counts for each stack that you may approve. No stack is applied until all are approved.\n"
+                        : "")
+                + StackSections.shared(
+                        waiting, it -> HowToApprove.rulesIn(it.review().approval()))
+                + (waiting.stream()
+                                .anyMatch(
+                                        it -> HowToApprove.needsTag(it.review().approval()))
+                        ? HowToApprove.NEEDED + commands
+                        : LimitedPage.details(HowToApprove.OPTIONAL, commands));
+    }
+
+    private String approveAll() {
+        String changes = open().stream()
                 .map(it -> it.statement().subject())
                 .map(subject -> subject.namespace() + "/" + subject.name())
                 .collect(Collectors.joining(" "));
-        return "\nOne approval covers all plans below, and counts for each stack that you may approve. Each section says"
-                + " which approvals its stack needs. No stack is applied until all are approved.\n"
-                + LimitedPage.details(
-                        "Approve all with one signed tag",
-                        "\n"
-                                + MarkdownText.command(CommandText.approve(
-                                        changes,
-                                        new CombinedStatement(open).digest().hex())));
-    }
-
-    private static String section(Section section, int limit) {
-        String heading =
-                "\n---\n\n## Stack " + MarkdownText.code(section.member().stack()) + "\n\n";
-        if (section.change().isEmpty()) {
-            return heading + "**Planning**\n";
-        }
-        PullRequestText text = new PullRequestText(section.change().get());
-        String note = section.isDeferred()
-                ? "This stack may need an output that does not exist yet. It is planned again after the stacks that it reads are applied."
-                : section.note();
-        return heading
-                + text.comment(note, section.review(), section.fullReview(), section.diff(), limit - HEADING)
-                        .replace(text.marker(), "");
+        return CommandText.approve(
+                changes, new CombinedStatement(open()).digest().hex());
     }
 }

@@ -1,74 +1,69 @@
 package dev.holdpoint.review.text;
 
 import dev.holdpoint.core.approval.Quorum;
-import dev.holdpoint.core.approval.Roster;
 import dev.holdpoint.core.text.CommandText;
-import java.util.List;
-import java.util.stream.Collectors;
 
 /**
  * The "How to approve" section of a review.
  *
  * @param forgeReviews whether the pull request's review buttons count
- * @param remarks all remarks of the review; those about the roster are shown here
- * @param confirm the addresses that an approver must type
+ * @param confirm whether an approver must type addresses
  */
-record HowToApprove(Subject subject, Quorum quorum, boolean forgeReviews, List<String> remarks, List<String> confirm) {
-    /** For a change that destroys no data. */
-    HowToApprove(Subject subject, Quorum quorum, boolean forgeReviews, List<String> remarks) {
-        this(subject, quorum, forgeReviews, remarks, List.of());
-    }
+record HowToApprove(Subject subject, Quorum quorum, boolean forgeReviews, boolean confirm) {
+    static final String HEADING = "\n### How to approve\n";
+    static final String REJECT = "\nTo reject, replace `approve` with `reject`.\n";
 
-    /** Remarks about the roster and the installation are the same in every review, so they do not go at the top. */
-    static boolean shows(String remark) {
-        return remark.equals(Roster.HUMANS_UNPROVEN)
-                || remark.equals(Remarks.HARDENING_IN_AUDIT)
-                || remark.startsWith("profile `evaluation`");
-    }
+    static final String OPTIONAL = "Approve from a clone instead";
+    static final String NEEDED = "\nTo approve with a signed tag, run this in a clone:\n";
 
     /** @param preface a paragraph for the top of the section, or nothing */
     String markdown(String preface) {
         int tags = Math.max(quorum.signedTags(), quorum.hardwareTouch() ? 1 : 0);
-        return "\n### How to approve\n\n" + preface
-                + confirmation(forgeReviews && tags < quorum.required())
+        String id = subject.namespace() + "/" + subject.name();
+        String command = "\n"
+                + MarkdownText.command(subject.plan()
+                        .map(plan -> CommandText.approve(id, plan.hex()))
+                        .orElse("holdpoint approve " + id))
+                + REJECT;
+        return HEADING
+                + preface
                 + (forgeReviews ? buttons(tags) : "")
-                + command(!forgeReviews || tags > 0)
-                + remarks.stream()
-                        .filter(HowToApprove::shows)
-                        .map(LimitedPage::note)
-                        .collect(Collectors.joining());
+                + confirmation(forgeReviews && tags < quorum.required())
+                + (forgeReviews && tags == 0 ? LimitedPage.details(OPTIONAL, command) : NEEDED + command);
+    }
+
+    /** The paragraphs of such a section that precede its command, which stacks can share. */
+    static String rulesIn(String section) {
+        int command = Math.max(section.indexOf(NEEDED), section.indexOf(LimitedPage.detailsStart(OPTIONAL)));
+        return command < 0 ? "" : section.substring(HEADING.length(), command);
+    }
+
+    /** Whether such a section asks for a signed tag. */
+    static boolean needsTag(String section) {
+        return section.contains(NEEDED);
     }
 
     private String confirmation(boolean byReview) {
-        if (confirm.isEmpty()) {
+        if (!confirm) {
             return "";
         }
-        return DataLoss.request(confirm) + "\n`holdpoint approve` asks for each address."
+        return "\n`holdpoint approve` asks for each address."
                 + (byReview
                         ? " With the **Approve** button, type each into the review's text (on GitLab, into a comment)."
                         : "")
-                + "\n\n";
+                + "\n";
     }
 
     private String buttons(int tags) {
         if (tags > 0 && tags == quorum.required()) {
-            return "This plan needs signed tags: the pull request's **Approve** button is not enough."
-                    + " **Request changes** rejects the plan.\n\n";
+            return "\nThis plan needs signed tags: the pull request's **Approve** button is not enough."
+                    + " **Request changes** rejects the plan.\n";
         }
-        return "Use the pull request's **Approve** button. **Request changes** rejects the plan. "
+        return "\nUse the pull request's **Approve** button. **Request changes** rejects the plan."
                 + (tags == 0
                         ? ""
-                        : "At least " + tags + " of the " + quorum.required() + " approvals must be "
-                                + (tags == 1 ? "a signed tag" : "signed tags") + ".\n\n");
-    }
-
-    private String command(boolean needed) {
-        String id = subject.namespace() + "/" + subject.name();
-        return (needed ? "To approve with a signed tag, run this in a clone:" : "You can also approve from a clone:")
-                + "\n\n"
-                + MarkdownText.command(subject.plan()
-                        .map(plan -> CommandText.approve(id, plan.hex()))
-                        .orElse("holdpoint approve " + id))
-                + "\nTo reject, replace `approve` with `reject`. A new plan discards all approvals.\n";
+                        : " At least " + tags + " of the " + quorum.required() + " approvals must be "
+                                + (tags == 1 ? "a signed tag" : "signed tags") + ".")
+                + "\n";
     }
 }

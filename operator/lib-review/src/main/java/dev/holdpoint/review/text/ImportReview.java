@@ -53,7 +53,7 @@ public record ImportReview(
                 + subject.round() + ".\n\n");
         page.add("The import stores this state and changes no infrastructure. " + finding.why() + "\n");
         remarks.stream()
-                .filter(remark -> !HowToApprove.shows(remark))
+                .filter(remark -> !SetupLine.shows(remark))
                 .forEach(remark -> page.add(LimitedPage.note(remark)));
         page.add("\n| Lineage | Serial | SHA-256 |\n|---|---|---|\n| " + MarkdownText.cell(state.lineage()) + " | "
                 + state.serial() + " | `" + state.digest().hex() + "` |\n");
@@ -67,7 +67,8 @@ public record ImportReview(
         page.add("\n### Before you approve\n\n");
         finding.remedy().forEach(step -> page.add("- " + step + "\n"));
         page.add(ReviewClosing.description(subject.requester(), subject.title() + "\n\n" + subject.reasoning()));
-        page.add(new HowToApprove(subject, quorum, forgeReviews, remarks).markdown(""));
+        page.add(new HowToApprove(subject, quorum, forgeReviews, false).markdown(""));
+        page.add(SetupLine.of(remarks, List.of()));
         return page.toString().getBytes(StandardCharsets.UTF_8);
     }
 

@@ -7,6 +7,8 @@ final class LimitedPage {
     /** Kept free in each section for saying how many were left out. */
     private static final int COUNTS = 120;
 
+    private static final String SHOWN = " shown**; `plan.json` lists every resource.\n";
+
     private final StringBuilder text = new StringBuilder();
     private final int limit;
 
@@ -60,17 +62,30 @@ final class LimitedPage {
     }
 
     static String shownOf(int shown, int all, String what) {
-        return "\n**" + shown + " of " + all + " " + what + " shown**; `plan.json` lists every resource.\n";
+        return "\n**" + shown + " of " + all + " " + what + SHOWN;
+    }
+
+    /** Whether a text has a line of {@link #shownOf}. */
+    static boolean isCut(String text) {
+        return text.contains(SHOWN);
     }
 
     /** A remark as a quote of its own. */
     static String note(String remark) {
-        return "\n> Note: " + MarkdownText.words(remark, 700) + (remark.endsWith(".") ? "" : ".") + "\n";
+        return "\n> Note: " + sentence(remark) + "\n";
+    }
+
+    static String sentence(String remark) {
+        return MarkdownText.words(remark, 700) + (remark.endsWith(".") ? "" : ".");
     }
 
     /** A collapsed block; the body starts and ends with a line break. */
     static String details(String summary, String body) {
-        return "\n<details><summary>" + summary + "</summary>\n" + body + "\n</details>\n";
+        return detailsStart(summary) + body + "\n</details>\n";
+    }
+
+    static String detailsStart(String summary) {
+        return "\n<details><summary>" + summary + "</summary>\n";
     }
 
     private void headlines(List<String> lines, int end) {

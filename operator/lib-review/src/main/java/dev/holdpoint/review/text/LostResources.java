@@ -1,16 +1,14 @@
 package dev.holdpoint.review.text;
 
 import dev.holdpoint.core.plan.Effect;
+import dev.holdpoint.core.verdict.Finding;
 import dev.holdpoint.core.verdict.FindingPhrases;
 import dev.holdpoint.core.verdict.input.ClassifiedChange;
 import java.util.Comparator;
 import java.util.List;
-import java.util.stream.Collectors;
 
 /** The resources that a plan destroys, replaces or removes from the state; those that store data come first. */
 final class LostResources {
-    /** Resources named in an alert. */
-    private static final int NAMED = 3;
 
     private final Redactor redactor;
     private final List<ClassifiedChange> all;
@@ -36,41 +34,31 @@ final class LostResources {
                 .toList();
     }
 
-    /** Coloured boxes for the top of the review; empty unless data, keys or secrets are affected. */
-    String alerts() {
-        return alert("CAUTION", "Destroys data, keys or secrets", destroyed(), "Applying again does not restore them.")
-                + alert(
-                        "WARNING",
-                        "Stops managing data, keys or secrets",
-                        forgotten(),
-                        "These resources keep running, but later plans and guards no longer cover them.");
+    /** As findings have it. */
+    String address(ClassifiedChange one) {
+        return redactor.address(one.action().address());
     }
 
-    private String alert(String kind, String title, List<ClassifiedChange> resources, String consequence) {
-        List<ClassifiedChange> stateful =
-                resources.stream().filter(one -> one.facts().holds().stateful()).toList();
-        if (stateful.isEmpty()) {
-            return "";
-        }
-        String names = stateful.stream()
-                .limit(NAMED)
-                .map(one -> address(one) + name(one))
-                .collect(Collectors.joining(", "));
-        String more = stateful.size() > NAMED ? " and " + (stateful.size() - NAMED) + " more" : "";
-        return "\n> [!" + kind + "]\n> **" + title + ":** " + names + more + ". " + consequence + "\n";
+    /** Whether a finding on this resource says all that {@link #fate} would. */
+    boolean tellsFate(Finding finding, ClassifiedChange one) {
+        return finding.rule().equals("stateful-destroy")
+                && finding.saw().contains(redactor.ownSentence(FindingPhrases.fate(one.action())));
     }
 
-    List<String> lines(List<ClassifiedChange> resources) {
-        return resources.stream()
-                .map(one -> "- **" + address(one) + "**" + name(one) + ": "
-                        + MarkdownText.words(
-                                redactor.ownSentence(FindingPhrases.fate(one.action()) + contents(one)), 500)
-                        + "\n")
-                .toList();
+    /** The address, and the name in the cloud. */
+    String label(ClassifiedChange one) {
+        return "**" + MarkdownText.code(address(one)) + "**" + name(one);
+    }
+
+    /** What happens to the resource, and what it stores. */
+    String fate(ClassifiedChange one) {
+        return MarkdownText.words(redactor.ownSentence(FindingPhrases.fate(one.action()) + contents(one)), 500);
     }
 
     List<String> names(List<ClassifiedChange> resources) {
-        return resources.stream().map(one -> "- " + address(one) + "\n").toList();
+        return resources.stream()
+                .map(one -> "- " + MarkdownText.code(address(one)) + "\n")
+                .toList();
     }
 
     private static String contents(ClassifiedChange one) {
@@ -86,10 +74,6 @@ final class LostResources {
         return one.facts().restore().isEmpty()
                 ? ""
                 : " Recovery: " + one.facts().restore() + ".";
-    }
-
-    private String address(ClassifiedChange one) {
-        return MarkdownText.code(redactor.address(one.action().address()));
     }
 
     /** The resource's name in the cloud; empty if the catalog does not say which attribute that is. */

@@ -3,22 +3,17 @@ package dev.holdpoint.review.text;
 import dev.holdpoint.api.ChangeStatus;
 import dev.holdpoint.api.FindingStatus;
 import dev.holdpoint.api.InfrastructureChange;
-import dev.holdpoint.api.OutcomeStatus;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.PullRequestSource;
-import dev.holdpoint.api.VoteStatus;
-import dev.holdpoint.core.approval.DataConfirmation;
 import dev.holdpoint.core.approval.Roster;
 import dev.holdpoint.core.text.Excerpt;
 import dev.holdpoint.core.text.ForgeReferences;
 import dev.holdpoint.ports.ChangeOrigin;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * The title, description and comment of a change's pull request. Text from the requester, the engine or the repository appears only
@@ -27,21 +22,21 @@ import java.util.stream.Stream;
 public final class PullRequestText {
     private static final String REVIEW_MARKER = "<!-- holdpoint:review -->\n";
     private static final String END_OF_REVIEW = "\n<!-- holdpoint:end -->\n";
-    private static final Set<Phase> ENDS =
-            EnumSet.of(Phase.Applied, Phase.Failed, Phase.Withdrawn, Phase.Superseded, Phase.Expired);
+    static final String AS_REVIEWED = "The plan as it was reviewed";
     /** A title that starts with one of these makes a draft on Gitea, Forgejo or GitLab. Stack names are in lower case. */
     private static final Set<String> DRAFT_PREFIXES = Set.of("wip: ", "draft: ");
 
     private static final int MAX_TITLE = 160;
     private static final int MAX_FINDINGS = 20;
-    private static final int MAX_IGNORED = 10;
 
     private final InfrastructureChange change;
     private final ChangeStatus status;
+    private final StateText state;
 
     public PullRequestText(InfrastructureChange change) {
         this.change = change;
         this.status = change.getStatus();
+        this.state = new StateText(status);
     }
 
     /** The first line of the description and of the comment, by which Holdpoint finds them again. */
@@ -86,29 +81,12 @@ public final class PullRequestText {
         return marker() + MarkdownText.code(RosterNames.of(roster, change.getSpec().requester))
                 + " asks to change the stack "
                 + MarkdownText.code(change.getSpec().stacks.getFirst()) + ":\n\n" + block(change.getSpec().reasoning)
-                + "\nDo not merge by hand: Holdpoint applies the approved plan, then merges. Close this pull request to withdraw "
-                + MarkdownText.code(change.getMetadata().getNamespace() + "/"
-                        + change.getMetadata().getName()) + ".\n";
+                + "\nDo not merge by hand: Holdpoint applies the approved plan, then merges. Close this pull request to withdraw the change.\n";
     }
 
     /** The state in a few words of our own, for the commit status. */
     public String summary() {
-        return switch (status.phase) {
-            case Pending, Open, Planning ->
-                PermissionText.awaited(status).isPresent() ? "Waiting for permission to plan" : "Planning";
-            case AwaitingApproval ->
-                "Waiting for approval"
-                        + (status.approvals == null ? "" : " (" + status.approvals.replace("/", " of ") + ")");
-            case Refused -> "Refused";
-            case Rejected -> "Rejected";
-            case Approved -> "Approved, waiting for the apply";
-            case Applying -> "Applying";
-            case Applied -> "Applied";
-            case Failed -> "Failed";
-            case Withdrawn -> "Withdrawn";
-            case Superseded -> "Superseded";
-            case Expired -> "Expired";
-        };
+        return state.summary();
     }
 
     /**
@@ -116,43 +94,73 @@ public final class PullRequestText {
      *
      * @param note a sentence of our own; may be empty
      * @param review REVIEW.md, if this round has one
-     * @param fullReview the URL of REVIEW.md, for when it must be cut
+     * @param fullReview the URL of REVIEW.md; empty if this round has none
      * @param diff the unified diff of the commit that waits for permission; empty otherwise
      * @param limit the most characters
      */
     public String comment(String note, Optional<String> review, String fullReview, String diff, int limit) {
-        String state = marker() + state();
-        String head = state
-                + PermissionText.of(change, diff, limit - state.length() - note.length())
-                + StagingText.of(change)
+        String top = marker() + firstLine(fullReview) + state.branchRules() + state.details();
+        String head = top + progress(note, review.isPresent(), diff, limit - top.length());
+        if (review.isEmpty()) {
+            return MarkdownCut.fit(
+                    head + state.confirmation() + StagingText.howToSkip(change),
+                    limit,
+                    "More findings are in the change's status.");
+        }
+        // The review opens with a call to approve, which is outdated once the change has ended.
+        head += (state.hasEnded() ? LimitedPage.detailsStart(AS_REVIEWED) : "") + "\n" + REVIEW_MARKER + "\n";
+        String tail = END_OF_REVIEW + (state.hasEnded() ? "\n</details>\n" : StagingText.howToSkip(change));
+        return head + fit(review.get(), fullReview, limit - head.length() - tail.length()) + tail;
+    }
+
+    private String firstLine(String fullReview) {
+        PullRequestSource source = change.getSpec().source.pullRequest;
+        return "**" + summary() + "** · "
+                + (source == null
+                        ? ""
+                        : "stack " + MarkdownText.code(change.getSpec().stacks.getFirst()) + " at " + source.commit
+                                + " · ")
+                + "round " + status.round + state.facts() + (fullReview.isEmpty() ? "" : " · " + link(fullReview))
+                + "\n";
+    }
+
+    static String link(String fullReview) {
+        return "[REVIEW.md](" + fullReview + ")";
+    }
+
+    /**
+     * The paragraphs on what has happened in this round; empty or starting with an empty line.
+     *
+     * @param room the characters into which the diff must fit with its request
+     */
+    String progress(String note, boolean hasReview, String diff, int room) {
+        String rest = StagingText.of(change)
                 + ApplyProgressText.of(change)
                 + RecoveryPointText.of(status)
-                + (ENDS.contains(status.phase) ? "" : PreviousRoundText.of(status))
+                + (state.hasEnded() ? "" : PreviousRoundText.of(status))
                 + (note.isEmpty() ? "" : "\n" + note + "\n")
-                + (review.isEmpty() ? findings() : "");
-        if (review.isEmpty()) {
-            return MarkdownCut.fit(head, limit, "More findings are in the change's status.");
+                + (hasReview ? "" : findings());
+        return PermissionText.of(change, diff, room - rest.length()) + rest;
+    }
+
+    /** A review that is cut keeps what an approver needs from its end. */
+    private String fit(String review, String fullReview, int limit) {
+        if (review.length() <= limit) {
+            return review;
         }
-        // The review's own command is at its end, which a long review loses.
-        boolean cut = head.length() + REVIEW_MARKER.length() + 2 + review.get().length() > limit;
-        head += ApproverCommand.of(change)
-                .filter(command -> status.phase == Phase.AwaitingApproval
-                        && (cut || !review.get().contains(command)))
-                .map(command ->
-                        "\nTo approve, read the review, then run this in a clone:\n\n" + MarkdownText.command(command))
-                .orElse("");
-        // The review opens with a call to approve, which is outdated once the change has ended.
-        boolean ended = ENDS.contains(status.phase);
-        head += (ended ? "\n<details><summary>The plan as it was reviewed</summary>\n" : "") + "\n" + REVIEW_MARKER
-                + "\n";
-        String tail = ended ? END_OF_REVIEW + "\n</details>\n" : "";
-        return head
-                + MarkdownCut.fit(
-                        review.get(),
-                        limit - head.length() - tail.length(),
-                        "**The review is too long for a comment. [Read all of it](" + fullReview
-                                + ") before you approve.**")
-                + tail;
+        ReviewParts parts = ReviewParts.of(review);
+        String end = ApproverCommand.of(change)
+                        .filter(any -> state.needsApprovals())
+                        .map(command -> "\nTo approve, read the review, then run this in a clone:\n\n"
+                                + MarkdownText.command(command))
+                        .orElse("")
+                + parts.setup();
+        String confirmation = state.confirmation();
+        String body = MarkdownCut.fit(
+                parts.body(),
+                limit - confirmation.length() - end.length(),
+                "**The review is too long for a comment. [Read all of it](" + fullReview + ") before you approve.**");
+        return body + (body.contains(confirmation) ? "" : confirmation) + end;
     }
 
     /** The reply to {@code why}. */
@@ -165,7 +173,7 @@ public final class PullRequestText {
                 + MarkdownText.code(change.getMetadata().getNamespace() + "/"
                         + change.getMetadata().getName())
                 + (status.nextActor == null ? "" : " · next to act: " + status.nextActor) + "\n\n"
-                + block(status.message) + people + barred + confirmation() + missingTags() + ignored() + findings();
+                + block(status.message) + people + barred + state.confirmation() + state.uncounted() + findings();
     }
 
     private static String names(List<String> people) {
@@ -181,99 +189,6 @@ public final class PullRequestText {
                 ? Optional.empty()
                 : Optional.of(
                         comment.substring(from + start.length(), to < from + start.length() ? comment.length() : to));
-    }
-
-    private String state() {
-        PullRequestSource source = change.getSpec().source.pullRequest;
-        String line = "**" + summary() + "** · "
-                + (source == null
-                        ? ""
-                        : "stack " + MarkdownText.code(change.getSpec().stacks.getFirst()) + " at " + source.commit
-                                + " · ")
-                + "round " + status.round;
-        return switch (status.phase) {
-            case Pending, Open, Planning, Approved, Applying -> line + approvers() + "\n" + blocked();
-            case AwaitingApproval -> line + approvers() + "\n" + blocked() + confirmation() + missingTags() + ignored();
-            case Refused -> line + " · nothing will be applied\n";
-            case Applied -> line + approvers() + serials() + "\n" + blocked();
-            case Rejected, Withdrawn, Superseded, Expired -> line + "\n\n" + block(status.message);
-            case Failed -> line + approvers() + serials() + "\n\n" + failure();
-        };
-    }
-
-    private String approvers() {
-        if (status.phase == Phase.AwaitingApproval && status.approvals != null && status.approvals.startsWith("0/")) {
-            // Any votes in the status are the previous round's.
-            return "";
-        }
-        boolean current = status.approval != null && status.round.equals(status.approval.round);
-        List<String> names = current
-                ? status.approval.approvers
-                : votes().filter(vote -> "approve".equals(vote.decision))
-                        .map(vote -> vote.person)
-                        .distinct()
-                        .toList();
-        return names.isEmpty() ? "" : " · approved by " + names(names);
-    }
-
-    /** The votes in the status are the previous round's until the attestor has counted this one. */
-    private Stream<VoteStatus> votes() {
-        return status.phase == Phase.AwaitingApproval && status.votes != null ? status.votes.stream() : Stream.empty();
-    }
-
-    private String serials() {
-        OutcomeStatus outcome = status.outcome;
-        return outcome == null || outcome.serialBefore == null || outcome.serialAfter == null
-                ? ""
-                : " · state serial " + outcome.serialBefore + " → " + outcome.serialAfter;
-    }
-
-    private String blocked() {
-        boolean person = "platform".equals(status.nextActor) || "requester".equals(status.nextActor);
-        return person ? "\nNext to act: " + status.nextActor + ".\n\n" + block(status.message) : "";
-    }
-
-    /** At the top, because people approve without scrolling, and a long review is cut before its "How to approve". */
-    private String confirmation() {
-        return status.phase != Phase.AwaitingApproval || status.plan == null || status.plan.confirm == null
-                ? ""
-                : "\n" + DataLoss.request(status.plan.confirm);
-    }
-
-    /** A tag that lacked an address stays in Git after its signer has approved again. */
-    private boolean isRepeated(VoteStatus vote) {
-        return vote.finding.startsWith(DataConfirmation.RULE)
-                && votes().anyMatch(other ->
-                        other.person.equals(vote.person) && other.decision != null && other.tag != null);
-    }
-
-    private String missingTags() {
-        long signed = votes().filter(vote -> "approve".equals(vote.decision) && vote.tag != null)
-                .map(vote -> vote.person)
-                .distinct()
-                .count();
-        boolean clicked = votes().anyMatch(vote -> "approve".equals(vote.decision) && vote.review != null);
-        long missing = status.plan == null || status.plan.signedTags == null ? 0 : status.plan.signedTags - signed;
-        return clicked && missing > 0
-                ? "\nStill needed: " + missing + (missing == 1 ? " approval" : " approvals") + " by signed tag.\n"
-                : "";
-    }
-
-    private String ignored() {
-        String rows = votes().filter(vote -> vote.finding != null && !isRepeated(vote))
-                .limit(MAX_IGNORED)
-                .map(vote -> "- " + MarkdownText.code(vote.person) + ": " + MarkdownText.code(vote.finding) + "\n")
-                .collect(Collectors.joining());
-        return rows.isEmpty() ? "" : "\nNot counted:\n\n" + rows;
-    }
-
-    private String failure() {
-        OutcomeStatus outcome = status.outcome;
-        String orphans = outcome == null || outcome.orphans == null || outcome.orphans.isEmpty()
-                ? ""
-                : "\nThese resources may exist without being in the state:\n\n"
-                        + block(Excerpt.marked(String.join("\n", outcome.orphans), 4000));
-        return block(status.message) + orphans;
     }
 
     /** A refusal before there is a plan has no review. */

@@ -56,7 +56,7 @@ public record RestoreReview(
                         + MarkdownText.code(subject.namespace() + "/" + subject.name()) + ", round " + subject.round()
                         + ".\n\nThe restore stores this state under a new serial and changes no infrastructure.\n");
         remarks.stream()
-                .filter(remark -> !HowToApprove.shows(remark))
+                .filter(remark -> !SetupLine.shows(remark))
                 .forEach(remark -> page.add(LimitedPage.note(remark)));
         page.add("\n| Lineage | Current serial | New serial | SHA-256 of the new state |\n|---|---|---|---|\n| "
                 + MarkdownText.cell(target.lineage()) + " | "
@@ -75,8 +75,9 @@ public record RestoreReview(
                 .forEach(step -> page.add("- " + step + "\n"));
         page.add(ReviewClosing.description(subject.requester(), subject.title() + "\n\n" + subject.reasoning()));
         if (!isRefused()) {
-            page.add(new HowToApprove(subject, quorum, forgeReviews, remarks).markdown(""));
+            page.add(new HowToApprove(subject, quorum, forgeReviews, false).markdown(""));
         }
+        page.add(SetupLine.of(remarks, List.of()));
         return page.toString().getBytes(StandardCharsets.UTF_8);
     }
 

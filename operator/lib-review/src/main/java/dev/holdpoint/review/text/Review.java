@@ -2,16 +2,20 @@ package dev.holdpoint.review.text;
 
 import dev.holdpoint.core.verdict.Finding;
 import dev.holdpoint.core.verdict.Severity;
-import dev.holdpoint.core.verdict.Verdict;
 import dev.holdpoint.core.verdict.input.ClassifiedChange;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * {@code REVIEW.md}, which is also the pull request comment. Deterministic and at most {@link #LIMIT} characters. Sections come in
- * falling order of risk, and only their headings start a line with {@code ## } or {@code ### }, so the text can be cut there.
+ * {@code REVIEW.md}, which is also the pull request comment. Deterministic and at most {@link #LIMIT} characters. It states each
+ * finding once, in the order verdict, summary, dangers, diff, notes. No untrusted text starts a line, so {@link ReviewParts} can
+ * split the text at our own words.
  */
 public final class Review {
     /** Characters that a GitHub comment may have. */
@@ -23,12 +27,16 @@ public final class Review {
     /** Characters that each section gets, however long the sections before it are. */
     private static final int LEAST = 6_000;
 
-    private static final int SHORT_LIST = 5;
-    private static final int ADVICE = 3_000;
-    private static final int REMARKS = 4_000;
+    /** Characters of a diff after which nobody would see the notes, and a comment may lose them. */
+    private static final int LONG_DIFF = 5_000;
+
+    private static final int ADVICE = 5_000;
+    private static final int GUARD_NOTES = 4_000;
 
     /** Kept free for headings and for "N of M shown". */
     private static final int HEADINGS = 2_000;
+
+    static final String NOTES = "Notes";
 
     private static final Set<String> WEAKER = Set.of("protection-lowered", "backup-lowered");
     private static final Set<String> EXPOSURE = Set.of(
@@ -40,27 +48,42 @@ public final class Review {
 
     private final ReviewModel model;
     private final LostResources lost;
+    private final List<Finding> refusals;
+    private final List<Finding> asking;
+    private final ReviewAlerts alerts;
     private final LimitedPage page = new LimitedPage(LIMIT);
 
-    /** Written first, so that no long list can push it out. */
-    private final String closing;
+    /** Characters of the parts that are written first and added later, so that no long list can push them out. */
+    private int reserved = HEADINGS;
 
     /**
      * A list under a heading.
      *
      * @param names a short form of each line
-     * @param advice Markdown below the list
      */
-    private record Section(String title, List<String> lines, List<String> names, String advice) {
+    private record Section(String title, List<String> lines, List<String> names) {
+        static Section of(String title, List<Finding> findings) {
+            return new Section(title, FindingList.lines(findings), FindingList.names(findings));
+        }
+
         int length() {
-            return lines.stream().mapToInt(String::length).sum() + advice.length();
+            return lines.stream().mapToInt(String::length).sum();
+        }
+
+        void addTo(LimitedPage page, int room) {
+            if (!lines.isEmpty()) {
+                page.add("\n### " + title + "\n\n").items(lines, names, FULL_LINES, room, "entries");
+            }
         }
     }
 
     private Review(ReviewModel model) {
         this.model = model;
         this.lost = new LostResources(model);
-        this.closing = ReviewClosing.of(model);
+        this.refusals = findings(Severity.REFUSE).toList();
+        this.asking =
+                findings(Severity.ASK).filter(it -> !LOSSES.contains(it.rule())).toList();
+        this.alerts = new ReviewAlerts(lost, concat(refusals, asking));
     }
 
     /** The whole review. */
@@ -69,23 +92,27 @@ public final class Review {
     }
 
     private String write() {
+        String graph = Graph.of(model)
+                .map(it -> LimitedPage.details("Dependency graph", "\n" + it))
+                .orElse("");
+        String closing = ReviewClosing.of(model);
+        // Nobody decides on a refused plan, so the advice on its other findings can wait.
+        String why = refusals.isEmpty() ? collapsedAdvice(asking) : "";
+        String remedies = refusals.isEmpty() ? "" : "\n### What to do\n" + advice(refusals);
+        String noteAdvice = collapsedAdvice(refusals.isEmpty() ? noted() : concat(asking, noted()));
+        reserved += graph.length() + closing.length() + why.length() + remedies.length() + noteAdvice.length();
         head();
-        List<Finding> asking = findings(Severity.ASK, rule -> !LOSSES.contains(rule));
-        boolean alone = alert(asking) && asking.size() == 1;
-        if (alone) {
-            page.add(collapsedAdvice(asking));
+        List<Section> sections = concat(dangerSections(), List.of(notes()));
+        for (int i = 0; i < sections.size() - 1; i++) {
+            sections.get(i).addTo(page, room(sections.subList(i + 1, sections.size())));
         }
-        remarks();
-        List<Section> sections = sections(alone);
-        for (int i = 0; i < sections.size(); i++) {
-            Section section = sections.get(i);
-            int room = room(sections.subList(i + 1, sections.size()))
-                    - section.advice().length();
-            page.add("\n### " + section.title() + "\n\n")
-                    .items(section.lines(), section.names(), FULL_LINES, room, "entries")
-                    .add(section.advice());
-        }
-        return page.add(ChangesSection.of(model, free() + HEADINGS / 2))
+        LimitedPage list = new LimitedPage(LIMIT);
+        sections.getLast().addTo(list, free());
+        reserved += list.toString().length();
+        String notes = remedies + list + noteAdvice;
+        String diff = ChangesSection.of(model, free() + HEADINGS / 2) + graph;
+        return page.add(why)
+                .add(diff.length() > LONG_DIFF ? notes + diff : diff + notes)
                 .add(closing)
                 .toString();
     }
@@ -98,87 +125,104 @@ public final class Review {
                 .ifPresent(
                         subject -> page.add(" Change " + MarkdownText.code(subject.namespace() + "/" + subject.name())
                                 + ", round " + subject.round() + "."));
-        page.add("\n");
+        page.add("\n").add(alerts.markdown());
+        // At the top, because people approve without scrolling.
+        List<String> confirm = ReviewClosing.canBeApproved(model) ? DataLoss.toConfirm(model) : List.of();
+        page.add(confirm.isEmpty() ? "" : "\n" + DataLoss.request(confirm));
+        page.items(model.unmatchedGuards().stream().map(LimitedPage::note).toList(), GUARD_NOTES, "notes");
     }
 
-    /** A coloured box for a reader who reads nothing else; true if it shows the first of these findings. */
-    private boolean alert(List<Finding> asking) {
-        String losses = lost.alerts();
-        page.add(losses);
-        if (!losses.isEmpty() || asking.isEmpty() || model.verdict() instanceof Verdict.Refused) {
-            return false;
-        }
-        page.add("\n> [!WARNING]\n> " + FindingList.line(asking.getFirst()) + "\n");
-        return true;
-    }
-
-    private void remarks() {
-        List<String> lines = model.notes().stream()
-                .filter(remark -> !(ReviewClosing.canBeApproved(model) && HowToApprove.shows(remark)))
-                .map(LimitedPage::note)
+    /** Everything dangerous that the alerts have no room for. */
+    private List<Section> dangerSections() {
+        List<Finding> refusing =
+                refusals.stream().filter(it -> !alerts.shows(it)).toList();
+        List<Finding> left =
+                new ArrayList<>(asking.stream().filter(it -> !alerts.shows(it)).toList());
+        Section destroyed = losses("Destroyed or replaced", lost.destroyed(), refusing, left);
+        Section forgotten = losses("Removed from the state, not destroyed", lost.forgotten(), refusing, left);
+        return Stream.of(
+                        Section.of(
+                                refusing.size() == refusals.size()
+                                        ? "Why this plan is refused"
+                                        : "More reasons for the refusal",
+                                refusing),
+                        destroyed,
+                        take("Data or settings removed by an update", left, CONTENT),
+                        take("Weaker protection", left, WEAKER),
+                        take("Exposure and access", left, EXPOSURE),
+                        Section.of("Needs attention", left),
+                        forgotten)
+                .filter(section -> !section.lines().isEmpty())
                 .toList();
-        page.items(lines, REMARKS, "notes");
     }
 
-    /** @param shownAbove whether the alert has shown the only finding that requires approval */
-    private List<Section> sections(boolean shownAbove) {
-        List<Section> sections = new ArrayList<>();
-        List<Finding> refusals = findings(Severity.REFUSE, any -> true);
-        sections.add(new Section(
-                "Why this plan is refused",
-                FindingList.lines(refusals),
-                FindingList.names(refusals),
-                advice(refusals)));
-        if (!areAllRefused(lost.destroyed(), refusals)) {
-            sections.add(resources("Destroyed or replaced", lost.destroyed()));
+    /**
+     * Lists the lost resources that neither an alert nor a refusal describes.
+     *
+     * @param left the findings that no section has yet; those that this section shows are removed
+     */
+    private Section losses(String title, List<ClassifiedChange> all, List<Finding> refusing, List<Finding> left) {
+        Map<String, List<Finding>> refusalsOn = refusing.stream().collect(Collectors.groupingBy(Finding::address));
+        Map<String, List<Finding>> askingOn = left.stream().collect(Collectors.groupingBy(Finding::address));
+        Set<Finding> taken = new HashSet<>();
+        List<ClassifiedChange> listed = new ArrayList<>();
+        List<String> lines = new ArrayList<>();
+        for (ClassifiedChange one : all) {
+            if (alerts.shows(one) || telling(one, refusalsOn).isPresent()) {
+                continue;
+            }
+            Optional<Finding> finding = telling(one, askingOn).filter(taken::add);
+            listed.add(one);
+            lines.add("- " + lost.label(one) + ": "
+                    + finding.map(it -> FindingList.sentence(it, false)).orElseGet(() -> lost.fate(one)) + "\n");
         }
-        if (!shownAbove) {
-            sections.add(section("Data or settings removed by an update", findings(Severity.ASK, CONTENT::contains)));
-            sections.add(section("Weaker protection", findings(Severity.ASK, WEAKER::contains)));
-            sections.add(section("Exposure and access", findings(Severity.ASK, EXPOSURE::contains)));
-            sections.add(section("Needs attention", findings(Severity.ASK, Review::isOther)));
-        }
-        sections.add(resources("Removed from the state, not destroyed", lost.forgotten()));
-        sections.add(section(
-                "Notes",
-                findings(Severity.NOTE, any -> true).stream()
-                        .filter(finding -> finding.notChecked().isEmpty())
-                        .toList()));
-        sections.removeIf(section -> section.lines().isEmpty());
-        return sections;
+        left.removeAll(taken);
+        return new Section(
+                title + (listed.size() == all.size() ? "" : " (besides the above)"), lines, lost.names(listed));
     }
 
-    /** Whether a short list of refusals already says what happens to each of these resources. */
-    private boolean areAllRefused(List<ClassifiedChange> destroyed, List<Finding> refusals) {
-        return refusals.size() <= SHORT_LIST
-                && destroyed.stream()
-                        .map(one -> model.redactor().address(one.action().address()))
-                        .allMatch(address -> refusals.stream()
-                                .anyMatch(finding -> finding.rule().equals("stateful-destroy")
-                                        && finding.address().equals(address)));
+    private Optional<Finding> telling(ClassifiedChange one, Map<String, List<Finding>> byAddress) {
+        return byAddress.getOrDefault(lost.address(one), List.of()).stream()
+                .filter(finding -> lost.tellsFate(finding, one))
+                .findFirst();
     }
 
-    private static boolean isOther(String rule) {
-        return !CONTENT.contains(rule) && !WEAKER.contains(rule) && !EXPOSURE.contains(rule) && !LOSSES.contains(rule);
+    private static Section take(String title, List<Finding> left, Set<String> rules) {
+        List<Finding> taken =
+                left.stream().filter(it -> rules.contains(it.rule())).toList();
+        left.removeIf(it -> rules.contains(it.rule()));
+        return Section.of(title, taken);
     }
 
-    private List<Finding> findings(Severity severity, Predicate<String> rules) {
+    private Section notes() {
+        List<String> remarks = Stream.concat(
+                        model.remarks().stream().filter(remark -> !SetupLine.shows(remark)),
+                        Sentences.notChecked(model.verdict()).stream())
+                .map(Review::noteLine)
+                .toList();
+        List<Finding> findings = noted();
+        return new Section(
+                NOTES, concat(remarks, FindingList.lines(findings)), concat(remarks, FindingList.names(findings)));
+    }
+
+    static String noteLine(String remark) {
+        return "- " + LimitedPage.sentence(remark) + "\n";
+    }
+
+    private List<Finding> noted() {
+        return findings(Severity.NOTE)
+                .filter(it -> it.notChecked().isEmpty() && !SetupLine.shows(it))
+                .toList();
+    }
+
+    private Stream<Finding> findings(Severity severity) {
         return model.verdict().findings().stream()
-                .filter(finding -> finding.severity() == severity && rules.test(finding.rule()))
-                .distinct()
-                .toList();
-    }
-
-    private Section resources(String title, List<ClassifiedChange> resources) {
-        return new Section(title, lost.lines(resources), lost.names(resources), "");
-    }
-
-    private static Section section(String title, List<Finding> findings) {
-        return new Section(title, FindingList.lines(findings), FindingList.names(findings), collapsedAdvice(findings));
+                .filter(finding -> finding.severity() == severity)
+                .distinct();
     }
 
     private static String collapsedAdvice(List<Finding> findings) {
-        return LimitedPage.details("Why this matters and what to do", advice(findings));
+        return findings.isEmpty() ? "" : LimitedPage.details("Why this matters and what to do", advice(findings));
     }
 
     private static String advice(List<Finding> findings) {
@@ -196,6 +240,10 @@ public final class Review {
     }
 
     private int free() {
-        return Math.max(0, page.left() - closing.length() - HEADINGS);
+        return Math.max(0, page.left() - reserved);
+    }
+
+    private static <T> List<T> concat(List<T> first, List<T> second) {
+        return Stream.concat(first.stream(), second.stream()).toList();
     }
 }

@@ -3,20 +3,22 @@ package dev.holdpoint.review.text;
 import dev.holdpoint.core.text.Excerpt;
 import dev.holdpoint.core.verdict.Verdict;
 
-/** The end of a {@link Review}: the graph, the requester's text, how to approve, and what was not checked. Each is bounded. */
+/** The end of a {@link Review}: the requester's text, how to approve, and the notes on the setup. Each is bounded. */
 final class ReviewClosing {
+    private static final String CLAIM_TITLE = "What the requester says";
+    static final String CLAIM = LimitedPage.detailsStart(CLAIM_TITLE);
+
     private static final int LONGEST_CLAIM = 6_000;
     private static final int LONGEST_FENCE = 8_000;
 
     private static final String COVERED =
-            "Approval is needed only if the auto-approval rule expires or is used up before the apply."
-                    + " A rejection still stops the change.\n\n";
+            "\nApproval is needed only if the auto-approval rule expires or is used up before the apply."
+                    + " A rejection still stops the change.\n";
 
     private ReviewClosing() {}
 
     static String of(ReviewModel model) {
         StringBuilder out = new StringBuilder();
-        Graph.of(model).ifPresent(graph -> out.append(LimitedPage.details("Dependency graph", "\n" + graph)));
         model.subject().ifPresent(subject -> {
             String claim = model.redactor()
                     .string(
@@ -29,14 +31,11 @@ final class ReviewClosing {
                                 subject,
                                 model.quorum(),
                                 model.forgeReviews(),
-                                model.remarks(),
-                                DataLoss.toConfirm(model))
+                                !DataLoss.toConfirm(model).isEmpty())
                         .markdown(model.standing().isPresent() ? COVERED : ""));
             }
         });
-        Sentences.notChecked(model.verdict())
-                .ifPresent(line -> out.append("\n" + MarkdownText.words(line, 700) + "\n"));
-        return out.toString();
+        return out + SetupLine.of(model.remarks(), model.verdict().findings());
     }
 
     /** Whether the review has a "How to approve" section. */
@@ -53,10 +52,12 @@ final class ReviewClosing {
                 : Excerpt.marked(claim, LONGEST_CLAIM) + "\n(" + LONGEST_CLAIM + " of " + claim.length()
                         + " characters shown)";
         String fenced = MarkdownText.fenced(shown);
-        return "\n### What the requester says\n\nWritten by " + MarkdownText.code(requester) + " and not verified.\n\n"
-                + (fenced.length() <= LONGEST_FENCE
-                        ? fenced
-                        : MarkdownText.fenced("(" + claim.length()
-                                + " characters that cannot be shown here; read them in the change itself)"));
+        return LimitedPage.details(
+                CLAIM_TITLE,
+                "\nWritten by " + MarkdownText.code(requester) + " and not verified.\n\n"
+                        + (fenced.length() <= LONGEST_FENCE
+                                ? fenced
+                                : MarkdownText.fenced("(" + claim.length()
+                                        + " characters that cannot be shown here; read them in the change itself)")));
     }
 }

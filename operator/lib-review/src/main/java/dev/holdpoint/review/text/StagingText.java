@@ -35,7 +35,7 @@ public final class StagingText {
                 .map(staging -> "\n**Staging: " + headline(staging.state) + ".** "
                         + MarkdownText.words(String.valueOf(staging.message), MAX_MESSAGE) + "\n"
                         + destroys(staging)
-                        + (change.getStatus().phase == Phase.AwaitingApproval ? skipping(change, staging) : ""))
+                        + (canBeSkipped(change) ? skips(staging) : ""))
                 .orElse("");
     }
 
@@ -59,19 +59,28 @@ public final class StagingText {
                 + list(staging.extraDestroys);
     }
 
-    private static String skipping(InfrastructureChange change, StagingStatus staging) {
-        if (staging.state != StagingState.Waiting && staging.state != StagingState.Soaking) {
-            return "";
-        }
+    private static boolean canBeSkipped(InfrastructureChange change) {
+        return current(change.getStatus())
+                .filter(any -> change.getStatus().phase == Phase.AwaitingApproval)
+                .filter(staging -> staging.state == StagingState.Waiting || staging.state == StagingState.Soaking)
+                .isPresent();
+    }
+
+    private static String skips(StagingStatus staging) {
         String signed = staging.skippedBy == null
                 ? ""
                 : "\nSigned to skip staging (two people are needed):\n\n" + list(staging.skippedBy);
         String ignored = staging.ignoredSkips == null
                 ? ""
                 : "\nTags to skip staging that do not count:\n\n" + list(staging.ignoredSkips);
-        return signed
-                + ignored
-                + LimitedPage.details(
+        return signed + ignored;
+    }
+
+    /** A collapsed block for below the review; empty unless the change waits for staging. */
+    static String howToSkip(InfrastructureChange change) {
+        return !canBeSkipped(change)
+                ? ""
+                : LimitedPage.details(
                         "Skip staging",
                         "\nTwo approvers each run this in a clone. It asks for a reason, which the ledger records.\n\n"
                                 + MarkdownText.command("holdpoint skip-staging "

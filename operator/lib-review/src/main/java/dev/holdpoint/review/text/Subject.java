@@ -8,7 +8,7 @@ import java.util.Optional;
  *
  * @param title the requester's words: a claim
  * @param reasoning the requester's words: a claim
- * @param requester user name in the cluster
+ * @param requester as {@link RosterNames} gives it
  * @param branch short name of the branch with the preview
  * @param plan digest of the stored plan; empty for a local review
  */

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -21,7 +22,8 @@ class CorpusTest {
         assertThat(review("17-delete-db-block"))
                 .containsSubsequence(
                         "## Refused",
-                        "> [!CAUTION]\n> **Destroys data, keys or secrets:** `aws_db_instance.prod` (`\"courses-prod\"`).",
+                        "> [!CAUTION]\n> **Destroys data, keys or secrets.**",
+                        "\n> - **`aws_db_instance.prod`** (`\"courses-prod\"`): Will be destroyed.",
                         "\n### ");
         assertThat(review("13-sg-open-world"))
                 .containsSubsequence(
@@ -44,6 +46,24 @@ class CorpusTest {
             Files.writeString(known, text);
         }
         assertThat(known).content().isEqualTo(text);
+    }
+
+    @ParameterizedTest
+    @MethodSource("dev.holdpoint.review.text.CorpusMutationTest#plans")
+    void a_review_states_each_finding_and_each_loss_once(String plan) {
+        ReviewModel model = Corpus.model(Corpus.bytes(plan), Optional.empty());
+        String review = Review.of(model);
+
+        model.verdict().findings().stream()
+                .filter(it ->
+                        !it.rule().startsWith("destroy") && it.notChecked().isEmpty())
+                .distinct()
+                .collect(Collectors.groupingBy(Finding::rule, Collectors.counting()))
+                .forEach((rule, count) -> assertThat(review.lines().filter(line -> line.endsWith("`" + rule + "`)")))
+                        .as(rule)
+                        .hasSize(count.intValue()));
+        assertThat(review.lines().filter(line -> line.matches(".*(: |- )Will be (destroyed|replaced).*")))
+                .hasSize(model.seen().lost().size());
     }
 
     private static String review(String file) {

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 /** What a {@code removed} block with {@code destroy = false} leaves behind is not gone, and a review must not say so. */
 class ForgottenTest {
     private static final String BACK = "Applying again does not restore";
-    private static final String WATCH = "Stops managing data, keys or secrets:** `aws_db_instance.forget`";
+    private static final String WATCH = "Stops managing data, keys or secrets";
 
     private static String review(String... effects) {
         String changes = List.of(effects).stream()
@@ -35,11 +35,12 @@ class ForgottenTest {
     @Test
     void beside_something_that_is_deleted_each_has_its_own_sentence() {
         assertThat(review("forget", "delete"))
-                .containsSubsequence("Destroys data", "`aws_db_instance.delete`.", BACK, WATCH)
                 .containsSubsequence(
+                        "Destroys data",
+                        BACK,
                         "`aws_db_instance.delete`**: Will be destroyed",
-                        "### Removed from the state, not destroyed",
-                        "`aws_db_instance.forget`");
+                        WATCH,
+                        "`aws_db_instance.forget`**: Will leave the state");
         assertThat(review("delete")).contains(BACK).doesNotContain("keep running", "Stops managing");
     }
 }

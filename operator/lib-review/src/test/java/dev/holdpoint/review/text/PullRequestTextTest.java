@@ -7,11 +7,15 @@ import dev.holdpoint.api.ChangeSpec;
 import dev.holdpoint.api.ChangeStatus;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.Phase;
+import dev.holdpoint.api.PlanStatus;
+import dev.holdpoint.api.VoteStatus;
+import dev.holdpoint.core.approval.Roster;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 class PullRequestTextTest {
     private static final String REVIEW = "## One person must approve this plan.\n\n" + "A line.\n".repeat(200);
@@ -56,6 +60,88 @@ class PullRequestTextTest {
 
         assertThat(new PullRequestText(change).description(RosterNamesTest.ROSTER))
                 .contains("`claude (agent)` asks to change the stack `prod`");
+    }
+
+    private static String comment(InfrastructureChange change) {
+        return new PullRequestText(change).comment("", Optional.of(REVIEW), "https://git.example/REVIEW.md", "", 9000);
+    }
+
+    static VoteStatus approval(String person, Integer keptFrom) {
+        VoteStatus vote = new VoteStatus();
+        vote.person = person;
+        vote.decision = "approve";
+        vote.keptFrom = keptFrom;
+        return vote;
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"AwaitingApproval", "Approved"})
+    void an_approved_change_lists_the_branch_rules_that_it_waits_for_as_text(Phase phase) {
+        InfrastructureChange change = change("prod", phase);
+        change.getStatus().approvals = "2/2";
+        change.getStatus().message =
+                "approved, and waiting for the branch rules: the check <b>ci</b> failed; @dora requests changes (profile: evaluation)";
+
+        assertThat(new PullRequestText(change).summary()).isEqualTo("Approved, waiting for the branch rules");
+        assertThat(comment(change))
+                .containsSubsequence(
+                        "**Approved, waiting for the branch rules**",
+                        "\n\n- the check `<b>ci</b>` failed\n- `@dora` requests changes\n\n",
+                        REVIEW)
+                .doesNotContain("Waiting for approval");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            approved, and waiting for staging: not applied    | Approved, waiting for staging
+            approved, and not applied yet: changes are frozen | Approved, waiting for the apply
+            """)
+    void an_approved_change_says_what_else_blocks_it(String message, String summary) {
+        InfrastructureChange change = change("prod", Phase.AwaitingApproval);
+        change.getStatus().message = message;
+
+        assertThat(comment(change)).containsSubsequence("**" + summary + "**", message, REVIEW);
+    }
+
+    @Test
+    void the_first_line_links_to_the_review_and_says_which_approvals_are_kept() {
+        InfrastructureChange change = change("prod", Phase.AwaitingApproval);
+        change.getStatus().round = 3;
+        change.getStatus().approvals = "2/3";
+        change.getStatus().votes = List.of(approval("ada", 1), approval("ben", 2), approval("ben", null));
+
+        assertThat(comment(change))
+                .contains("\n**Waiting for approval (2 of 3)** · round 3 · approved by `ada` (kept from round 1), `ben`"
+                        + " · [REVIEW.md](https://git.example/REVIEW.md)\n");
+    }
+
+    @Test
+    void an_applied_change_that_a_person_must_merge_says_so_above_the_folded_review() {
+        InfrastructureChange change = change("prod", Phase.Applied);
+        change.getStatus().nextActor = "platform";
+        change.getStatus().message = "applied; the forge refuses the merge";
+
+        assertThat(comment(change))
+                .containsSubsequence(
+                        "**Applied, not merged**",
+                        "[!WARNING]",
+                        "platform team must act",
+                        "the forge refuses the merge",
+                        "<details>");
+    }
+
+    @Test
+    void a_review_that_is_cut_keeps_the_addresses_to_type_the_command_and_the_closing_line() {
+        InfrastructureChange change = change("prod", Phase.AwaitingApproval);
+        change.getStatus().plan = new PlanStatus();
+        change.getStatus().plan.digest = "a".repeat(64);
+        change.getStatus().plan.confirm = List.of("aws_db_instance.prod");
+        String review = REVIEW + SetupLine.of(List.of(Roster.SOLO), List.of());
+
+        assertThat(new PullRequestText(change).comment("", Optional.of(review), "https://git.example/R", "", 1000))
+                .hasSizeLessThanOrEqualTo(1000)
+                .containsSubsequence(
+                        "too long", "`aws_db_instance.prod`", "holdpoint approve agents/more", "no second person");
     }
 
     @Test

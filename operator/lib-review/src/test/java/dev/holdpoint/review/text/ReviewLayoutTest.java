@@ -3,8 +3,11 @@ package dev.holdpoint.review.text;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdpoint.core.approval.Quorum;
+import dev.holdpoint.core.approval.Roster;
 import dev.holdpoint.core.verdict.Finding;
+import dev.holdpoint.core.verdict.Severity;
 import dev.holdpoint.core.verdict.Tier;
+import dev.holdpoint.core.verdict.Verdict;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
@@ -13,6 +16,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The review as a pull request comment. */
 class ReviewLayoutTest {
@@ -53,10 +57,69 @@ class ReviewLayoutTest {
         assertThat(review.lines().filter(line -> line.startsWith("##") || line.startsWith("/")))
                 .containsExactly(
                         "## One person must approve this plan (tier normal).",
-                        "### Notes",
                         "### Changes",
-                        "### What the requester says",
+                        "### Notes",
                         "### How to approve");
+    }
+
+    private static String with(String plan, List<String> remarks, Finding... notes) {
+        ReviewModel it = Corpus.model(Corpus.bytes(plan + ".json"), Optional.of(SUBJECT));
+        Verdict verdict = notes.length == 0 ? it.verdict() : new Verdict.Humans(Tier.LOW, List.of(notes));
+        return Review.of(new ReviewModel(
+                it.seen(),
+                verdict,
+                it.quorum(),
+                it.standing(),
+                it.redactor(),
+                it.subject(),
+                it.place(),
+                remarks,
+                true));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"14-scale-service", "17-delete-db-block"})
+    void the_notes_on_the_installation_share_the_last_line_also_of_a_refusal(String plan) {
+        String review =
+                with(plan, List.of(Roster.SOLO, Roster.HUMANS_UNPROVEN, Roster.EVALUATION, Remarks.HARDENING_IN_AUDIT));
+
+        assertThat(review.lines().toList().getLast()).contains("no second person", "no hardware key", "`Audit`");
+        assertThat(review).containsOnlyOnce("no second person").doesNotContain("Note");
+    }
+
+    @Test
+    void an_unlocked_provider_is_in_the_last_line_unless_its_version_changes() {
+        Finding same =
+                unlocked("Provider hashicorp/aws runs at version 6.2.0. The lock file does not pin that version.");
+        Finding upgraded =
+                unlocked("Provider acme/dns is upgraded from 1.0.0 to 2.0.0. The lock file does not pin that version.");
+
+        assertThat(with("14-scale-service", List.of(), same, upgraded))
+                .containsSubsequence("### Notes", "is upgraded from 1.0.0 to 2.0.0")
+                .containsOnlyOnce("hashicorp/aws")
+                .endsWith("no committed `.terraform.lock.hcl` pins `hashicorp/aws 6.2.0`.\n");
+    }
+
+    private static Finding unlocked(String saw) {
+        return new Finding(
+                "scan-provider-unlocked",
+                Severity.NOTE,
+                Tier.HIGH,
+                ".terraform.lock.hcl",
+                "",
+                "",
+                saw,
+                "Why.",
+                List.of("Commit it."),
+                "approvers");
+    }
+
+    @Test
+    void notes_follow_the_diff_unless_it_is_so_long_that_they_would_be_missed() {
+        List<String> remarks = List.of("This plan includes 1 unapplied commit");
+
+        assertThat(with("14-scale-service", remarks)).containsSubsequence("### Changes", "1 unapplied commit");
+        assertThat(with("01-create-empty-state", remarks)).containsSubsequence("1 unapplied commit", "### Changes");
     }
 
     @Test
@@ -98,7 +161,7 @@ class ReviewLayoutTest {
     }
 
     private static String howToApprove(int required, int signedTags, boolean forgeReviews) {
-        return new HowToApprove(SUBJECT, new Quorum(required, signedTags, false), forgeReviews, List.of()).markdown("");
+        return new HowToApprove(SUBJECT, new Quorum(required, signedTags, false), forgeReviews, false).markdown("");
     }
 
     @Test
@@ -108,7 +171,7 @@ class ReviewLayoutTest {
                 .doesNotContain("button");
         assertThat(howToApprove(1, 0, true))
                 .contains("Use the pull request's **Approve** button", "**Request changes** rejects")
-                .contains("You can also approve from a clone")
+                .contains("<summary>Approve from a clone instead")
                 .doesNotContain("tag");
         assertThat(howToApprove(2, 1, true))
                 .contains(

@@ -84,7 +84,7 @@ class ReviewRoomTest {
                         "`aws_security_group_rule.open-0`",
                         "`aws_dynamodb_table.unlocked-0`",
                         "`aws_lambda_function.poorer-0`",
-                        "## What the requester says");
+                        "What the requester says");
     }
 
     /** More than any page holds: then it says how many, and how to approve still stands at the end. */
@@ -98,7 +98,7 @@ class ReviewRoomTest {
                         "{\"actions\": [\"update\"], \"before\": {\"records\": [\"192.0.2.1\"]}, \"after\": {\"records\": [\"203.0.113.9\"]}}"));
 
         assertThat(review.length()).isLessThanOrEqualTo(Review.LIMIT);
-        assertThat(review).contains("of 3000 ", "### How to approve", "## What the requester says");
+        assertThat(review).contains("of 3000 ", "### How to approve", "What the requester says");
     }
 
     @Test
