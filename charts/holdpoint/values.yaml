@@ -70,6 +70,13 @@ console:
 
 # Replicas of the operator and of the attestor. One is the leader, and the others wait to take over.
 replicas: 2
+# Seconds between polls of Git and the forge (docs/install/forges.md#polling). No admission rule names these values.
+polling:
+  seconds: 2
+  # After five minutes without an open change, and while GitLab's rate limit runs low.
+  idleSeconds: 15
+  # Replaces idleSeconds for an idle role that receives webhooks.
+  webhookSeconds: 30
 # error, warn, info or debug.
 logLevel: info
 # text or json.

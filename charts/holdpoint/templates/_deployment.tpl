@@ -46,6 +46,13 @@
 {{- $_ := set . "env" (concat .env $outbound) -}}
 {{- end -}}
 {{- if has $key (list "operator" "attestor") -}}
+{{- /* The roles know the defaults, so the default render equals the manifests. */ -}}
+{{- range list (list "seconds" "" 2) (list "idleSeconds" "IDLE_" 15) (list "webhookSeconds" "WEBHOOK_" 30) -}}
+{{- $seconds := get ($.Values.polling | default dict) (first .) | default (last .) | int -}}
+{{- if ne $seconds (last .) -}}
+{{- $_ := set $container "env" (append $container.env (dict "name" (printf "HOLDPOINT_POLL_%sSECONDS" (index . 1)) "value" (toString $seconds))) -}}
+{{- end -}}
+{{- end -}}
 {{- with include "holdpoint.runPods" $ -}}
 {{- /* Kubernetes expands $(NAME) in a value. */ -}}
 {{- $_ := set $container "env" (append $container.env (dict "name" "HOLDPOINT_RUN_PODS" "value" (replace "$" "$$" .))) -}}

@@ -94,6 +94,7 @@ record FakeGitHubJson(FakeGitHubState state) {
 
     ObjectNode comment(Comment comment) {
         return object().put("id", comment.id)
+                .put("node_id", "IC_" + comment.id)
                 .put("body", comment.text)
                 .put("html_url", page(comment.pull) + "#issuecomment-" + comment.id)
                 .put("created_at", comment.created.toString())

@@ -17,6 +17,7 @@ import java.util.Map;
 
 /** The fake GitHub's operations on accounts, the repository, its pushes, statuses, check runs and rulesets. */
 record FakeGitHubRepos(FakeGitHubState state, FakeGitHubJson json, FakeGitHubApps apps) {
+    private static final int FIRST_TAG_RULESET = 1000;
     private static final String METADATA = "metadata:read";
     private static final String CONTENTS = "contents:read";
 
@@ -38,6 +39,7 @@ record FakeGitHubRepos(FakeGitHubState state, FakeGitHubJson json, FakeGitHubApp
                 new Route("GET", REPO + "/git/matching-refs/{ref}", CONTENTS, this::matchingRefs),
                 new Route("GET", REPO + "/compare/{basehead}", CONTENTS, this::compare),
                 new Route("GET", REPO + "/rules/branches/{branch}", METADATA, this::rules),
+                new Route("GET", REPO + "/rulesets", METADATA, call -> call.page(state.tagRulesets, this::tagRuleset)),
                 new Route("GET", REPO + "/rulesets/{ruleset_id}", METADATA, this::ruleset),
                 new Route("GET", REPO + "/commits/{ref}/status", "statuses:read", this::statuses),
                 new Route("POST", REPO + "/statuses/{sha}", "statuses:write", this::setStatus),
@@ -84,7 +86,15 @@ record FakeGitHubRepos(FakeGitHubState state, FakeGitHubJson json, FakeGitHubApp
     }
 
     private Response collaborators(FakeGitHubCall call) {
-        return call.page(List.copyOf(state.collaborators.keySet()), FakeGitHubJson::user);
+        if (state.collaboratorsHidden) {
+            return FakeGitHubCall.error(403, "Must have push access to view repository collaborators.");
+        }
+        return call.page(
+                List.copyOf(state.collaborators.keySet()),
+                account -> FakeGitHubJson.user(account)
+                        .putPOJO(
+                                "permissions",
+                                Map.of("push", !state.collaborators.get(account).equals("read"))));
     }
 
     private Response activity(FakeGitHubCall call) {
@@ -136,7 +146,20 @@ record FakeGitHubRepos(FakeGitHubState state, FakeGitHubJson json, FakeGitHubApp
         return call.page(new FakeGitHubRules(state).of(call.subject()), rule -> rule);
     }
 
+    private ObjectNode tagRuleset(Ruleset ruleset) {
+        return object().put("id", FIRST_TAG_RULESET + state.tagRulesets.indexOf(ruleset))
+                .put("name", ruleset.name())
+                .put("target", "tag")
+                .put("enforcement", "active");
+    }
+
     private Response ruleset(FakeGitHubCall call) {
+        if (call.id() >= FIRST_TAG_RULESET) {
+            Ruleset tags = state.tagRulesets.get((int) call.id() - FIRST_TAG_RULESET);
+            ObjectNode whole = tagRuleset(tags)
+                    .putPOJO("conditions", Map.of("ref_name", Map.of("include", List.of(tags.branches()))));
+            return Response.json(200, whole.set("rules", whole.arrayNode().addAll(FakeGitHubRules.of(tags))));
+        }
         Ruleset ruleset = state.rulesets.get((int) call.id());
         String bypass = ruleset.bypass().contains(call.account()) ? "always" : "never";
         return Response.json(200, Map.of("id", call.id(), "name", ruleset.name(), "current_user_can_bypass", bypass));

@@ -9,15 +9,17 @@ import dev.holdpoint.e2e.forge.FakeGitHubState.Pull;
 import dev.holdpoint.e2e.forge.FakeGitHubState.Ruleset;
 import dev.holdpoint.e2e.forge.ForgeHttpsServer.Request;
 import dev.holdpoint.e2e.forge.ForgeHttpsServer.Response;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 
-/** How the fake GitHub applies its rulesets to a pull request, and the one GraphQL query about that. */
+/** How the fake GitHub applies its rulesets to a pull request, and the two GraphQL queries that it answers. */
 record FakeGitHubRules(FakeGitHubState state) {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final String CHECKS = "required_status_checks";
@@ -170,6 +172,19 @@ record FakeGitHubRules(FakeGitHubState state) {
         if (!FakeGitHubApps.grants(token.get().scopes(), "pull_requests:read")) {
             return Response.json(
                     200, Map.of("errors", List.of(Map.of("type", "FORBIDDEN", "message", "Resource not accessible"))));
+        }
+        if (request.json().path("variables").has("id")) {
+            Instant edited = state.comment(Long.parseLong(
+                            request.json().at("/variables/id").asText().substring("IC_".length())))
+                    .orElseThrow()
+                    .edited;
+            return Response.json(
+                    200,
+                    Map.of(
+                            "data",
+                            Map.of(
+                                    "node",
+                                    FakeGitHubJson.object().put("lastEditedAt", Objects.toString(edited, null)))));
         }
         Pull pull = state.pull(request.json().at("/variables/number").asLong()).orElseThrow();
         boolean required = approvals(pull) < (int) state.classic.getOrDefault("requiredApprovingReviewCount", 0)

@@ -30,6 +30,12 @@ final class FakeGitHubState {
     final List<CheckRun> checkRuns = new ArrayList<>();
     final List<Ruleset> rulesets = new ArrayList<>();
 
+    /** For these, {@code branches} is one of GitHub's own patterns for tags. */
+    final List<Ruleset> tagRulesets = new ArrayList<>();
+
+    /** Whether the token is one of those that may not list collaborators. */
+    boolean collaboratorsHidden;
+
     /** By name, the colour. */
     final Map<String, String> labels = new HashMap<>();
 
@@ -103,6 +109,7 @@ final class FakeGitHubState {
         Pull pull;
         Account author;
         String text;
+        Instant edited;
         Instant created;
         Instant updated;
     }
@@ -206,7 +213,8 @@ final class FakeGitHubState {
         comment.pull = pull;
         comment.author = author;
         comment.created = now();
-        edit(comment, text);
+        comment.text = text;
+        comment.updated = now();
         comments.add(comment);
         pull.updated = now();
         return comment;
@@ -214,6 +222,7 @@ final class FakeGitHubState {
 
     /** Leaves the pull request's own time as it is. */
     void edit(Comment comment, String text) {
+        comment.edited = now();
         comment.text = text;
         comment.updated = now();
     }

@@ -100,27 +100,34 @@ final class FakeGitLab implements AutoCloseable {
             return error(401, "401 Unauthorized");
         }
         long second = server.now().getEpochSecond();
-        if (used.merge(token.get().account().id + " " + second / 60, 1, Integer::sum) > requestsPerMinute) {
+        int left = requestsPerMinute - used.merge(token.get().account().id + " " + second / 60, 1, Integer::sum);
+        if (left < 0) {
             return new Response(429, Map.of(), "Retry later\n".getBytes(UTF_8)).with("Retry-After", 60 - second % 60);
         }
+        return admitted(request, token.get())
+                .with("RateLimit-Limit", requestsPerMinute)
+                .with("RateLimit-Remaining", left)
+                .with("RateLimit-Reset", second + 60 - second % 60);
+    }
+
+    private Response admitted(Request request, Token token) {
         boolean reads = request.method().equals("GET");
-        if (!token.get().scopes().contains("api")
-                && !(reads && token.get().scopes().contains("read_api"))
+        if (!token.scopes().contains("api")
+                && !(reads && token.scopes().contains("read_api"))
                 && !request.path().endsWith("/personal_access_tokens/self")) {
             return Response.json(403, object("error", "insufficient_scope"));
         }
         boolean inProject = request.path().startsWith("/api/v4/projects/");
-        if (inProject
-                && (role(token.get().account()) == 0 || !request.path().matches("/api/v4" + PROJECT + "(/.*)?"))) {
+        if (inProject && (role(token.account()) == 0 || !request.path().matches("/api/v4" + PROJECT + "(/.*)?"))) {
             return error(404, "404 Project Not Found");
         }
-        if (!reads && role(token.get().account()) < DEVELOPER) {
+        if (!reads && role(token.account()) < DEVELOPER) {
             return error(403, "403 Forbidden");
         }
         for (Route route : routes) {
             Matcher line = route.line().matcher(request.method() + " " + request.path());
             if (line.matches()) {
-                Response response = route.handler().apply(new Call(request, token.get(), line));
+                Response response = route.handler().apply(new Call(request, token, line));
                 if (response.status() == 200 || response.status() == 201) {
                     GitLabModels.read(response.json(), route.model());
                 }

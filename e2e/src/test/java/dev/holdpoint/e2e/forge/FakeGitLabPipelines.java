@@ -268,6 +268,8 @@ final class FakeGitLabPipelines {
                 job.id(),
                 "pipeline_id",
                 job.pipeline(),
+                "sha",
+                pipelines.get(job.pipeline()).sha(),
                 "author",
                 FakeGitLabJson.user(job.author()),
                 "name",

@@ -56,6 +56,8 @@ final class FakeGitLabProject {
     /** The lowest access level that may merge into a protected branch. */
     int mergeLevel = FakeGitLab.MAINTAINER;
 
+    final List<String> protectedTags = new ArrayList<>();
+
     /** The fields of the project's push rule. */
     final Map<String, Object> pushRule = new HashMap<>();
 

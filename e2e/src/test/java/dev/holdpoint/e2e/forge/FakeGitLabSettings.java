@@ -17,12 +17,14 @@ import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.gitlab4j.api.models.ApprovalRule;
 import org.gitlab4j.api.models.Branch;
 import org.gitlab4j.api.models.Event;
 import org.gitlab4j.api.models.Member;
 import org.gitlab4j.api.models.PersonalAccessToken;
 import org.gitlab4j.api.models.Project;
 import org.gitlab4j.api.models.ProtectedBranch;
+import org.gitlab4j.api.models.ProtectedTag;
 import org.gitlab4j.api.models.PushRules;
 import org.gitlab4j.api.models.SshKey;
 import org.gitlab4j.api.models.User;
@@ -98,6 +100,36 @@ final class FakeGitLabSettings {
                         .orElseGet(() -> error(404, "404 Not found")));
         gitlab.route("GET " + PROJECT + "/repository/branches/([^/]+)", Branch.class, this::branch);
         gitlab.route("GET " + PROJECT + "/protected_branches", ProtectedBranch.class, this::protectedBranches);
+        gitlab.route(
+                "GET " + PROJECT + "/protected_tags",
+                ProtectedTag.class,
+                call -> gitlab.page(
+                        call,
+                        project.protectedTags.stream()
+                                .map(name -> object("name", name))
+                                .toList()));
+        gitlab.route(
+                "GET " + PROJECT + "/members/all",
+                Member.class,
+                call -> gitlab.page(
+                        call,
+                        project.members.keySet().stream()
+                                .map(it -> with(user(it), "access_level", gitlab.role(it)))
+                                .toList()));
+        gitlab.route(
+                "GET " + PROJECT + "/approval_rules",
+                ApprovalRule.class,
+                call -> project.premium
+                        ? gitlab.page(
+                                call,
+                                List.of(object(
+                                        "name",
+                                        "All members",
+                                        "rule_type",
+                                        "any_approver",
+                                        "approvals_required",
+                                        project.requiredApprovals)))
+                        : error(404, "404 Not Found"));
         gitlab.route("GET " + PROJECT + "/push_rule", PushRules.class, this::pushRule);
         gitlab.route("GET " + PROJECT + "/events", Event.class, this::events);
     }
@@ -146,9 +178,17 @@ final class FakeGitLabSettings {
                 call,
                 project.protectedBranches.entrySet().stream()
                         .map(rule -> object(
-                                "name", rule.getKey(),
-                                "push_access_levels", List.of(object("access_level", rule.getValue()))))
+                                "name",
+                                rule.getKey(),
+                                "push_access_levels",
+                                levels(rule.getValue()),
+                                "merge_access_levels",
+                                levels(project.mergeLevel)))
                         .toList());
+    }
+
+    private static List<Map<String, Object>> levels(int lowest) {
+        return List.of(object("access_level", lowest == FakeGitLab.NO_ONE ? 0 : lowest));
     }
 
     private Response pushRule(Call call) {

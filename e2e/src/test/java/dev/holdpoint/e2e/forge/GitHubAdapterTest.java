@@ -255,7 +255,28 @@ class GitHubAdapterTest extends OnForge {
     }
 
     @Test
+    void a_comment_whose_times_differ_by_a_second_is_edited_only_if_github_says_so() {
+        FakeGitHubState state = ((GitHubRepository) hosted).state;
+        FakeGitHubState.Comment comment =
+                state.comment(hosted.comment("ben", number, "/holdpoint plan")).orElseThrow();
+        comment.updated = comment.created.plusSeconds(1);
+        assertThat(forge.comments(number)).extracting(Forge.UserComment::edited).containsExactly(false);
+
+        comment.edited = comment.updated;
+        assertThat(forge.comments(number)).extracting(Forge.UserComment::edited).containsExactly(true);
+    }
+
+    @Test
+    void a_token_that_may_not_list_collaborators_requests_no_review() {
+        ((GitHubRepository) hosted).state.collaboratorsHidden = true;
+        forge.requestReviews(number, List.of(hosted.id("ben")), Optional.empty());
+
+        assertThat(hosted.page(number).reviewers()).isEmpty();
+    }
+
+    @Test
     void a_merge_that_github_does_not_detect_is_awaited_for_two_minutes() {
+        hosted.advance(Duration.ofMinutes(10));
         assertThatThrownBy(() -> forge.markMerged(number, first)).isInstanceOf(Unavailable.class);
         hosted.advance(Duration.ofMinutes(2));
         assertThat(forge.markMerged(number, first)).isPresent();

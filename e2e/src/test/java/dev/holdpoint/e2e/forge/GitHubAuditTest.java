@@ -5,11 +5,15 @@ import static dev.holdpoint.ports.ForgeAudit.Account.OPERATOR;
 import static dev.holdpoint.ports.ForgeAudit.Account.READER;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdpoint.api.BranchRules;
+import dev.holdpoint.api.ForgeSpec;
+import dev.holdpoint.api.MergeMode;
 import dev.holdpoint.e2e.forge.FakeGitHubState.Ruleset;
 import dev.holdpoint.forge.GitHubAudit;
 import dev.holdpoint.forge.GitHubCredential;
 import dev.holdpoint.ports.ForgeAudit;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -19,6 +23,7 @@ import org.junit.jupiter.api.Test;
 
 @InPodLane
 class GitHubAuditTest extends OnForge {
+    private final ForgeSpec spec = new ForgeSpec();
     private GitHubRepository repository;
 
     GitHubAuditTest() {
@@ -43,6 +48,10 @@ class GitHubAuditTest extends OnForge {
                 Stream.of(bypass).map(repository.server::account).collect(Collectors.toSet())));
     }
 
+    private void rule(String branches, String type, Map<String, ?> parameters) {
+        repository.state.rulesets.add(new Ruleset(type, branches, List.of(type), Set.of(), Map.of(type, parameters)));
+    }
+
     private List<String> audit(String account, ForgeAudit.Account role) {
         GitHubCredential credential = repository.credential(account);
         return new GitHubAudit(
@@ -50,8 +59,10 @@ class GitHubAuditTest extends OnForge {
                         () -> credential,
                         Optional.of(repository.server.trust()),
                         repository.server.clock())
-                .audit(role, "main").stream()
-                        .map(problem -> (problem.fatal() ? "fatal: " : "warning: ") + problem.message())
+                .audit(role, "main", spec).stream()
+                        .map(problem -> (problem.fatal() ? "fatal: " : "warning: ")
+                                + (problem.blocksMerge() ? "no merge: " : "")
+                                + problem.message())
                         .toList();
     }
 
@@ -110,13 +121,84 @@ class GitHubAuditTest extends OnForge {
     }
 
     @Test
+    void merges_by_github_need_no_bypass_but_rules_that_can_be_met() {
+        spec.merge = MergeMode.PullRequest;
+        hosted.protect(new HostedRepository.Protection(List.of(), 4, true, true, false));
+        assertThat(audit("operator", OPERATOR))
+                .singleElement()
+                .asString()
+                .startsWith("warning: the operator may not push to main");
+
+        rule(
+                "main",
+                "pull_request",
+                Map.of("required_approving_review_count", 5, "allowed_merge_methods", List.of("rebase")));
+        rule(
+                "main",
+                "required_status_checks",
+                Map.of("required_status_checks", List.of(Map.of("context", "holdpoint", "integration_id", 15))));
+        ruleset("main", List.of("update", "workflows"));
+        assertThat(audit("operator", OPERATOR).stream().skip(1))
+                .containsExactly(
+                        "fatal: no merge: the ruleset \"main\" restricts updates of main, so the operator cannot merge",
+                        "fatal: no merge: the repository's settings and the rules of main allow no common merge method",
+                        "warning: main has rules that Holdpoint cannot check before an apply, and that may refuse the merge (workflows)",
+                        "fatal: no merge: main requires the status check holdpoint from an App that is not the operator",
+                        "fatal: main requires 5 approving reviews, but only 4 can be given");
+    }
+
+    @Test
+    void a_merge_queue_hidden_collaborators_and_unreadable_checks_are_named() {
+        spec.merge = MergeMode.PullRequest;
+        spec.branchRules = BranchRules.All;
+        hosted.protect(new HostedRepository.Protection(List.of("ci/test"), 0, false, false, true));
+        ruleset("main", List.of("merge_queue"), "operator");
+        repository.state.collaboratorsHidden = true;
+        assertThat(audit("operator", OPERATOR))
+                .containsExactly(
+                        "warning: main has a merge queue, which Holdpoint does not use",
+                        "warning: the token may not list the collaborators, so Holdpoint requests no reviews");
+        assertThat(audit("attestor", ATTESTOR)).isEmpty();
+
+        repository.github.apps.install("attestor", Set.of("contents:write", "pull_requests:read"));
+        assertThat(audit("attestor", ATTESTOR))
+                .containsExactly(
+                        "fatal: the attestor lacks Checks: read and Commit statuses: read, so a change waits forever for a required check that needs it");
+    }
+
+    @Test
+    void patterns_and_tag_rules_are_tested_against_our_commits_and_names() {
+        rule(
+                "holdpoint.*",
+                "committer_email_pattern",
+                Map.of("operator", "regex", "pattern", "^(operator@.*|.*@shop.example)$"));
+        rule(
+                "holdpoint.*",
+                "commit_message_pattern",
+                Map.of("operator", "starts_with", "pattern", "WIP", "negate", true));
+        rule("holdpoint/.*", "branch_name_pattern", Map.of("operator", "contains", "pattern", "_", "negate", true));
+        repository.state.tagRulesets.add(new Ruleset("one level", "refs/tags/**", List.of("creation"), Set.of()));
+        repository.state.tagRulesets.add(new Ruleset("all", "refs/tags/**/*", List.of("deletion"), Set.of()));
+
+        assertThat(audit("attestor", ATTESTOR))
+                .singleElement()
+                .asString()
+                .endsWith(
+                        "pushes to holdpoint-ledger (committer_email_pattern refuses \"attestor@holdpoint.invalid\")");
+        assertThat(audit("operator", OPERATOR))
+                .containsExactly(
+                        "fatal: the ruleset \"branch_name_pattern\" refuses this role's pushes to holdpoint/** (branch_name_pattern refuses \"holdpoint/_pr/namespace/change\")",
+                        "warning: the ruleset \"all\" keeps the operator from deleting Holdpoint's tags");
+    }
+
+    @Test
     void a_ruleset_refuses_the_pushes_of_a_role() {
         ruleset("holdpoint.*", List.of("non_fast_forward"));
         ruleset("main", List.of("required_linear_history"));
 
         assertThat(audit("operator", OPERATOR))
                 .containsExactly(
-                        "fatal: the ruleset \"main\" refuses this role's pushes to main (required_linear_history)",
+                        "fatal: no merge: the ruleset \"main\" refuses this role's pushes to main (required_linear_history)",
                         "fatal: the ruleset \"holdpoint.*\" refuses this role's pushes to holdpoint/** (non_fast_forward)");
         assertThat(audit("ben", ATTESTOR))
                 .containsExactly(

@@ -1,9 +1,112 @@
 package dev.holdpoint.e2e.forge;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.holdpoint.ports.Forge;
+import dev.holdpoint.ports.Forge.CommitStatus.State;
+import dev.holdpoint.ports.Forge.MergeResult;
+import dev.holdpoint.ports.Forge.UnmetRule;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
 /** Branch rules and merges on the fake GitHub. */
 @InPodLane
 class GitHubMergeTest extends MergeContract {
     GitHubMergeTest() {
         super(GitHubRepository::withApps);
+    }
+
+    private GitHubRepository github() {
+        return (GitHubRepository) hosted;
+    }
+
+    private void rule(String type, Map<String, ?> parameters) {
+        github().state
+                .rulesets
+                .add(new FakeGitHubState.Ruleset(
+                        type,
+                        "main",
+                        List.of(type),
+                        Set.of(),
+                        parameters.isEmpty() ? Map.of() : Map.of(type, parameters)));
+    }
+
+    @Test
+    void code_owners_threads_and_an_outdated_branch_are_named() throws IOException {
+        github().state.codeOwner = Optional.of(github().server.account("dora"));
+        rule("pull_request", Map.of("require_code_owner_review", true, "required_review_thread_resolution", true));
+        rule("required_status_checks", Map.of("strict_required_status_checks_policy", true));
+        hosted.requestChanges("carl", number, "No.", "more.tf", 1, "Why?");
+        hosted.review("carl", number, HostedRepository.ReviewAction.APPROVE);
+        pushToMain("other.tf", "");
+
+        assertThat(unmet())
+                .extracting(UnmetRule::text)
+                .containsExactly(
+                        "the base branch requires an approving review by a code owner",
+                        "a review thread is not resolved",
+                        "the branch must be up to date with the base branch");
+        assertThat(merge())
+                .isInstanceOfSatisfying(
+                        MergeResult.Refused.class, it -> assertThat(it.why()).contains("code owner", "not up to date"));
+    }
+
+    @Test
+    void classic_protection_is_read_without_administration_and_decides_the_method() {
+        github().state.classic = Map.of(
+                "requiredApprovingReviewCount",
+                1,
+                "requiresLinearHistory",
+                true,
+                "requiredStatusCheckContexts",
+                List.of("ci/test"));
+        assertThat(unmet())
+                .extracting(UnmetRule::kind)
+                .containsExactly(UnmetRule.Kind.CHECK_MISSING, UnmetRule.Kind.REVIEWS);
+
+        hosted.check(head, "ci/test", State.SUCCESS);
+        hosted.review("carl", number, HostedRepository.ReviewAction.APPROVE);
+        github().state.computing = true;
+        assertThat(attestor.unmetRules(pull())).extracting(UnmetRule::kind).containsExactly(UnmetRule.Kind.UNKNOWN);
+        assertThat(operator.merge(pull(), head, "More", BODY)).isInstanceOf(MergeResult.NotYet.class);
+        github().state.computing = false;
+        assertThat(merge()).isInstanceOf(MergeResult.Merged.class);
+        assertThat(onMain("--format=%s")).isEqualTo("More (#1)\nEdit main.tf");
+    }
+
+    @Test
+    void a_check_must_come_from_its_app_and_is_unknown_without_the_permission() {
+        rule(
+                "required_status_checks",
+                Map.of("required_status_checks", List.of(Map.of("context", "ci/test", "integration_id", 15))));
+        hosted.check(head, "ci/test", State.SUCCESS);
+        assertThat(unmet()).extracting(UnmetRule::kind).containsExactly(UnmetRule.Kind.CHECK_MISSING);
+
+        Forge.PullRequest pull = pull();
+        long counted = github().github.counted();
+        attestor.unmetRules(pull);
+        assertThat(github().github.counted()).as("asking again is free").isEqualTo(counted);
+
+        github().github.apps.install("attestor", Set.of("contents:write", "pull_requests:read"));
+        assertThat(hosted.forge("attestor").unmetRules(pull)).singleElement().satisfies(rule -> {
+            assertThat(rule.kind()).isEqualTo(UnmetRule.Kind.UNKNOWN);
+            assertThat(rule.text()).contains("\"ci/test\"", "Checks: read");
+        });
+    }
+
+    @Test
+    void a_merge_queue_is_listed_and_not_used() {
+        rule("merge_queue", Map.of());
+        String entry = "refs/heads/gh-readonly-queue/main/pr-1-" + head;
+        github().state.git.set(entry, head);
+        github().state.git.set("refs/heads/gh-readonly-queue/main-2/pr-2-" + head, head);
+
+        assertThat(operator.mergeQueue("main")).isEqualTo(Map.of(entry, head));
+        assertThat(merge())
+                .isEqualTo(new MergeResult.Refused("the base branch has a merge queue, which Holdpoint does not use"));
     }
 }

@@ -102,6 +102,81 @@ class GitLabAdapterTest extends OnGitLab {
         assertThat(jobs(newer)).extracting(Job::state).containsExactly("success");
     }
 
+    private void keepStatuses() {
+        hosted.advance(Duration.ofSeconds(10));
+        operator.keepStatuses();
+    }
+
+    @Test
+    void the_status_follows_the_merge_requests_pipeline_and_no_tags() {
+        FakeGitLabPipelines pipelines = hosted.gitlab.pipelines;
+        pipelines.mergedResults = true;
+        pipelines.configure(List.of("test"));
+        long first = pipelines.shownFor(head).orElseThrow();
+        long tag = pipelines.start(head, head, "holdpoint/agents/a/r1/carl", "push");
+        setStatus(State.PENDING, "Planning");
+        assertThat(jobs(first)).extracting(Job::name).containsExactly("test", "holdpoint");
+
+        pipelines.configure(List.of("test"));
+        keepStatuses();
+        assertThat(pipelines.shownFor(head).orElseThrow()).isNotEqualTo(first);
+        assertThat(hosted.status(head)).contains(State.PENDING);
+        int before = hosted.requests().size();
+        keepStatuses();
+        operator.keepStatuses();
+        assertThat(hosted.requests()).as("one request in ten seconds").hasSize(before + 1);
+
+        setStatus(State.SUCCESS, "Applied");
+        assertThat(hosted.status(head)).contains(State.SUCCESS);
+        assertThat(jobs(first)).extracting(Job::name, Job::state).contains(tuple("holdpoint", "success"));
+        assertThat(jobs(tag)).isEmpty();
+    }
+
+    @Test
+    void in_a_project_with_ci_a_green_status_waits_for_the_projects_own_pipeline() throws IOException {
+        project.pipelinesMustSucceed = true;
+        hosted.gitlab.pipelines.configure(List.of("test"));
+        hosted.gitlab.pipelines.configure(List.of());
+        project.holdJobs();
+        head = push("ada", BRANCH);
+        setStatus(State.SUCCESS, "No stack is affected");
+        project.runJobs();
+        for (int poll = 0; poll < 5; poll++) {
+            keepStatuses();
+        }
+        assertThat(hosted.gitlab.pipelines.newest(head)).isEmpty();
+        assertThat(attestor.unmetRules(attestor.get(NUMBER).orElseThrow()))
+                .containsExactly(new Forge.UnmetRule(
+                        Forge.UnmetRule.Kind.CHECK_MISSING, "the required pipeline has not started"));
+
+        hosted.gitlab.pipelines.configure(List.of("test"));
+        keepStatuses();
+        assertThat(hosted.status(head)).contains(State.SUCCESS);
+    }
+
+    @Test
+    void an_approval_of_the_same_head_is_cleared_only_if_it_is_too_old() {
+        hosted.review("carl", NUMBER, APPROVE);
+        Instant approved = project.tick();
+        List<Long> carl = List.of(hosted.id("carl"));
+        operator.requestReviews(NUMBER, carl, Optional.empty());
+        operator.requestReviews(NUMBER, carl, Optional.of(approved.minusSeconds(1)));
+        assertThat(project.mergeRequests.get(NUMBER).approvals).hasSize(1);
+
+        operator.requestReviews(NUMBER, carl, Optional.of(approved));
+        assertThat(project.mergeRequests.get(NUMBER).approvals).isEmpty();
+    }
+
+    @Test
+    void a_rate_limit_that_runs_low_is_reported_until_its_reset() {
+        assertThat(operator.isRateLimitLow()).isFalse();
+        hosted.gitlab.requestsPerMinute = 4;
+        operator.get(NUMBER);
+        assertThat(operator.isRateLimitLow()).isTrue();
+        hosted.advance(Duration.ofMinutes(1));
+        assertThat(operator.isRateLimitLow()).isFalse();
+    }
+
     @Test
     void an_approval_and_a_push_are_noticed_although_the_merge_request_keeps_its_time() throws IOException {
         Instant updated = hosted.read(NUMBER, request -> request.updated);

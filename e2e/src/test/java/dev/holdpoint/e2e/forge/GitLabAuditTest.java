@@ -8,12 +8,15 @@ import static dev.holdpoint.ports.ForgeAudit.Account.OPERATOR;
 import static dev.holdpoint.ports.ForgeAudit.Account.READER;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdpoint.api.ForgeSpec;
+import dev.holdpoint.api.MergeMode;
 import dev.holdpoint.forge.GitLabAudit;
 import dev.holdpoint.ports.ForgeAudit;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
@@ -24,6 +27,7 @@ import org.junit.jupiter.api.Test;
 class GitLabAuditTest extends OnGitLab {
     private static final String LEDGER = "holdpoint-ledger";
 
+    private final ForgeSpec spec = new ForgeSpec();
     private Instant expires = Instant.MAX;
 
     @BeforeEach
@@ -42,11 +46,13 @@ class GitLabAuditTest extends OnGitLab {
         int before = hosted.requests().size();
         List<ForgeAudit.Problem> problems = new GitLabAudit(
                         hosted.address(), () -> token, Optional.of(server.trust()), server.clock())
-                .audit(role, "main");
+                .audit(role, "main", spec);
         assertThat(hosted.requests().stream().skip(before)).allMatch(line -> line.startsWith("GET "));
         assertThat(problems).noneMatch(problem -> problem.remedy().isEmpty());
         return problems.stream()
-                .map(problem -> (problem.fatal() ? "fatal: " : "warning: ") + problem.message())
+                .map(problem -> (problem.fatal() ? "fatal: " : "warning: ")
+                        + (problem.blocksMerge() ? "no merge: " : "")
+                        + problem.message())
                 .toList();
     }
 
@@ -104,7 +110,9 @@ class GitLabAuditTest extends OnGitLab {
     void the_role_must_allow_the_push() {
         project.members.put(hosted.account("operator"), DEVELOPER);
         assertProblems(
-                operator(), "fatal: the account may not push to main", "warning: the token may not read the rules");
+                operator(),
+                "fatal: no merge: the account may not push to main",
+                "warning: the token may not read the rules");
 
         project.members.remove(hosted.account("operator"));
         assertProblems(operator(), "fatal: the account may not push to shop/platform/infra");
@@ -122,6 +130,39 @@ class GitLabAuditTest extends OnGitLab {
     }
 
     @Test
+    void for_merges_by_gitlab_the_operator_must_be_allowed_to_merge_but_not_to_push() {
+        spec.merge = MergeMode.PullRequest;
+        project.protectedBranches.put("main", FakeGitLab.NO_ONE);
+        assertProblems(operator(), "warning: the operator may not push to main, so a person must merge");
+
+        project.mergeLevel = FakeGitLab.NO_ONE;
+        project.requiredApprovals = 7;
+        assertProblems(
+                operator(),
+                "fatal: no merge: the account may not merge into main",
+                "warning: the operator may not push",
+                "fatal: main requires 7 approving reviews, but only 6 can be given");
+    }
+
+    @Test
+    void push_and_tag_rules_are_tested_against_our_commits_and_names() {
+        project.pushRule.putAll(Map.of(
+                "commit_message_regex", "JIRA-\\d+|^Holdpoint-Change",
+                "commit_message_negative_regex", "^WIP",
+                "author_email_regex", "@(shop\\.example|holdpoint\\.invalid)$",
+                "branch_name_regex", "^(feature|holdpoint)[-/]",
+                "deny_delete_tag", true));
+        project.protectedTags.addAll(List.of("v*", "*"));
+
+        assertProblems(attestor(), "fatal: the push rule commit_message_regex refuses \"Record approved, entry 1\"");
+        assertProblems(
+                operator(),
+                "fatal: the push rule author_email_regex refuses \"person@requester.holdpoint.invalid\"",
+                "warning: a push rule keeps the operator from deleting",
+                "warning: the rule * protects the tags");
+    }
+
+    @Test
     void settings_that_get_in_the_way_are_named() {
         project.pipelinesMustSucceed = false;
         project.protectedBranches.put("holdpoint*", MAINTAINER);
@@ -134,6 +175,9 @@ class GitLabAuditTest extends OnGitLab {
                 "warning: a merge request can be merged by hand",
                 "fatal: the rule holdpoint* protects Holdpoint's own branches",
                 "fatal: a push rule refuses");
-        assertProblems(attestor(), "warning: GitLab 18.2.1-ee may not tell when an approval was given");
+        assertProblems(
+                attestor(),
+                "warning: GitLab 18.2.1-ee may not tell when an approval was given",
+                "fatal: a push rule refuses");
     }
 }

@@ -1,9 +1,47 @@
 package dev.holdpoint.e2e.forge;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.holdpoint.ports.Forge.CommitStatus.State;
+import dev.holdpoint.ports.Forge.MergeResult;
+import dev.holdpoint.ports.Forge.UnmetRule;
+import java.io.IOException;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
 /** Branch rules and merges on the fake GitLab. */
 @InPodLane
 class GitLabMergeTest extends MergeContract {
     GitLabMergeTest() {
         super(GitLabRepository::premium);
+    }
+
+    @Test
+    void the_pipeline_hides_no_other_rule_and_a_fast_forward_gives_the_head() throws IOException {
+        FakeGitLabProject project = ((GitLabRepository) hosted).project;
+        hosted.protect(new HostedRepository.Protection(List.of(), 0, false, false, true));
+        project.mergeMethod = "ff";
+        project.threadsMustBeResolved = true;
+        hosted.requestChanges("carl", number, "No.", "more.tf", 1, "Why?");
+        pushToMain("other.tf", "");
+        setOurStatus(State.PENDING);
+        assertThat(unmet())
+                .extracting(UnmetRule::text)
+                .containsExactly(
+                        "carl requested changes",
+                        "a review thread is not resolved",
+                        "the branch must be up to date with the base branch");
+
+        project.threadsMustBeResolved = false;
+        hosted.review("carl", number, HostedRepository.ReviewAction.APPROVE);
+        hosted.updateBranch("ada", number);
+        head = pull().headCommit();
+        setOurStatus(State.SUCCESS);
+        project.mergeLevel = FakeGitLab.NO_ONE;
+        assertThat(merge())
+                .isEqualTo(
+                        new MergeResult.Refused("the operator's account may not merge into main (401 Unauthorized)"));
+        project.mergeLevel = FakeGitLab.MAINTAINER;
+        assertThat(merge()).isEqualTo(new MergeResult.Merged(head));
     }
 }

@@ -6,6 +6,8 @@ import static dev.holdpoint.ports.ForgeAudit.Account.READER;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.holdpoint.api.ForgeSpec;
+import dev.holdpoint.api.MergeMode;
 import dev.holdpoint.forge.ForgeAddress;
 import dev.holdpoint.forge.GiteaAudit;
 import dev.holdpoint.git.Trust;
@@ -27,6 +29,7 @@ class GiteaAuditTest {
 
     private final String name = "audited-" + REPOSITORIES.incrementAndGet();
     private final String repo = "/repos/shop/" + name;
+    private final ForgeSpec spec = new ForgeSpec();
     private GiteaServer gitea;
     private GiteaUser admin;
 
@@ -50,8 +53,9 @@ class GiteaAuditTest {
                         () -> token,
                         Optional.of(Trust.context(gitea.caBundle())),
                         Clock.systemUTC())
-                .audit(account, base).stream()
-                        .map(problem -> (problem.fatal() ? "fatal: " : "warning: ") + problem.message() + " -> "
+                .audit(account, base, spec).stream()
+                        .map(problem -> (problem.fatal() ? "fatal: " : "warning: ")
+                                + (problem.blocksMerge() ? "no merge: " : "") + problem.message() + " -> "
                                 + problem.remedy())
                         .toList();
     }
@@ -95,7 +99,7 @@ class GiteaAuditTest {
         assertProblems(
                 audit(OPERATOR, "attestor"),
                 "fatal: the token lacks write:issue ->",
-                "fatal: the account cannot push to main",
+                "fatal: no merge: the account cannot push to main",
                 "fatal: the account can push to holdpoint-ledger");
         assertProblems(
                 audit(ATTESTOR, "operator"),
@@ -111,6 +115,34 @@ class GiteaAuditTest {
         assertThatThrownBy(() -> audit(OPERATOR, "0".repeat(40), "main"))
                 .isInstanceOf(Stalled.class)
                 .hasMessageContaining("HTTP 401");
+    }
+
+    @Test
+    void merges_by_gitea_need_no_push_but_rules_that_can_be_met() {
+        spec.merge = MergeMode.PullRequest;
+        String rule = repo + "/branch_protections/main";
+        // The organization's owner is the one person who can approve.
+        admin.send("PATCH", rule, Map.of("enable_push", false, "required_approvals", 1));
+        assertProblems(
+                audit(OPERATOR, "operator"), "warning: the operator may not push to main, so a person must merge");
+
+        admin.send("PATCH", rule, Map.of("enable_merge_whitelist", true, "required_approvals", 2));
+        admin.send(
+                "PATCH",
+                repo,
+                Map.of(
+                        "has_pull_requests", true,
+                        "allow_merge_commits", false,
+                        "allow_rebase", false,
+                        "allow_rebase_explicit", false,
+                        "allow_squash_merge", false,
+                        "allow_fast_forward_only_merge", false));
+        assertProblems(
+                audit(OPERATOR, "operator"),
+                "warning: the operator may not push",
+                "fatal: no merge: the account cannot merge into main",
+                "fatal: main requires 2 approving reviews, but only 1 can be given",
+                "fatal: no merge: the repository allows no merge style");
     }
 
     @Test

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.holdpoint.api.ForgeSpec;
 import dev.holdpoint.cli.Cli;
 import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.settings.SettingsInput;
@@ -753,7 +754,7 @@ class InitOnGiteaTest {
                                 () -> token,
                                 Optional.of(trust),
                                 Clock.systemUTC())
-                        .audit(ForgeAudit.Account.READER, "main"))
+                        .audit(ForgeAudit.Account.READER, "main", new ForgeSpec()))
                 .singleElement()
                 .matches(problem -> !problem.fatal());
     }

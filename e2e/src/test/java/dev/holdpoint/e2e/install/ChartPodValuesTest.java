@@ -11,9 +11,11 @@ import dev.holdpoint.e2e.cluster.Command;
 import dev.holdpoint.e2e.cluster.GoTool;
 import dev.holdpoint.ports.Installation;
 import dev.holdpoint.ports.OutboundSettings;
+import dev.holdpoint.reconcile.watch.PollPace;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -144,6 +146,20 @@ class ChartPodValuesTest {
         assertThat(operator.at("/spec/containers/1/resources/requests/ephemeral-storage")
                         .asText())
                 .isEqualTo("8Gi");
+    }
+
+    @Test
+    void the_roles_read_the_poll_interval() throws IOException {
+        Map<String, JsonNode> objects = charted("polling: {seconds: 5, idleSeconds: 60}");
+
+        for (String role : List.of("operator", "attestor")) {
+            Map<String, String> environment = environment(pod(objects, role).at("/spec/containers/0"));
+            assertThat(new PollPace(environment, () -> false, Clock.systemUTC()).interval())
+                    .hasSeconds(5);
+            assertThat(environment)
+                    .containsEntry("HOLDPOINT_POLL_IDLE_SECONDS", "60")
+                    .doesNotContainKey("HOLDPOINT_POLL_WEBHOOK_SECONDS");
+        }
     }
 
     @Test

@@ -1,6 +1,7 @@
 package dev.holdpoint.forge;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.holdpoint.api.ForgeSpec;
 import dev.holdpoint.ports.ForgeAudit;
 import java.time.Clock;
 import java.util.ArrayList;
@@ -30,11 +31,11 @@ public final class GitHubAudit implements ForgeAudit {
     }
 
     @Override
-    public List<Problem> audit(Account account, String baseBranch) {
+    public List<Problem> audit(Account account, String baseBranch, ForgeSpec spec) {
         List<Problem> problems = new ArrayList<>(
                 api.app().map(app -> appPermissions(account, app)).orElseGet(() -> tokenPermissions(account)));
         if (problems.stream().noneMatch(Problem::fatal)) {
-            problems.addAll(new GitHubRulesets(api).audit(account, baseBranch));
+            problems.addAll(new GitHubBranchAudit(api, baseBranch, spec).audit(account));
         }
         return problems;
     }
@@ -93,7 +94,10 @@ public final class GitHubAudit implements ForgeAudit {
             problems.add(new Problem(
                     true,
                     "the token cannot see " + address.path() + " (" + repository.message() + ")",
-                    ACCESS + "add the account. In the token's settings, select this repository."));
+                    ACCESS
+                            + "add the account. In the token's settings, select this repository. A fine-grained token also needs the"
+                            + " organization's approval, and never works for an outside collaborator or on another person's repository;"
+                            + " use a GitHub App there."));
             return problems;
         }
         JsonNode may = repository.body().path("permissions");

@@ -36,6 +36,7 @@ public final class GitHubForge implements Forge {
     private final ForgeAddress address;
     private final GitHubApi api;
     private final String repo;
+    private final Map<Long, Instant> awaitedSince = new ConcurrentHashMap<>();
     private final Set<String> createdLabels = ConcurrentHashMap.newKeySet();
 
     /**
@@ -139,9 +140,13 @@ public final class GitHubForge implements Forge {
         PullRequestState state =
                 GitHubJson.pullRequest(found.body(), api.self()).state();
         if (state == PullRequestState.Merged) {
+            awaitedSince.remove(number);
             return Optional.empty();
         }
-        Instant until = JsonFields.time(found.body(), "/updated_at").plus(MERGE_DETECTION);
+        // The push came before the first call, and does not update the pull request until GitHub has detected it.
+        Instant until = awaitedSince
+                .computeIfAbsent(number, any -> found.requiredDate())
+                .plus(MERGE_DETECTION);
         if (state == PullRequestState.Open && found.requiredDate().isBefore(until)) {
             throw new Unavailable("waiting for GitHub to detect the merge");
         }
@@ -223,8 +228,22 @@ public final class GitHubForge implements Forge {
         long own = api.self();
         return allComments(number)
                 .filter(json -> GitHubJson.user(json) != own && GitHubJson.user(json) > 0)
-                .map(GitHubJson::userComment)
+                .map(json -> GitHubJson.userComment(json, isEdited(json)))
                 .toList();
+    }
+
+    /** The two times of a comment that was never edited can differ by a second. Only GraphQL has the time of an edit. */
+    private boolean isEdited(JsonNode comment) {
+        Duration later =
+                Duration.between(JsonFields.time(comment, "/created_at"), JsonFields.time(comment, "/updated_at"));
+        if (!later.equals(Duration.ofSeconds(1))) {
+            return !later.isZero();
+        }
+        return api.query(
+                        "query($id: ID!) { node(id: $id) { ... on IssueComment { lastEditedAt } } }",
+                        Map.of("id", JsonFields.text(comment, "/node_id")))
+                .filter(data -> data.at("/node/lastEditedAt").isNull())
+                .isEmpty();
     }
 
     private Stream<JsonNode> allComments(long number) {

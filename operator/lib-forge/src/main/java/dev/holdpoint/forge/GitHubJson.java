@@ -7,7 +7,6 @@ import static dev.holdpoint.forge.JsonFields.time;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.holdpoint.api.PullRequestState;
 import dev.holdpoint.ports.Forge;
-import java.time.Instant;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
@@ -56,13 +55,8 @@ final class GitHubJson {
         return new Forge.Comment(number(json, "/id"), json.path("body").asText(""));
     }
 
-    static Forge.UserComment userComment(JsonNode json) {
-        Instant created = time(json, "/created_at");
+    static Forge.UserComment userComment(JsonNode json, boolean edited) {
         return new Forge.UserComment(
-                number(json, "/id"),
-                user(json),
-                json.path("body").asText(""),
-                created,
-                !time(json, "/updated_at").equals(created));
+                number(json, "/id"), user(json), json.path("body").asText(""), time(json, "/created_at"), edited);
     }
 }

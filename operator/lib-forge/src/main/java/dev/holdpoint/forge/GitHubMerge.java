@@ -47,14 +47,8 @@ record GitHubMerge(GitHubApi api) {
 
     /** GitHub applies an account's bypass without being asked, so the rules are checked here instead. */
     private Optional<MergeResult> bypassed(Forge.PullRequest pull, GitHubBranch base) {
-        boolean mayBypass = base.rules().stream()
-                .map(rule -> JsonFields.number(rule, "/ruleset_id"))
-                .distinct()
-                .map(id -> api.get(api.repo + "/rulesets/" + id)
-                        .body()
-                        .path("current_user_can_bypass")
-                        .asText())
-                .anyMatch(bypass -> !bypass.equals("never"));
+        GitHubRulesets rulesets = new GitHubRulesets(api);
+        boolean mayBypass = !base.rules().stream().map(rulesets::of).allMatch(GitHubRulesets::bindsMerges);
         List<UnmetRule> unmet = mayBypass
                 ? new GitHubRules(api)
                         .unmet(pull).stream()

@@ -1,16 +1,17 @@
 package dev.holdpoint.forge;
 
 import static dev.holdpoint.forge.GitLabJson.flag;
+import static dev.holdpoint.forge.GitLabProject.matches;
 import static dev.holdpoint.forge.JsonFields.number;
 import static dev.holdpoint.forge.JsonFields.text;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.holdpoint.api.ForgeSpec;
 import dev.holdpoint.ports.ForgeAudit;
 import java.time.Clock;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -24,7 +25,7 @@ public final class GitLabAudit implements ForgeAudit {
     private static final int DEVELOPER = 30;
     private static final int OWNER = 50;
     private static final int EXPIRY_WARNING_DAYS = 14;
-    private static final String LEDGER = "holdpoint-ledger";
+    private static final String LEDGER = OwnPushes.LEDGER;
 
     /** The releases before 18.5. */
     private static final Pattern WITHOUT_APPROVAL_TIMES = Pattern.compile("(?:1[0-7]|18\\.[0-4])\\.");
@@ -43,7 +44,7 @@ public final class GitLabAudit implements ForgeAudit {
     }
 
     @Override
-    public List<Problem> audit(Account account, String baseBranch) {
+    public List<Problem> audit(Account account, String baseBranch, ForgeSpec spec) {
         List<Problem> problems = new ArrayList<>();
         RestClient.Response token = api.get("/personal_access_tokens/self", 400, 401, 403);
         if (token.ok()) {
@@ -63,18 +64,21 @@ public final class GitLabAudit implements ForgeAudit {
             problems.add(Problem.unsafe(
                     true,
                     "the account is an administrator of GitLab, and can approve as anybody",
-                    "use a project access token (Settings > Access tokens) or an ordinary account"));
+                    "use a project access token (Settings > Access tokens) or a service account"));
         }
-        if (account == Account.READER
-                || problems.stream().anyMatch(Problem::fatal)
-                || !checkRole(user.body(), problems)) {
+        if (account == Account.READER || problems.stream().anyMatch(Problem::fatal)) {
+            return problems;
+        }
+        long level = checkRole(user.body(), problems);
+        if (level < DEVELOPER) {
             return problems;
         }
         if (account == Account.OPERATOR) {
-            checkOperator(user.body(), baseBranch, problems);
+            checkOperator(user.body(), level, baseBranch, spec, problems);
         } else {
-            checkAttestor(problems);
+            checkAttestor(spec, problems);
         }
+        problems.addAll(new GitLabPushAudit(project).audit(account));
         return problems;
     }
 
@@ -104,8 +108,8 @@ public final class GitLabAudit implements ForgeAudit {
         }
     }
 
-    /** Returns whether the account can work in the project. */
-    private boolean checkRole(JsonNode user, List<Problem> problems) {
+    /** Returns the account's access level. */
+    private long checkRole(JsonNode user, List<Problem> problems) {
         RestClient.Response member = api.get(project.path() + "/members/all/" + number(user, "/id"), 404);
         long level = member.ok() ? number(member.body(), "/access_level") : 0;
         String remedy = "under Manage > Members, give the account the Maintainer role, or Developer on GitLab Premium";
@@ -115,25 +119,33 @@ public final class GitLabAudit implements ForgeAudit {
         } else if (level >= OWNER) {
             problems.add(warning("the account is an Owner, and can delete the project", remedy));
         }
-        return level >= DEVELOPER;
+        return level;
     }
 
-    private void checkOperator(JsonNode user, String base, List<Problem> problems) {
+    private void checkOperator(JsonNode user, long level, String base, ForgeSpec spec, List<Problem> problems) {
         if (!flag(user, "/bot")) {
-            problems.add(warning(
-                    "the account is not a bot and cannot reset approvals, so reviewers must revoke theirs before each new round",
-                    "use a project access token (Settings > Access tokens)"));
+            problems.add(
+                    warning(
+                            "the account is not a bot and cannot reset approvals, so reviewers must revoke theirs before each new round",
+                            "use a project access token (Settings > Access tokens); on gitlab.com Free, a service account at least needs no seat"));
         }
         RestClient.Response branch = api.get(project.branch(base), 404);
-        if (branch.ok()) {
+        GitLabMergeAudit merging = new GitLabMergeAudit(project, base, spec);
+        if (branch.ok() && MergeProblems.forgeMerges(spec) && !flag(branch.body(), "/can_push")) {
+            merging.mayMerge(branch.body(), rules(), level).ifPresent(problems::add);
+            problems.add(MergeProblems.cannotPush(base, protect(base, "operator")));
+        } else if (branch.ok()) {
             checkProtection(branch.body(), "operator", problems);
         } else {
             problems.add(fatal("the project has no branch " + base, "correct spec.baseBranch of the ChangeRepository"));
         }
-        if (!api.get(project.path())
-                .body()
-                .path("only_allow_merge_if_pipeline_succeeds")
-                .asBoolean()) {
+        problems.addAll(merging.approvals());
+        JsonNode settings = api.get(project.path()).body();
+        if (MergeProblems.forgeMerges(spec)
+                && settings.path("merge_trains_enabled").asBoolean()) {
+            problems.add(MergeProblems.queue(base, "merge train"));
+        }
+        if (!settings.path("only_allow_merge_if_pipeline_succeeds").asBoolean()) {
             problems.add(warning(
                     "a merge request can be merged by hand before its plan is applied",
                     "under Settings > Merge requests > Merge checks, select Pipelines must succeed"));
@@ -141,26 +153,30 @@ public final class GitLabAudit implements ForgeAudit {
         rules().ifPresentOrElse(
                         rules -> rules.stream()
                                 .map(rule -> text(rule, "/name"))
-                                .filter(name -> matches(name, "holdpoint/namespace/name"))
+                                .filter(name -> OwnPushes.of(Account.OPERATOR).branches().stream()
+                                        .anyMatch(own -> matches(name, own)))
                                 .forEach(name -> problems.add(fatal(
                                         "the rule " + name
                                                 + " protects Holdpoint's own branches, which it must move and delete",
                                         PROTECTION + "narrow or remove that rule"))),
-                        () -> problems.add(warning(
-                                "the token may not read the rules for protected branches",
-                                PROTECTION + "check that no rule matches holdpoint/*")));
-        // 404 on GitLab Free, which has no push rules.
-        JsonNode pushRule = api.get(project.path() + "/push_rule", 403, 404).body();
-        if (pushRule.path("commit_committer_check").asBoolean()
-                || pushRule.path("member_check").asBoolean()) {
-            problems.add(fatal(
-                    "a push rule refuses Holdpoint's commits, whose committer is no GitLab user",
-                    "under Settings > Repository > Push rules, clear Reject unverified users and Check whether the commit author"
-                            + " is a GitLab user"));
-        }
+                        () -> problems.add(
+                                warning(
+                                        "the token may not read the rules for protected branches, tags and pushes",
+                                        PROTECTION
+                                                + "check that no rule matches holdpoint/*, and see docs/install/forges.md#push-and-tag-rules")));
     }
 
-    private void checkAttestor(List<Problem> problems) {
+    private void checkAttestor(ForgeSpec spec, List<Problem> problems) {
+        if (api.get(project.path())
+                        .body()
+                        .path("only_allow_merge_if_pipeline_succeeds")
+                        .asBoolean()
+                && !api.get(project.path() + "/pipelines?per_page=1", 403).ok()) {
+            problems.add(new Problem(
+                    MergeProblems.waitsForAll(spec),
+                    "the token cannot read the pipelines, which must succeed",
+                    "under Settings > General > Visibility, enable CI/CD for project members"));
+        }
         RestClient.Response ledger = api.get(project.branch(LEDGER), 404);
         if (ledger.ok()) {
             checkProtection(ledger.body(), "attestor", problems);
@@ -194,6 +210,8 @@ public final class GitLabAudit implements ForgeAudit {
                     .anyMatch(level -> level.hasNonNull("deploy_key_id"));
             problems.add(new Problem(
                     !deployKey,
+                    false,
+                    !deployKey && !name.equals(LEDGER),
                     "the account may not push to " + name
                             + (deployKey
                                     ? ", which is right only if the " + role + " uses the deploy key that may"
@@ -205,12 +223,6 @@ public final class GitLabAudit implements ForgeAudit {
     /** Empty if the token may not read them. */
     private Optional<List<JsonNode>> rules() {
         return api.allIfReadable(project.path() + "/protected_branches", 403);
-    }
-
-    /** A star in a rule matches any text, slashes included. */
-    private static boolean matches(String rule, String branch) {
-        return branch.matches(
-                Arrays.stream(rule.split("\\*+", -1)).map(Pattern::quote).collect(Collectors.joining(".*")));
     }
 
     private static String protect(String branch, String role) {

@@ -40,7 +40,7 @@ public final class GitLabForge implements Forge {
     public GitLabForge(ForgeAddress address, Supplier<String> token, Optional<SSLContext> trust, Clock clock) {
         project = new GitLabProject(address, token, trust, clock);
         api = project.api();
-        statuses = new GitLabStatuses(project);
+        statuses = new GitLabStatuses(project, clock);
         activity = new GitLabActivity(project);
         pushes = new GitLabPushes(project);
     }
@@ -186,6 +186,16 @@ public final class GitLabForge implements Forge {
     @Override
     public void setStatus(String commit, CommitStatus status) {
         statuses.set(commit, status);
+    }
+
+    @Override
+    public void keepStatuses() {
+        statuses.follow();
+    }
+
+    @Override
+    public boolean isRateLimitLow() {
+        return api.isRateLimitLow();
     }
 
     /** GitLab ignores accounts without access. GitLab Free keeps only the first reviewer, so those that people chose go first. */

@@ -41,8 +41,7 @@ record GitLabPipelines(GitLabProject project) {
     }
 
     /** Whether the project's own CI has run for merge requests, or for branches other than the target. */
-    boolean areExpected(JsonNode mergeRequest) {
-        String target = JsonFields.text(mergeRequest, "/target_branch");
+    boolean areExpected(String target) {
         return Stream.of("source=merge_request_event&per_page=1", "source=push&scope=branches&per_page=2")
                 .map(filter -> project.api().get(project.path() + "/pipelines?" + filter, 403))
                 .filter(RestClient.Response::ok)

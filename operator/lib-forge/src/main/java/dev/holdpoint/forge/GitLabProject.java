@@ -5,11 +5,14 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.net.URLEncoder;
 import java.time.Clock;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 
@@ -111,6 +114,12 @@ final class GitLabProject {
     /** The list of a merge request's notes, oldest first, so that a new note moves no other to the next page. */
     String notes(long number) {
         return mergeRequest(number) + "/notes?order_by=created_at&sort=asc";
+    }
+
+    /** Whether a rule for protected branches or tags covers a name. A star matches any text, slashes included. */
+    static boolean matches(String rule, String name) {
+        return name.matches(
+                Arrays.stream(rule.split("\\*+", -1)).map(Pattern::quote).collect(Collectors.joining(".*")));
     }
 
     /** For one segment of a path, or a value in a query. */

@@ -112,7 +112,7 @@ record GitLabRules(GitLabProject project) {
                     .isPresent();
             boolean missing = own
                     ? !settings.path("allow_merge_on_skipped_pipeline").asBoolean()
-                    : pipelines.areExpected(request);
+                    : pipelines.areExpected(JsonFields.text(request, "/target_branch"));
             return missing
                     ? List.of(new UnmetRule(UnmetRule.Kind.CHECK_MISSING, "the required pipeline has not started"))
                     : List.of();

@@ -4,101 +4,210 @@ import static dev.holdpoint.forge.JsonFields.number;
 import static dev.holdpoint.forge.JsonFields.text;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.holdpoint.api.PullRequestState;
 import dev.holdpoint.core.text.Excerpt;
 import dev.holdpoint.ports.Forge;
 import dev.holdpoint.ports.Unavailable;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Sets Holdpoint's commit status. On GitLab a status is a job of a pipeline, and a commit can have several pipelines. The merge
- * request shows the newest, and a job that is left pending keeps an older one from ever finishing.
+ * Sets Holdpoint's commit status. On GitLab a status is a job, and counts only in the pipeline that the merge request shows. That
+ * pipeline may start after the status is set, or be replaced later, so a status that is not green yet is remembered and set again.
  */
 final class GitLabStatuses {
     /** The most characters of a description or a link. */
     private static final int MAX_TEXT = 255;
 
     private static final String PENDING = "pending";
+    private static final Duration FOLLOW_INTERVAL = Duration.ofSeconds(10);
+    private static final Duration FOLLOWED_FOR = Duration.ofDays(7);
+
+    /** A merge request shows a push or a new pipeline a moment after it happened. */
+    private static final int TRIES = 3;
 
     private final GitLabProject project;
     private final RestClient api;
+    private final GitLabPipelines pipelines;
+    private final Clock clock;
+    private final Map<String, Wanted> byCommit = new HashMap<>();
+    private Instant nextFollow = Instant.MIN;
 
-    GitLabStatuses(GitLabProject project) {
-        this.project = project;
-        this.api = project.api();
+    /** The status that a commit should show. */
+    private static final class Wanted {
+        /** The commits whose pipelines may have our job. A merged results pipeline has its own. */
+        final Set<String> commits = new HashSet<>();
+
+        Map<String, Object> job;
+        Instant until;
+        long mergeRequest;
+        long newestPipeline;
+        int tries;
     }
 
-    void set(String commit, Forge.CommitStatus status) {
+    GitLabStatuses(GitLabProject project, Clock clock) {
+        this.project = project;
+        this.api = project.api();
+        this.pipelines = new GitLabPipelines(project);
+        this.clock = clock;
+    }
+
+    synchronized void set(String commit, Forge.CommitStatus status) {
         String state = switch (status.state()) {
             case PENDING -> PENDING;
             case SUCCESS -> "success";
             case FAILURE -> "failed";
         };
-        Map<String, Object> job = new HashMap<>(Map.of(
+        Wanted wanted = byCommit.computeIfAbsent(commit, any -> new Wanted());
+        wanted.job = new HashMap<>(Map.of(
                 "name", Forge.STATUS_NAME, "state", state, "description", Excerpt.of(status.description(), MAX_TEXT)));
         if (!status.link().isEmpty() && status.link().length() <= MAX_TEXT) {
-            job.put("target_url", status.link());
+            wanted.job.put("target_url", status.link());
         }
-        Map<Long, JsonNode> own = ownJobs(commit);
-        List<JsonNode> newest = api.get(project.path() + "/pipelines?order_by=id&sort=desc&per_page=1&sha=" + commit)
-                .rows();
-        if (newest.isEmpty()) {
-            post(commit, job);
-            return;
-        }
-        long shown = number(newest.getFirst(), "/id");
-        own.forEach((pipeline, before) -> {
-            if (pipeline != shown && text(before, "/status").equals(PENDING) && !state.equals(PENDING)) {
-                post(commit, with(job, "pipeline_id", pipeline));
-            }
-        });
-        update(commit, with(job, "pipeline_id", shown), Optional.ofNullable(own.get(shown)));
+        wanted.commits.add(commit);
+        wanted.until = clock.instant().plus(FOLLOWED_FOR);
+        wanted.tries = TRIES;
+        place(commit, wanted);
     }
 
-    /** Our latest job in each pipeline. */
-    private Map<Long, JsonNode> ownJobs(String commit) {
+    /** Sets statuses again whose merge request has a new pipeline. Costs one request in ten seconds while a status is remembered. */
+    synchronized void follow() {
+        Instant now = clock.instant();
+        byCommit.values().removeIf(wanted -> wanted.until.isBefore(now));
+        if (byCommit.isEmpty() || now.isBefore(nextFollow)) {
+            return;
+        }
+        nextFollow = now.plus(FOLLOW_INTERVAL);
+        RestClient.Response newest = api.get(project.path() + "/pipelines?order_by=id&sort=desc&per_page=50", 403);
+        Map.copyOf(byCommit).forEach((commit, wanted) -> {
+            for (JsonNode pipeline : newest.ok() ? newest.rows() : List.<JsonNode>of()) {
+                boolean concerned = text(pipeline, "/sha").equals(commit)
+                        || pipeline.path("ref").asText().startsWith("refs/merge-requests/" + wanted.mergeRequest + "/");
+                if (concerned && number(pipeline, "/id") > wanted.newestPipeline) {
+                    wanted.newestPipeline = number(pipeline, "/id");
+                    wanted.tries = TRIES;
+                }
+            }
+            if (wanted.tries > 0) {
+                wanted.tries--;
+                place(commit, wanted);
+            }
+        });
+    }
+
+    private void place(String commit, Wanted wanted) {
+        Optional<JsonNode> request = mergeRequest(commit);
+        boolean open = request.filter(it -> GitLabJson.state(it) == PullRequestState.Open)
+                .isPresent();
+        // We cannot add a job to a pipeline in a fork.
+        Optional<JsonNode> shown = request.flatMap(it -> pipelines
+                .current(it)
+                .filter(pipeline -> number(pipeline, "/project_id") == number(it, "/target_project_id")));
+        shown.ifPresent(pipeline -> wanted.commits.add(text(pipeline, "/sha")));
+        Map<Long, JsonNode> own = ownJobs(wanted.commits);
+        Optional<JsonNode> before = shown.map(pipeline -> own.remove(number(pipeline, "/id")));
+        // A job that is left pending keeps its pipeline from ever finishing.
+        own.forEach((pipeline, job) -> {
+            if (text(job, "/status").equals(PENDING) && !wanted.job.get("state").equals(PENDING)) {
+                post(text(job, "/sha"), with(wanted.job, "pipeline_id", pipeline));
+            }
+        });
+        long placed = 0;
+        if (shown.isPresent()) {
+            placed = number(shown.get(), "/id");
+            update(
+                    text(shown.get(), "/sha"),
+                    with(with(wanted.job, "pipeline_id", placed), "ref", text(shown.get(), "/ref")),
+                    before);
+        } else if (!pipelines.areExpected(
+                request.map(it -> text(it, "/target_branch")).orElseGet(this::defaultBranch))) {
+            // This creates a pipeline. In a project with CI, ours alone could satisfy "Pipelines must succeed".
+            placed = update(
+                    commit,
+                    open && !GitLabJson.isFork(request.get())
+                            ? with(wanted.job, "ref", text(request.get(), "/source_branch"))
+                            : wanted.job,
+                    own.values().stream().reduce((older, newer) -> newer).filter(any -> request.isEmpty()));
+        }
+        if (request.isPresent()) {
+            wanted.mergeRequest = number(request.get(), "/iid");
+            byCommit.values().removeIf(other -> other != wanted && other.mergeRequest == wanted.mergeRequest);
+            wanted.tries = placed >= wanted.newestPipeline ? 0 : wanted.tries;
+            wanted.newestPipeline = Math.max(placed, wanted.newestPipeline);
+        }
+        if (request.isEmpty()
+                ? wanted.tries == 0
+                : !open || (placed > 0 && wanted.job.get("state").equals("success"))) {
+            byCommit.remove(commit);
+        }
+    }
+
+    /** The merge request whose head this is; an open one if there are several. */
+    private Optional<JsonNode> mergeRequest(String commit) {
+        return api.all(project.path() + "/repository/commits/" + commit + "/merge_requests").stream()
+                .filter(row -> GitLabJson.head(row).equals(commit))
+                .max(Comparator.comparing(row -> GitLabJson.state(row) == PullRequestState.Open))
+                .map(row -> api.get(project.mergeRequest(number(row, "/iid"))).body())
+                .filter(whole -> GitLabJson.head(whole).equals(commit));
+    }
+
+    private String defaultBranch() {
+        return api.get(project.path()).body().path("default_branch").asText("");
+    }
+
+    /** Our latest job in each pipeline of these commits. */
+    private Map<Long, JsonNode> ownJobs(Set<String> commits) {
         long self = project.self();
         Map<Long, JsonNode> own = new TreeMap<>();
-        for (JsonNode job :
-                api.all(project.path() + "/repository/commits/" + commit + "/statuses?name=" + Forge.STATUS_NAME)) {
-            if (job.at("/author/id").asLong() == self) {
-                own.merge(
-                        job.path("pipeline_id").asLong(),
-                        job,
-                        (one, other) -> number(one, "/id") > number(other, "/id") ? one : other);
+        for (String commit : commits) {
+            for (JsonNode job :
+                    api.all(project.path() + "/repository/commits/" + commit + "/statuses?name=" + Forge.STATUS_NAME)) {
+                if (job.at("/author/id").asLong() == self) {
+                    own.merge(
+                            job.path("pipeline_id").asLong(),
+                            job,
+                            (one, other) -> number(one, "/id") > number(other, "/id") ? one : other);
+                }
             }
         }
         own.remove(0L);
         return own;
     }
 
-    private void update(String commit, Map<String, Object> job, Optional<JsonNode> before) {
+    /** Returns the id of the job's pipeline, or 0. */
+    private long update(String commit, Map<String, Object> job, Optional<JsonNode> before) {
         if (before.filter(it -> text(it, "/status").equals(job.get("state"))).isPresent()) {
             if (before.get().path("description").asText("").equals(job.get("description"))) {
-                return;
+                return number(before.get(), "/pipeline_id");
             }
             if (job.get("state").equals(PENDING)) {
-                // GitLab refuses to go from pending to pending. Once the job is canceled, the next request adds a new
-                // one.
+                // GitLab refuses to go from pending to pending. After a cancel, the next request adds a new job.
                 post(commit, with(job, "state", "canceled"));
             }
         }
-        post(commit, job);
+        return post(commit, job);
     }
 
-    /** 404: no branch contains the commit any more, so no page shows its status. */
-    private void post(String commit, Map<String, Object> job) {
+    private long post(String commit, Map<String, Object> job) {
         String path = project.path() + "/statuses/" + commit;
         RestClient.Response response = api.send("POST", path, job, 400, 404, 409);
         if (response.status() == 409) {
             throw new Unavailable("GitLab is updating another status of the commit; Holdpoint retries");
         }
-        if (response.status() == 400 && !response.message().contains("Cannot transition status")) {
+        // Without references, no branch contains the commit, so no page shows its status.
+        if (!response.ok() && !response.message().matches(".*(Cannot transition status|References for commit).*")) {
             throw api.refusal("POST", path, response);
         }
+        return response.body().path("pipeline_id").asLong();
     }
 
     private static Map<String, Object> with(Map<String, Object> job, String key, Object value) {

@@ -1,19 +1,15 @@
 package dev.holdpoint.forge;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.holdpoint.api.ForgeSpec;
 import dev.holdpoint.core.ledger.LedgerFolder;
 import dev.holdpoint.ports.Forge;
 import dev.holdpoint.ports.ForgeAudit;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 
 /**
@@ -43,16 +39,16 @@ public final class GiteaAudit implements ForgeAudit {
     }
 
     @Override
-    public List<Problem> audit(Account account, String baseBranch) {
+    public List<Problem> audit(Account account, String baseBranch, ForgeSpec spec) {
         JsonNode repository = api.get(repo).body();
         List<Problem> problems = new ArrayList<>(rights(account, repository.path("permissions")));
         problems.addAll(GiteaScopes.problems(api, account, address.root()));
         if (account != Account.READER) {
-            problems.addAll(base(account, baseBranch));
+            problems.addAll(base(account, baseBranch, spec));
             problems.addAll(ledger(account));
         }
         if (account == Account.OPERATOR) {
-            problems.addAll(pullRequests(repository));
+            problems.addAll(pullRequests(repository, spec));
             problems.addAll(changeBranches());
         }
         return problems;
@@ -100,7 +96,7 @@ public final class GiteaAudit implements ForgeAudit {
         return List.of();
     }
 
-    private List<Problem> base(Account account, String name) {
+    private List<Problem> base(Account account, String name, ForgeSpec spec) {
         Optional<JsonNode> found = branch(name);
         String rule = "at " + settings + "/branches, in the rule for " + name + ", ";
         if (account == Account.ATTESTOR) {
@@ -123,17 +119,35 @@ public final class GiteaAudit implements ForgeAudit {
             return List.of(unprotected(name, "operator"));
         }
         List<Problem> problems = new ArrayList<>();
+        boolean forgeMerges = MergeProblems.forgeMerges(spec);
         if (!canPush(branch)) {
-            problems.add(new Problem(
-                    true,
-                    "the account cannot push to " + name + ", so applied changes are not merged",
-                    rule + "select \"Allowlist Restricted Push\" and add the operator"));
+            String remedy = rule + "select \"Allowlist Restricted Push\" and add the operator";
+            problems.add(
+                    forgeMerges
+                            ? MergeProblems.cannotPush(name, remedy)
+                            : Problem.blocking(
+                                    "the account cannot push to " + name + ", so applied changes are not merged",
+                                    remedy));
         }
         if (!branch.path("user_can_merge").asBoolean()) {
-            problems.add(new Problem(
-                    false,
-                    "the account cannot merge into " + name + ", so it cannot mark pull requests as merged",
-                    rule + "add the operator to the merge allowlist"));
+            String cannot = "the account cannot merge into " + name;
+            String remedy = rule + "add the operator to the merge allowlist";
+            problems.add(
+                    forgeMerges
+                            ? Problem.blocking(cannot, remedy)
+                            : new Problem(false, cannot + ", so it cannot mark pull requests as merged", remedy));
+        }
+        long required = branch.path("required_approvals").asLong();
+        if (required > 0) {
+            // Neither role approves. If the operator cannot push the ledger, the attestor has another account.
+            int roles = branch(LEDGER).filter(ledger -> !canPush(ledger)).isPresent() ? 2 : 1;
+            MergeProblems.tooFewReviewers(
+                            spec,
+                            name,
+                            required,
+                            GiteaRules.writers(api, repo).size() - roles,
+                            rule + "require fewer approvals, or give more people write access")
+                    .ifPresent(problems::add);
         }
         if (!requiresStatus(branch)) {
             problems.add(new Problem(
@@ -145,15 +159,10 @@ public final class GiteaAudit implements ForgeAudit {
         return problems;
     }
 
-    /** Required checks are glob patterns. */
     private static boolean requiresStatus(JsonNode branch) {
-        return branch.path("enable_status_check").asBoolean()
-                && branch.path("status_check_contexts")
-                        .valueStream()
-                        .map(glob -> Stream.of(glob.asText().split("\\*+", -1))
-                                .map(Pattern::quote)
-                                .collect(Collectors.joining(".*")))
-                        .anyMatch(Forge.STATUS_NAME::matches);
+        return GiteaRules.requiredChecks(branch).stream()
+                .flatMap(glob -> GiteaGlob.compile(glob).stream())
+                .anyMatch(pattern -> pattern.matcher(Forge.STATUS_NAME).matches());
     }
 
     private List<Problem> ledger(Account account) {
@@ -192,7 +201,7 @@ public final class GiteaAudit implements ForgeAudit {
                         + ", then \"Allowlist Restricted Push\" with the " + pusher);
     }
 
-    private List<Problem> pullRequests(JsonNode repository) {
+    private List<Problem> pullRequests(JsonNode repository, ForgeSpec spec) {
         String place = "at " + settings + ", under \"Pull Requests\", select ";
         if (!repository.path("has_pull_requests").asBoolean()) {
             return List.of(new Problem(
@@ -200,11 +209,18 @@ public final class GiteaAudit implements ForgeAudit {
                     "the repository has pull requests turned off",
                     place + "\"Enable Repository Pull Requests\""));
         }
+        if (MergeProblems.forgeMerges(spec) && GiteaMerge.style(repository).isEmpty()) {
+            return List.of(Problem.blocking(
+                    "the repository allows no merge style", place + "one besides \"Manually merged\""));
+        }
         if (!repository.path("allow_manual_merge").asBoolean()
                 || !repository.path("autodetect_manual_merge").asBoolean()) {
             return List.of(new Problem(
                     false,
-                    "applied pull requests may show as closed, or without their files",
+                    (MergeProblems.forgeMerges(spec)
+                                    ? "pull requests that the operator merges by a push"
+                                    : "applied pull requests")
+                            + " may show as closed, or without their files",
                     place + "\"Manually merged\" and \"Enable autodetect manual merge\""));
         }
         return List.of();
@@ -226,8 +242,7 @@ public final class GiteaAudit implements ForgeAudit {
     }
 
     private Optional<JsonNode> branch(String name) {
-        String path = URLEncoder.encode(name, StandardCharsets.UTF_8).replace("%2F", "/");
-        return Optional.of(api.get(repo + "/branches/" + path, 404))
+        return Optional.of(api.get(GiteaRules.branchPath(repo, name), 404))
                 .filter(RestClient.Response::ok)
                 .map(RestClient.Response::body);
     }

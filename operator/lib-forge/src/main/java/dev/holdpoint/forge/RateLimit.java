@@ -17,10 +17,13 @@ final class RateLimit {
 
     private static final Duration LONGEST_PAUSE = Duration.ofHours(1);
 
+    private static final int LOW_SHARE = 5;
+
     private final String root;
     private final Clock clock;
     private Instant pausedUntil = Instant.MIN;
     private Duration nextPause = FIRST_PAUSE;
+    private Instant lowUntil = Instant.MIN;
 
     RateLimit(String root, Clock clock) {
         this.root = root;
@@ -36,6 +39,15 @@ final class RateLimit {
 
     /** @throws Unavailable if the response reports a rate limit */
     synchronized void observe(RestClient.Response response) {
+        Optional<Long> limit = count(response, "RateLimit-Limit");
+        if (count(response, "RateLimit-Remaining")
+                .filter(left -> left * LOW_SHARE < limit.orElse(0L))
+                .isPresent()) {
+            lowUntil = clock.instant()
+                    .plus(capped(count(response, "RateLimit-Reset")
+                            .map(reset -> until(Instant.ofEpochSecond(reset), response))
+                            .orElse(FIRST_PAUSE)));
+        }
         if (response.status() != 429 && response.status() != 403) {
             nextPause = FIRST_PAUSE;
             return;
@@ -53,6 +65,18 @@ final class RateLimit {
             nextPause = capped(nextPause.multipliedBy(2));
         }
         throw limited();
+    }
+
+    /** Whether GitLab's headers have shown that less than a fifth of the limit is left until its reset. */
+    synchronized boolean isLow() {
+        return clock.instant().isBefore(lowUntil);
+    }
+
+    private static Optional<Long> count(RestClient.Response response, String header) {
+        return response.headers()
+                .firstValue(header)
+                .filter(text -> text.matches("[0-9]{1,12}"))
+                .map(Long::parseLong);
     }
 
     private static Duration capped(Duration pause) {

@@ -156,6 +156,10 @@ final class RestClient {
         }
     }
 
+    boolean isRateLimitLow() {
+        return rateLimit.isLow();
+    }
+
     Response get(String path, int... expected) {
         return send("GET", path, null, expected);
     }

@@ -103,7 +103,16 @@ public interface Forge {
     /** Makes this the only one of Holdpoint's labels on the pull request, and creates it in the repository if needed. */
     void setLabel(PullRequest pullRequest, Optional<Label> label);
 
+    /** On GitLab, a status waits for the project's own pipeline; see {@link #keepStatuses}. */
     void setStatus(String commit, CommitStatus status);
+
+    /** Sets statuses again where the forge no longer shows them, or could not show them yet. Call it with each poll. */
+    default void keepStatuses() {}
+
+    /** Whether polls count against a rate limit that is nearly used up. Sends no request. */
+    default boolean isRateLimitLow() {
+        return false;
+    }
 
     /**
      * Requests reviews from those of the accounts that can review the repository. Where a person cannot approve twice, their approval

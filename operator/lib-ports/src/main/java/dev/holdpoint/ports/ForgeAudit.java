@@ -1,11 +1,12 @@
 package dev.holdpoint.ports;
 
+import dev.holdpoint.api.ForgeSpec;
 import java.util.List;
 
 /** Checks how one account and one repository are set up on a forge. Reads only. */
 public interface ForgeAudit {
     /** The problems with this account's rights and the base branch's protection. A site administrator's account is fatal. */
-    List<Problem> audit(Account account, String baseBranch);
+    List<Problem> audit(Account account, String baseBranch, ForgeSpec spec);
 
     /** The role that uses the account. */
     enum Account {
@@ -19,17 +20,23 @@ public interface ForgeAudit {
      *
      * @param fatal false for a warning, also when the token may not read the setting
      * @param beforeProduction whether changes work despite a fatal problem, with less protection
+     * @param blocksMerge whether the merge of an applied change is certain to be refused
      * @param remedy what to click
      */
-    record Problem(boolean fatal, boolean beforeProduction, String message, String remedy) {
+    record Problem(boolean fatal, boolean beforeProduction, boolean blocksMerge, String message, String remedy) {
         /** A problem that, if fatal, keeps the role from working. */
         public Problem(boolean fatal, String message, String remedy) {
-            this(fatal, false, message, remedy);
+            this(fatal, false, false, message, remedy);
+        }
+
+        /** A setting that refuses every merge in the configured mode. */
+        public static Problem blocking(String message, String remedy) {
+            return new Problem(true, false, true, message, remedy);
         }
 
         /** An account with too many rights, or a branch with too little protection. */
         public static Problem unsafe(boolean fatal, String message, String remedy) {
-            return new Problem(fatal, fatal, message, remedy);
+            return new Problem(fatal, fatal, false, message, remedy);
         }
     }
 }

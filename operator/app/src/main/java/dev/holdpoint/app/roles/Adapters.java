@@ -110,19 +110,21 @@ public final class Adapters {
     }
 
     public RoleDependencies parts(Runs runs) {
-        return parts(ports(runs));
+        return parts(ports(runs), WATCH);
     }
 
     /** The same for the operator or the attestor, which download modules. */
-    RoleDependencies parts(Runs runs, RoleCredentials credentials) {
-        return parts(ports(runs)
-                .with(new ModuleCache(
-                        credentials::modules, StaticScan.json(), Clock.systemUTC(), Duration.ofSeconds(10))));
+    RoleDependencies parts(Runs runs, RoleCredentials credentials, Duration pollInterval) {
+        return parts(
+                ports(runs)
+                        .with(new ModuleCache(
+                                credentials::modules, StaticScan.json(), Clock.systemUTC(), Duration.ofSeconds(10))),
+                pollInterval);
     }
 
-    private RoleDependencies parts(Ports ports) {
+    private RoleDependencies parts(Ports ports, Duration pollInterval) {
         return new RoleDependencies(
-                client, ports, OperatorSignatures::good, WATCH, beside, Forges.NONE, Lister.uncached(client));
+                client, ports, OperatorSignatures::good, pollInterval, beside, Forges.NONE, Lister.uncached(client));
     }
 
     private Ports ports(Runs runs) {

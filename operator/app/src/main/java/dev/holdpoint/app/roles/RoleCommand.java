@@ -22,6 +22,7 @@ import dev.holdpoint.ports.RunApi;
 import dev.holdpoint.ports.RunEndpoint;
 import dev.holdpoint.ports.ServerTime;
 import dev.holdpoint.ports.Stalled;
+import dev.holdpoint.ports.SteadyClock;
 import dev.holdpoint.providercache.CacheClient;
 import dev.holdpoint.providercache.CacheServer;
 import dev.holdpoint.reconcile.ChangeReconciler;
@@ -30,6 +31,7 @@ import dev.holdpoint.reconcile.RoleDependencies;
 import dev.holdpoint.reconcile.RunningTasks;
 import dev.holdpoint.reconcile.runs.ProviderRunApi;
 import dev.holdpoint.reconcile.watch.ChangePoller;
+import dev.holdpoint.reconcile.watch.PollPace;
 import dev.holdpoint.runner.transport.RunApiServer;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
@@ -132,9 +134,13 @@ public abstract class RoleCommand implements Callable<Integer> {
                 RoleInformers informers = new RoleInformers(client, asker)) {
             RunEndpoint desk = handover.desk(asker, podField("POD_IP", "status.podIP"));
             OwnJobs own = new OwnJobs();
+            RoleForges adapted = new RoleForges(credentials);
+            PollPace pace = new PollPace(System.getenv(), adapted::isRateLimitLow, new SteadyClock());
             RoleDependencies parts = adapters.parts(
-                            new KubeRuns(client, installation, desk, own, informers.jobs()::mayHave), credentials)
-                    .with(new RoleForges(credentials))
+                            new KubeRuns(client, installation, desk, own, informers.jobs()::mayHave),
+                            credentials,
+                            pace.interval())
+                    .with(adapted)
                     .with(informers.settings());
             Working working = assemble(parts, adapters, files, credentials);
             // It answers only the Jobs that this process started, and a standby starts none.
@@ -145,6 +151,11 @@ public abstract class RoleCommand implements Callable<Integer> {
                             new CacheClient(CacheServer.PORT),
                             parts.ports(),
                             working.changes().changes()));
+            working.watch().follow(pace);
+            Runnable delivered = () -> {
+                pace.delivered();
+                working.pollSoon().run();
+            };
             informers.start(working.watch()::pollSoon);
             Thread.ofPlatform().daemon().name("prefetch").start(new LedgerPrefetch(parts, election::isElected));
             Operator operator = operator(client, election, metrics, working);
@@ -152,7 +163,7 @@ public abstract class RoleCommand implements Callable<Integer> {
             Thread memory = Thread.ofVirtual().name("memory").start(new SpareHeap());
             // Virtual threads are not preempted, and the proof of a long ledger would starve the others.
             Thread watch = Thread.ofPlatform().daemon().name("watch").unstarted(working.watch());
-            try (ForgeTasks forges = new ForgeTasks(asker, parts, credentials, working.pollSoon());
+            try (ForgeTasks forges = new ForgeTasks(asker, parts, credentials, delivered);
                     NotificationTask notifications = new NotificationTask()) {
                 health.started(() -> informers.disconnected(operator.getRuntimeInfo()), working.loops());
                 LOG.info("role={} endpoint={} ready", asker, desk.address());

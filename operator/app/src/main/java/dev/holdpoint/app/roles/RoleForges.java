@@ -45,6 +45,10 @@ public final class RoleForges implements Forges {
         });
     }
 
+    boolean isRateLimitLow() {
+        return forges.values().stream().anyMatch(Forge::isRateLimitLow);
+    }
+
     private Key key(ChangeRepository repository) {
         RepositorySpec spec = repository.getSpec();
         return new Key(

@@ -46,7 +46,7 @@ class ForgeAuditorTest {
                 Lister.uncached(world.kube.client()),
                 world.ports(),
                 List.of(accounts),
-                (repository, any) -> (account, base) -> {
+                (repository, any) -> (account, base, spec) -> {
                     asked.add(account);
                     return problems.get();
                 });

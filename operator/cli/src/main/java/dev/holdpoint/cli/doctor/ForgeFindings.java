@@ -1,5 +1,6 @@
 package dev.holdpoint.cli.doctor;
 
+import dev.holdpoint.api.BranchRules;
 import dev.holdpoint.api.ChangeRepository;
 import dev.holdpoint.api.ForgeAuditStatus;
 import dev.holdpoint.api.ForgeProblemStatus;
@@ -45,6 +46,13 @@ public final class ForgeFindings {
             }
             found.forEach(problem -> findings.add(finding(subject + problem.message + checked, problem)));
             problems |= !found.isEmpty();
+        }
+        if (repository.getSpec().forge.branchRules != BranchRules.All) {
+            findings.add(Finding.warning(
+                    "ChangeRepository " + name
+                            + ": an approved change does not wait for missing checks, required reviews, code owners,"
+                            + " requests for changes, drafts or a merge that would be refused",
+                    "set spec.forge.branchRules to All and sign it (docs/install/forges.md#branch-rules)"));
         }
         if (problems) {
             findings.add(Finding.warning(

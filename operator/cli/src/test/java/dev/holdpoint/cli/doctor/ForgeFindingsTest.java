@@ -2,6 +2,7 @@ package dev.holdpoint.cli.doctor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdpoint.api.BranchRules;
 import dev.holdpoint.api.ChangeRepository;
 import dev.holdpoint.api.ForgeAuditStatus;
 import dev.holdpoint.api.ForgeProblemStatus;
@@ -26,6 +27,7 @@ class ForgeFindingsTest {
         repository.getMetadata().setGeneration(2L);
         repository.setSpec(new RepositorySpec());
         repository.getSpec().forge = new ForgeSpec();
+        repository.getSpec().forge.branchRules = BranchRules.All;
         repository.setStatus(new SettingsStatus());
         repository.getStatus().forgeAudits = Stream.of("operator", "attestor", "reader")
                 .map(account -> {
@@ -52,6 +54,20 @@ class ForgeFindingsTest {
         repository.getSpec().forge = null;
 
         assertThat(ForgeFindings.of(repository, NOW)).isEmpty();
+    }
+
+    @Test
+    void the_rules_that_are_not_checked_are_a_warning() {
+        repository.getSpec().forge.branchRules = null;
+
+        assertThat(ForgeFindings.of(repository, NOW))
+                .hasSize(4)
+                .allMatch(Finding::well)
+                .last()
+                .satisfies(finding -> {
+                    assertThat(finding.what()).contains("does not wait for missing checks, required reviews");
+                    assertThat(finding.remedy().orElseThrow()).contains("spec.forge.branchRules to All");
+                });
     }
 
     @Test

@@ -188,7 +188,8 @@ public final class ForgeAuditor implements Runnable {
     /** An account that cannot be checked may be an administrator's, so a failed check is fatal. */
     private List<Problem> problems(ChangeRepository repository, Account account) {
         try {
-            return audits.apply(repository, account).audit(account, repository.getSpec().baseBranch);
+            return audits.apply(repository, account)
+                    .audit(account, repository.getSpec().baseBranch, repository.getSpec().forge);
         } catch (Unavailable e) {
             return List.of(new Problem(true, "not checked: " + e.getMessage(), "wait until the forge answers again"));
         } catch (Stalled e) {
@@ -206,6 +207,7 @@ public final class ForgeAuditor implements Runnable {
         ForgeProblemStatus status = new ForgeProblemStatus();
         status.fatal = problem.fatal();
         status.beforeProduction = problem.beforeProduction() ? true : null;
+        status.blocksMerge = problem.blocksMerge() ? true : null;
         status.message = line(problem.message());
         status.remedy = line(problem.remedy());
         return status;

@@ -58,6 +58,7 @@ public final class ChangePoller implements Runnable {
     private final Queue<Optional<Set<String>>> moved = new ConcurrentLinkedQueue<>();
 
     private final Semaphore requests = new Semaphore(0);
+    private volatile Predicate<Boolean> due = hasOpenChange -> true;
     private String settings = "";
     private Map<String, String> states = Map.of();
 
@@ -132,8 +133,24 @@ public final class ChangePoller implements Runnable {
     private void pause() throws InterruptedException {
         long shortest = Math.min(interval.toNanos(), SHORTEST_PAUSE.toNanos());
         TimeUnit.NANOSECONDS.sleep(shortest);
-        if (requests.tryAcquire(interval.toNanos() - shortest, TimeUnit.NANOSECONDS)) {
-            requests.drainPermits();
+        long wait = interval.toNanos() - shortest;
+        while (!requests.tryAcquire(wait, TimeUnit.NANOSECONDS) && !due.test(hasOpenChange())) {
+            wait = interval.toNanos();
+        }
+        requests.drainPermits();
+    }
+
+    /** Skips the polls that are not due at this pace. Requested polls always run. */
+    public void follow(PollPace pace) {
+        due = pace::isDue;
+    }
+
+    /** True also if that cannot be read: the next poll reports why. */
+    private boolean hasOpenChange() {
+        try {
+            return !eyes.changes().get().stream().allMatch(eyes.over());
+        } catch (RuntimeException e) {
+            return true;
         }
     }
 

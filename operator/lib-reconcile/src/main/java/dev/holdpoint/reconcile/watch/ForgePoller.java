@@ -224,6 +224,11 @@ public final class ForgePoller implements Runnable {
                 deliver(key, subscriber, activity.changed());
             }
         });
+        try {
+            forge.keepStatuses();
+        } catch (Unavailable | Stalled e) {
+            LOG.warn("forge={} statuses={}", forge.address(), e.getMessage());
+        }
     }
 
     private void failed(Forge forge, Feed feed, RuntimeException failure) {

@@ -14,6 +14,7 @@ import dev.holdpoint.ports.Refs;
 import dev.holdpoint.ports.Repository;
 import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.ports.Unavailable;
+import dev.holdpoint.testing.MovingClock;
 import java.lang.reflect.Proxy;
 import java.time.Clock;
 import java.time.Duration;
@@ -343,6 +344,26 @@ class ChangePollerTest {
         assertThat(polls.tryAcquire(1500, TimeUnit.MILLISECONDS))
                 .as("a third poll")
                 .isFalse();
+        watching.interrupt();
+        watching.join();
+    }
+
+    @Test
+    void a_poll_that_is_not_due_is_skipped_unless_it_is_requested() throws InterruptedException {
+        Semaphore polls = new Semaphore(0);
+        ChangePoller paced = new ChangePoller(
+                new ChangePoller.Eyes(
+                        List::of, spec -> opened("a"), () -> settings, Map::of, List::of, change -> false),
+                change -> {},
+                polls::release,
+                Duration.ofMillis(5));
+        paced.follow(new PollPace(Map.of(), () -> true, new MovingClock()));
+        Thread watching = Thread.ofVirtual().start(paced);
+
+        assertThat(polls.tryAcquire(2, 20, TimeUnit.SECONDS)).isTrue();
+        assertThat(polls.tryAcquire(100, TimeUnit.MILLISECONDS)).isFalse();
+        paced.pollSoon();
+        assertThat(polls.tryAcquire(20, TimeUnit.SECONDS)).isTrue();
         watching.interrupt();
         watching.join();
     }

@@ -1,0 +1,48 @@
+package dev.holdpoint.forge;
+
+import dev.holdpoint.api.BranchRules;
+import dev.holdpoint.api.ForgeSpec;
+import dev.holdpoint.api.MergeMode;
+import dev.holdpoint.ports.ForgeAudit.Problem;
+import java.util.Optional;
+
+/** The audits' findings about merging that all forges share. */
+final class MergeProblems {
+    private MergeProblems() {}
+
+    static boolean forgeMerges(ForgeSpec spec) {
+        return spec.merge == MergeMode.PullRequest;
+    }
+
+    static boolean waitsForAll(ForgeSpec spec) {
+        return spec.branchRules == BranchRules.All;
+    }
+
+    /** With {@code merge: PullRequest}, the operator needs no right to push. */
+    static Problem cannotPush(String base, String remedy) {
+        return new Problem(
+                false,
+                "the operator may not push to " + base
+                        + ", so a person must merge a pull request that also edits other files, was"
+                        + " applied in part, or got a push during the apply",
+                "nothing, if that is acceptable; otherwise " + remedy);
+    }
+
+    /** @param possible how many accounts could approve */
+    static Optional<Problem> tooFewReviewers(ForgeSpec spec, String base, long required, long possible, String remedy) {
+        return Optional.of(new Problem(
+                        waitsForAll(spec) || forgeMerges(spec),
+                        base + " requires " + required + " approving review" + (required == 1 ? "" : "s")
+                                + ", but only " + Math.max(0, possible) + " can be given",
+                        remedy))
+                .filter(any -> required > Math.max(0, possible));
+    }
+
+    /** @param name the forge's word for its merge queue */
+    static Problem queue(String base, String name) {
+        return new Problem(
+                false,
+                base + " has a " + name + ", which Holdpoint does not use",
+                "add each applied pull request to the " + name + " yourself, or let the operator push to " + base);
+    }
+}

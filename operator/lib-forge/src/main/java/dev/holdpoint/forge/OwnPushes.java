@@ -1,0 +1,50 @@
+package dev.holdpoint.forge;
+
+import dev.holdpoint.core.intake.Requester;
+import dev.holdpoint.ports.ForgeAudit.Account;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.regex.PatternSyntaxException;
+
+/**
+ * Examples of what a role pushes, against which the audits test a forge's push rules.
+ *
+ * @param addresses of authors and committers, the committer's first
+ */
+record OwnPushes(List<String> branches, List<String> addresses, List<String> messages) {
+    static final String LEDGER = "holdpoint-ledger";
+
+    /** The tag of a signed vote, which a person pushes and the operator deletes. */
+    static final String TAG = "holdpoint/namespace/change/r1/person";
+
+    static OwnPushes of(Account account) {
+        return account == Account.ATTESTOR
+                ? new OwnPushes(
+                        List.of(LEDGER), List.of("attestor@holdpoint.invalid"), List.of("Record approved, entry 1"))
+                : new OwnPushes(
+                        List.of("holdpoint/namespace/change", "holdpoint/_pr/namespace/change"),
+                        List.of("operator@holdpoint.invalid", "person" + Requester.DOMAIN),
+                        List.of(
+                                "Change namespace/change: Title\n\nHoldpoint-Change: namespace/change",
+                                "Review of namespace/change, round 1\n\nHoldpoint-Change-UID: 1"));
+    }
+
+    /** The first text that a rule's regular expression refuses. A pattern that Java cannot read refuses none. */
+    static Optional<String> refused(String regex, boolean mustMatch, List<String> texts) {
+        try {
+            // The forges use RE2, which writes a named group with a P.
+            Pattern pattern = Pattern.compile(regex.replace("(?P<", "(?<"), Pattern.MULTILINE);
+            return texts.stream()
+                    .filter(text -> pattern.matcher(text).find() != mustMatch)
+                    .findFirst();
+        } catch (PatternSyntaxException e) {
+            return Optional.empty();
+        }
+    }
+
+    /** A text's first line, in quotes. */
+    static String quoted(String text) {
+        return '"' + text.lines().findFirst().orElse("") + '"';
+    }
+}
