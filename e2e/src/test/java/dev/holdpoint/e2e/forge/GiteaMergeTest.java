@@ -9,6 +9,7 @@ import dev.holdpoint.ports.Forge.UnmetRule;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -41,6 +42,36 @@ class GiteaMergeTest extends MergeContract {
         assertThat(unmet()).isEmpty();
         setOurStatus(State.SUCCESS);
         assertThat(merge()).isInstanceOf(MergeResult.Merged.class);
+    }
+
+    @Test
+    void an_attestor_that_administers_the_repository_sees_the_hidden_options() throws IOException {
+        GiteaRepository repository = (GiteaRepository) hosted;
+        hosted.protect(new Protection(List.of(), 0, false, false, true));
+        repository
+                .gitea
+                .admin()
+                .send(
+                        "PATCH",
+                        repository.repo + "/branch_protections/main",
+                        Map.of("block_on_official_review_requests", true, "block_on_outdated_branch", true));
+        operator.requestReviews(number, List.of(hosted.id("carl")), Optional.empty());
+        pushToMain("other.tf", "");
+        setOurStatus(State.SUCCESS);
+        assertThat(unmet()).isEmpty();
+        assertThat(merge())
+                .isInstanceOfSatisfying(
+                        MergeResult.Refused.class, it -> assertThat(it.why()).contains("official review requests"));
+
+        repository
+                .gitea
+                .admin()
+                .send("PUT", repository.repo + "/collaborators/attestor", Map.of("permission", "admin"));
+        assertThat(unmet())
+                .extracting(UnmetRule::text)
+                .containsExactly(
+                        "the base branch requires the requested review by carl",
+                        "the branch must be up to date with the base branch");
     }
 
     @ParameterizedTest
