@@ -153,6 +153,20 @@ class KeptApprovalsTest {
                 .containsExactly(person);
     }
 
+    @ParameterizedTest
+    @CsvSource({"Normal, 1", "Low, 0"})
+    void an_approval_that_came_as_the_round_ended_is_recorded_only_if_it_is_kept(KeptTier tier, int recorded) {
+        publish(policy -> policy.keepApprovals = List.of(tier));
+        shop.vote("ada", 1, "approve");
+
+        assertThat(nextRound().approvals).isEqualTo(recorded + "/1");
+        assertThat(world.context(shop.change())
+                        .history()
+                        .recorded(ShopWorld.UID, 1)
+                        .votes())
+                .hasSize(recorded);
+    }
+
     @Test
     void a_withdrawal_in_a_round_that_the_attestor_forgot_keeps_nothing() {
         approve(policy -> {});

@@ -11,6 +11,8 @@ import dev.holdpoint.core.approval.VoteContext;
 import dev.holdpoint.core.ledger.Fact;
 import dev.holdpoint.core.ledger.KeepRules;
 import dev.holdpoint.core.ledger.KeptRound;
+import dev.holdpoint.core.ledger.ReviewWitnessed;
+import dev.holdpoint.core.ledger.VoteRecorded;
 import dev.holdpoint.core.verdict.Tier;
 import dev.holdpoint.ports.ChangeOperation;
 import dev.holdpoint.ports.Stalled;
@@ -91,8 +93,10 @@ public final class EarlierRounds {
 
     /** Only the ledger entries that earlier rounds lack, for a round that has its order. */
     KeptApprovals unrecorded(ChangeContext context, VoteContext current, RoundReviews reviews, Instant now) {
-        return new KeptApprovals(
-                List.of(), unrecorded(context, count(context, current, reviews, now)), Optional.empty());
+        List<Fact> unrecorded = count(context, current, reviews, now).stream()
+                .flatMap(it -> unrecorded(context, it, false))
+                .toList();
+        return new KeptApprovals(List.of(), unrecorded, Optional.empty());
     }
 
     KeptApprovals keep(
@@ -102,11 +106,12 @@ public final class EarlierRounds {
             VoteContext current,
             RoundReviews reviews,
             Instant now) {
-        List<RoundJudge.Counted> counts = count(context, current, reviews, now);
         ReplanCheck check = new ReplanCheck(rounds, context, standing, sources);
         List<Vote> kept = new ArrayList<>();
         List<String> lost = new ArrayList<>();
-        for (RoundJudge.Counted earlier : counts) {
+        List<Fact> unrecorded = new ArrayList<>();
+        for (RoundJudge.Counted earlier : count(context, current, reviews, now)) {
+            boolean same = false;
             List<Vote> approvals = earlier.votes().sound().stream()
                     .filter(vote ->
                             vote.decision() == Decision.APPROVE && kept.stream().noneMatch(it -> isSameKind(it, vote)))
@@ -122,13 +127,17 @@ public final class EarlierRounds {
             } else if (!approvals.isEmpty()
                     && kept.stream().map(Vote::keptFrom).distinct().count() < KeptRound.MAX) {
                 switch (keep(check, earlier.poll(), current, approvals)) {
-                    case Parsed.Ok<List<Vote>>(var votes) -> kept.addAll(votes);
+                    case Parsed.Ok<List<Vote>>(var votes) -> {
+                        same = true;
+                        kept.addAll(votes);
+                    }
                     case Parsed.Bad<List<Vote>>(var why) -> lost.add(notKept + why);
                 }
             }
+            unrecorded(context, earlier, same).forEach(unrecorded::add);
         }
         return new KeptApprovals(
-                List.copyOf(kept), unrecorded(context, counts), lost.stream().findFirst());
+                List.copyOf(kept), List.copyOf(unrecorded), lost.stream().findFirst());
     }
 
     private static boolean isSameKind(Vote one, Vote other) {
@@ -214,10 +223,20 @@ public final class EarlierRounds {
         return counts;
     }
 
-    private static List<Fact> unrecorded(ChangeContext context, List<RoundJudge.Counted> counts) {
-        return counts.stream()
-                .flatMap(it -> it.unrecorded(context.history().recorded(context.uid(), round(it.poll()))).stream())
-                .toList();
+    /**
+     * A late review is known to be of the current effects, and only its time assigns it to the earlier round. So a late approval is
+     * recorded only if that round has the same effects.
+     */
+    private static Stream<Fact> unrecorded(ChangeContext context, RoundJudge.Counted earlier, boolean withApprovals) {
+        return earlier.unrecorded(context.history().recorded(context.uid(), round(earlier.poll()))).stream()
+                .filter(fact -> withApprovals || !isApproval(fact));
+    }
+
+    private static boolean isApproval(Fact fact) {
+        return (fact instanceof VoteRecorded vote && vote.decision() == Decision.APPROVE)
+                || (fact instanceof ReviewWitnessed seen
+                        && seen.review().decision() == Decision.APPROVE
+                        && !seen.review().dismissed());
     }
 
     private static int round(VoteContext poll) {
