@@ -166,7 +166,7 @@ spec:
                       pattern: "^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$"
                       type: string
                     stacks:
-                      description: Stacks whose changes this person may approve; all when absent.
+                      description: "Stacks whose changes this person may approve; all when absent, none when empty."
                       items:
                         maxLength: 63
                         type: string

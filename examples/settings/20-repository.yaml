@@ -7,6 +7,6 @@ spec:
   url: ${gitUrl}
   caBundle: ${ca}
   baseBranch: main
-  forge: {type: Gitea}
+  forge: {type: Gitea, branchRules: All, merge: PullRequest}
   operatorKey: ${operatorKey}
   attestorKey: ${attestorKey}

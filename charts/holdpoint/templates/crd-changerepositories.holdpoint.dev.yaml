@@ -49,6 +49,25 @@ spec:
                 description: PEM certificates of the CA that signed an https server.
                 maxLength: 65536
                 type: string
+              commits:
+                description: "The addresses and the message prefix of Holdpoint's commits, for a forge with rules about them."
+                properties:
+                  attestorEmail:
+                    description: The same for the attestor's commits to the ledger.
+                    maxLength: 254
+                    pattern: "^[-+._0-9A-Za-z]+@[-.0-9A-Za-z]+$"
+                    type: string
+                  messagePrefix:
+                    description: "Starts the subject of every commit, such as chore: or a ticket number."
+                    maxLength: 40
+                    pattern: "^[!-~]([ -~]*[!-~])?$"
+                    type: string
+                  operatorEmail:
+                    description: "The address of the author and committer of the operator's commits. Default: addresses in holdpoint.invalid."
+                    maxLength: 254
+                    pattern: "^[-+._0-9A-Za-z]+@[-.0-9A-Za-z]+$"
+                    type: string
+                type: object
               forge:
                 description: "The forge that hosts the repository. With it, every change gets a pull request."
                 properties:
@@ -214,7 +233,7 @@ spec:
             - version
             type: object
             x-kubernetes-validations:
-            - rule: self.version == oldSelf.version + 1 || (self.version == oldSelf.version && self.attestorKey == oldSelf.attestorKey && self.baseBranch == oldSelf.baseBranch && has(self.caBundle) == has(oldSelf.caBundle) && (!has(self.caBundle) || self.caBundle == oldSelf.caBundle) && has(self.forge) == has(oldSelf.forge) && (!has(self.forge) || self.forge == oldSelf.forge) && has(self.hostKey) == has(oldSelf.hostKey) && (!has(self.hostKey) || self.hostKey == oldSelf.hostKey) && self.operatorKey == oldSelf.operatorKey && has(self.recovery) == has(oldSelf.recovery) && (!has(self.recovery) || self.recovery == oldSelf.recovery) && has(self.stateCopies) == has(oldSelf.stateCopies) && (!has(self.stateCopies) || self.stateCopies == oldSelf.stateCopies) && self.url == oldSelf.url)
+            - rule: self.version == oldSelf.version + 1 || (self.version == oldSelf.version && self.attestorKey == oldSelf.attestorKey && self.baseBranch == oldSelf.baseBranch && has(self.caBundle) == has(oldSelf.caBundle) && (!has(self.caBundle) || self.caBundle == oldSelf.caBundle) && has(self.commits) == has(oldSelf.commits) && (!has(self.commits) || self.commits == oldSelf.commits) && has(self.forge) == has(oldSelf.forge) && (!has(self.forge) || self.forge == oldSelf.forge) && has(self.hostKey) == has(oldSelf.hostKey) && (!has(self.hostKey) || self.hostKey == oldSelf.hostKey) && self.operatorKey == oldSelf.operatorKey && has(self.recovery) == has(oldSelf.recovery) && (!has(self.recovery) || self.recovery == oldSelf.recovery) && has(self.stateCopies) == has(oldSelf.stateCopies) && (!has(self.stateCopies) || self.stateCopies == oldSelf.stateCopies) && self.url == oldSelf.url)
               message: "holdpoint/S1: raise spec.version by one with every edit; within a version only signatures may change"
               reason: FieldValueForbidden
           status:

@@ -1066,6 +1066,10 @@ spec:
                     description: Its number on the forge; absent until it is opened.
                     minimum: 1.0
                     type: integer
+                  planShownAt:
+                    description: "When an author's pull request first showed a plan of this change, in RFC 3339. Earlier approvals do not count."
+                    maxLength: 40
+                    type: string
                   problem:
                     description: Why the pull request is not up to date.
                     maxLength: 1024

@@ -174,7 +174,7 @@ abstract class ForgeApprovalContract extends OnForge {
     @Test
     void a_review_that_a_force_push_moves_to_the_preview_does_not_count() throws IOException {
         shop().published();
-        String preview = shop.status().plan.head;
+        String preview = shop.page().headCommit();
         WorkingCopy ben = cloneAs("ben").checkout(ForgeShop.BRANCH);
         ben.reword().forcePush(ForgeShop.BRANCH);
         shop.approve("carl");
@@ -193,7 +193,7 @@ abstract class ForgeApprovalContract extends OnForge {
     @Test
     void only_the_latest_undismissed_verdict_for_the_current_preview_counts() throws IOException {
         shop(quorum(2, 0)).published();
-        String firstPreview = shop.status().plan.head;
+        String firstPreview = shop.page().headCommit();
         boolean namesCommits = hosted.features().contains(Feature.REVIEWS_NAME_COMMITS);
         Map<String, String> expected = new HashMap<>(Map.of("ada", "vote-dismissed", "carl", "approve"));
         shop.approve("ada");
@@ -210,6 +210,7 @@ abstract class ForgeApprovalContract extends OnForge {
         assertThat(shop.votes()).isEqualTo(expected);
 
         shop.moveTheBase();
+        shop.roles.planThreshold(6);
         shop.roles.publishRound();
         shop.roles.syncPullRequest();
         assertThat(shop.status().round).isEqualTo(2);
@@ -288,7 +289,7 @@ abstract class ForgeApprovalContract extends OnForge {
         assertThat(afterCounting()).isEqualTo(Phase.Rejected);
         assertThat(shop.status().message).contains("rejected by carl");
         shop.roles.syncPullRequest();
-        assertThat(hosted.status(shop.status().plan.head)).contains(State.FAILURE);
+        assertThat(hosted.status(shop.page().headCommit())).contains(State.FAILURE);
     }
 
     @Test

@@ -319,7 +319,7 @@ abstract class ForgeContract extends OnForge {
                 () -> forge.listOpen(),
                 () -> forge.pushers(pull),
                 () -> forge.unmetRules(pull),
-                () -> forge.merge(pull, head, "More", ""),
+                () -> forge.merge(pull, head, "More", "", true),
                 () -> forge.remarks(number),
                 () -> forge.edit(number, "More", ""),
                 () -> forge.close(number),

@@ -3,17 +3,21 @@ package dev.holdpoint.e2e.forge;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdpoint.api.ApproverRoster;
+import dev.holdpoint.api.BranchRules;
 import dev.holdpoint.api.ChangeRepository;
 import dev.holdpoint.api.ChangeStatus;
 import dev.holdpoint.api.ForgeAccountSpec;
 import dev.holdpoint.api.ForgeReviews;
 import dev.holdpoint.api.ForgeSpec;
+import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.InfrastructureStack;
+import dev.holdpoint.api.MergeMode;
 import dev.holdpoint.api.PersonSpec;
 import dev.holdpoint.api.VoteStatus;
 import dev.holdpoint.ports.Forge;
 import dev.holdpoint.reconcile.ShopAtWork;
 import dev.holdpoint.reconcile.ShopWorld;
+import dev.holdpoint.reconcile.pullrequest.PlanHeads;
 import dev.holdpoint.runner.ApplyGate;
 import dev.holdpoint.testing.GitShop;
 import dev.holdpoint.testing.Processes;
@@ -33,7 +37,8 @@ import java.util.stream.Collectors;
  * the agent; Carl and Dora only review; Mallory has an account and is not on the roster.
  */
 final class ForgeShop implements AutoCloseable {
-    static final String BRANCH = "holdpoint/agents/more-memory";
+    /** The branch of the pull request that Holdpoint opens for the agent's change. */
+    static final String BRANCH = "holdpoint/_pr/agents/more-memory";
 
     final HostedRepository hosted;
     final ShopWorld world;
@@ -110,8 +115,34 @@ final class ForgeShop implements AutoCloseable {
         return status().pullRequest.number;
     }
 
+    /** The branch of the pull request that shows the change. */
+    String branch() {
+        return PlanHeads.isOnSource(roles.change())
+                ? roles.change().getSpec().source.pullRequest.branch
+                : status().pullRequest.branch;
+    }
+
+    /** Signs the settings that {@code init} writes. */
+    static void asTeam(HasMetadata settings) {
+        if (settings instanceof ChangeRepository repository) {
+            repository.getSpec().forge.branchRules = BranchRules.All;
+            repository.getSpec().forge.merge = MergeMode.PullRequest;
+        }
+    }
+
     HostedRepository.PullRequestPage page() {
         return hosted.page(number());
+    }
+
+    /** The agent's next version of its change, with this content of its file. */
+    InfrastructureChange revise(String content) {
+        InfrastructureChange next = new InfrastructureChange();
+        next.getMetadata().setNamespace("agents");
+        next.getMetadata().setName("less-memory");
+        next.setSpec(roles.change().getSpec());
+        next.getSpec().supersedes = roles.change().getMetadata().getName();
+        next.getSpec().source.files.getFirst().content = content;
+        return world.kube.client().resource(next).create();
     }
 
     /** The text of the only comment. */

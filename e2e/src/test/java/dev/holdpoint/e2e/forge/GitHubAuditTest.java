@@ -11,6 +11,7 @@ import dev.holdpoint.api.MergeMode;
 import dev.holdpoint.e2e.forge.FakeGitHubState.Ruleset;
 import dev.holdpoint.forge.GitHubAudit;
 import dev.holdpoint.forge.GitHubCredential;
+import dev.holdpoint.ports.CommitStyle;
 import dev.holdpoint.ports.ForgeAudit;
 import java.util.List;
 import java.util.Map;
@@ -59,7 +60,7 @@ class GitHubAuditTest extends OnForge {
                         () -> credential,
                         Optional.of(repository.server.trust()),
                         repository.server.clock())
-                .audit(role, "main", spec).stream()
+                .audit(role, "main", spec, CommitStyle.DEFAULT).stream()
                         .map(problem -> (problem.fatal() ? "fatal: " : "warning: ")
                                 + (problem.blocksMerge() ? "no merge: " : "")
                                 + problem.message())

@@ -72,7 +72,7 @@ class GitHubMergeTest extends MergeContract {
         hosted.review("carl", number, HostedRepository.ReviewAction.APPROVE);
         github().state.computing = true;
         assertThat(attestor.unmetRules(pull())).extracting(UnmetRule::kind).containsExactly(UnmetRule.Kind.UNKNOWN);
-        assertThat(operator.merge(pull(), head, "More", BODY)).isInstanceOf(MergeResult.NotYet.class);
+        assertThat(operator.merge(pull(), head, "More", BODY, true)).isInstanceOf(MergeResult.NotYet.class);
         github().state.computing = false;
         assertThat(merge()).isInstanceOf(MergeResult.Merged.class);
         assertThat(onMain("--format=%s")).isEqualTo("More (#1)\nEdit main.tf");

@@ -11,6 +11,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.holdpoint.api.ForgeSpec;
 import dev.holdpoint.api.MergeMode;
 import dev.holdpoint.forge.GitLabAudit;
+import dev.holdpoint.ports.CommitStyle;
 import dev.holdpoint.ports.ForgeAudit;
 import java.io.IOException;
 import java.time.Duration;
@@ -46,7 +47,7 @@ class GitLabAuditTest extends OnGitLab {
         int before = hosted.requests().size();
         List<ForgeAudit.Problem> problems = new GitLabAudit(
                         hosted.address(), () -> token, Optional.of(server.trust()), server.clock())
-                .audit(role, "main", spec);
+                .audit(role, "main", spec, CommitStyle.DEFAULT);
         assertThat(hosted.requests().stream().skip(before)).allMatch(line -> line.startsWith("GET "));
         assertThat(problems).noneMatch(problem -> problem.remedy().isEmpty());
         return problems.stream()

@@ -11,6 +11,7 @@ import dev.holdpoint.api.MergeMode;
 import dev.holdpoint.forge.ForgeAddress;
 import dev.holdpoint.forge.GiteaAudit;
 import dev.holdpoint.git.Trust;
+import dev.holdpoint.ports.CommitStyle;
 import dev.holdpoint.ports.ForgeAudit.Account;
 import dev.holdpoint.ports.Stalled;
 import java.time.Clock;
@@ -53,7 +54,7 @@ class GiteaAuditTest {
                         () -> token,
                         Optional.of(Trust.context(gitea.caBundle())),
                         Clock.systemUTC())
-                .audit(account, base, spec).stream()
+                .audit(account, base, spec, CommitStyle.DEFAULT).stream()
                         .map(problem -> (problem.fatal() ? "fatal: " : "warning: ")
                                 + (problem.blocksMerge() ? "no merge: " : "") + problem.message() + " -> "
                                 + problem.remedy())

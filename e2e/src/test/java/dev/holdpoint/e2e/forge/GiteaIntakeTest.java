@@ -12,7 +12,6 @@ import dev.holdpoint.ports.Forge.CommitStatus.State;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -48,25 +47,6 @@ class GiteaIntakeTest extends IntakeContract {
         assertThat(shop.world.git.atServer("show", "main:other/README")).isEqualTo("hi");
         assertThat(filesOf("main")).contains(FILE);
         assertThat(filesOf(BRANCH)).noneMatch(path -> path.startsWith(".holdpoint"));
-    }
-
-    @Test
-    void a_new_round_gets_a_new_preview_commit_and_the_old_click_does_not_count() throws IOException {
-        install();
-        open("dora");
-        nextChange();
-        publish();
-        String first = shop.page().headCommit();
-        shop.approve("carl");
-
-        shop.moveTheBase();
-        publish();
-        attestUntil("the review", () -> !shop.votes().isEmpty());
-
-        assertThat(shop.status().round).isEqualTo(2);
-        assertThat(shop.world.git.atServer("rev-parse", BRANCH + "^")).isEqualTo(first);
-        assertThat(shop.votes()).isEqualTo(Map.of("carl", "vote-elsewhere"));
-        assertThat(changes()).hasSize(1);
     }
 
     @Test

@@ -270,7 +270,11 @@ final class GiteaRepository implements HostedRepository {
     public void updateBranch(String account, long number) {
         head(number);
         gitea.user(account).send("POST", pull(number) + "/update?style=merge", null);
-        String head = head(number);
+        awaitRecorded(number, head(number));
+    }
+
+    @Override
+    public void awaitRecorded(long number, String head) {
         Wait.until(
                 "Gitea has recorded the push",
                 PROCESSED_WITHIN,

@@ -180,6 +180,9 @@ interface HostedRepository extends AutoCloseable {
     /** Merges {@code main} into the pull request's branch, as the button "Update branch" does. */
     void updateBranch(String account, long number);
 
+    /** Waits for a forge that records pushes in the background. */
+    default void awaitRecorded(long number, String head) {}
+
     void setDraft(long number, boolean draft);
 
     /** Requests changes with a text and one line comment. On GitLab the text is a comment. */

@@ -23,6 +23,7 @@ import dev.holdpoint.encryption.PrivateKeys;
 import dev.holdpoint.forge.ForgeAddress;
 import dev.holdpoint.forge.GiteaAudit;
 import dev.holdpoint.git.Trust;
+import dev.holdpoint.ports.CommitStyle;
 import dev.holdpoint.ports.ForgeAudit;
 import dev.holdpoint.settings.CanonicalSettings;
 import dev.holdpoint.testing.Processes;
@@ -754,7 +755,7 @@ class InitOnGiteaTest {
                                 () -> token,
                                 Optional.of(trust),
                                 Clock.systemUTC())
-                        .audit(ForgeAudit.Account.READER, "main", new ForgeSpec()))
+                        .audit(ForgeAudit.Account.READER, "main", new ForgeSpec(), CommitStyle.DEFAULT))
                 .singleElement()
                 .matches(problem -> !problem.fatal());
     }

@@ -76,7 +76,7 @@ abstract class MergeContract extends OnForge {
     MergeResult merge() {
         AtomicReference<MergeResult> result = new AtomicReference<>();
         Wait.until("the forge has answered the merge", Duration.ofSeconds(60), () -> {
-            result.set(operator.merge(pull(), head, "More", BODY));
+            result.set(operator.merge(pull(), head, "More", BODY, true));
             return !(result.get() instanceof MergeResult.NotYet);
         });
         return result.get();
@@ -100,7 +100,13 @@ abstract class MergeContract extends OnForge {
         WorkingCopy copy = cloneAs("operator").checkout("edit");
         copy.git("commit", "-q", "--allow-empty", "-m", "Preview");
         head = copy.push("edit");
-        await("the push is processed", () -> operator.hasProcessed(pull(), head));
+        awaitPush(head);
+    }
+
+    private void awaitPush(String commit) {
+        await("the pull request has the new head", () -> pull().headCommit().equals(commit));
+        hosted.awaitRecorded(number, commit);
+        unmet();
     }
 
     @Test
@@ -153,7 +159,7 @@ abstract class MergeContract extends OnForge {
         for (State ours : List.of(State.FAILURE, State.PENDING)) {
             setOurStatus(ours);
             assertThat(unmet()).isEmpty();
-            assertThat(operator.merge(pull(), head, "More", BODY)).isNotInstanceOf(MergeResult.Merged.class);
+            assertThat(operator.merge(pull(), head, "More", BODY, true)).isNotInstanceOf(MergeResult.Merged.class);
         }
         setOurStatus(State.SUCCESS);
         assertThat(merge()).isEqualTo(new MergeResult.Merged(onMain("-1", "--format=%H")));
@@ -196,7 +202,7 @@ abstract class MergeContract extends OnForge {
     void a_moved_head_a_conflict_or_a_closed_pull_request_is_not_merged() throws IOException {
         Forge.PullRequest approved = pull();
         String moved = ada.commit("again.tf", "").push("edit");
-        assertThat(operator.merge(approved, head, "More", BODY)).isEqualTo(new MergeResult.HeadMoved());
+        assertThat(operator.merge(approved, head, "More", BODY, true)).isEqualTo(new MergeResult.HeadMoved());
         assertThat(attestor.unmetRules(approved)).extracting(UnmetRule::kind).contains(UnmetRule.Kind.UNKNOWN);
 
         head = moved;
@@ -204,7 +210,9 @@ abstract class MergeContract extends OnForge {
         UnmetRule conflict =
                 new UnmetRule(UnmetRule.Kind.MERGE_REFUSED, "the pull request conflicts with the base branch");
         await("the conflict is found", () -> attestor.unmetRules(pull()).contains(conflict));
-        await("the merge is refused", () -> operator.merge(pull(), head, "More", BODY) instanceof MergeResult.Refused);
+        await(
+                "the merge is refused",
+                () -> operator.merge(pull(), head, "More", BODY, true) instanceof MergeResult.Refused);
 
         hosted.closePullRequest("ada", number);
         assertThat(merge()).isEqualTo(new MergeResult.Refused("the pull request is closed"));
@@ -236,7 +244,7 @@ abstract class MergeContract extends OnForge {
                 .commit("one.tf", "")
                 .commit("two.tf", "")
                 .push("edit");
-        await("Ben's push is processed", () -> operator.hasProcessed(pull(), pushed));
+        awaitPush(pushed);
 
         assertThat(operator.pushes(pull()))
                 .filteredOn(push -> push.account() != hosted.id("ada"))

@@ -105,11 +105,16 @@ abstract class OnTriggeredStack extends OnForge {
         shop.roles.follow(change);
     }
 
-    /** Plans the current round, and waits until the forge shows the commit with its preview. */
+    /** Plans the current round, and waits until the forge shows the head that people approve. */
     void publish() {
         shop.roles.publishRound();
+        awaitHead();
+    }
+
+    /** Updates the pull request, and waits until the forge shows the head of its branch. */
+    void awaitHead() {
         sync();
-        String branch = shop.roles.change().getSpec().source.pullRequest.branch;
+        String branch = shop.branch();
         if (branch != null) {
             String head = shop.world.git.atServer("rev-parse", branch);
             takeInUntil(
@@ -141,16 +146,20 @@ abstract class OnTriggeredStack extends OnForge {
 
     /** Takes the approved change through the apply gate, and lets the roles finish it. */
     void apply(ApplyOutcome outcome) {
+        runApplyPod(outcome);
+        settle();
+    }
+
+    void runApplyPod(ApplyOutcome outcome) {
         shop.roles.name(ShopAtWork.POD);
         ApplyGate gate = shop.roles.gate(
                 shop.roles.with(shop.world.ports().plans(), shop.world.ports().stateStore()),
                 shop.roles.assignment(),
                 () -> {});
-        assertThat(gate.open(ShopAtWork.RENDERED)).isInstanceOf(ApplyGate.Opening.Go.class);
+        assertThat(gate.open(shop.roles.rendered())).isInstanceOf(ApplyGate.Opening.Go.class);
         gate.finish(outcome);
         shop.world.runs.pods.clear();
         shop.world.runs.sights.clear();
-        settle();
     }
 
     void settle() {

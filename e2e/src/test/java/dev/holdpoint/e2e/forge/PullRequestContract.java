@@ -15,6 +15,7 @@ import dev.holdpoint.reconcile.ShopAtWork;
 import dev.holdpoint.reconcile.ShopWorld;
 import dev.holdpoint.reconcile.watch.ForgePoller;
 import dev.holdpoint.runner.ApplyGate;
+import dev.holdpoint.testing.Shop;
 import io.fabric8.kubernetes.api.model.Event;
 import java.io.IOException;
 import java.time.Clock;
@@ -66,7 +67,7 @@ abstract class PullRequestContract extends OnForge {
                 () -> {});
         assertThat(gate.open(ShopAtWork.RENDERED)).isInstanceOf(ApplyGate.Opening.Go.class);
         shop.roles.syncPullRequest();
-        assertThat(hosted.status(shop.status().plan.head)).contains(State.PENDING);
+        assertThat(hosted.status(shop.page().headCommit())).contains(State.PENDING);
         gate.finish(new ApplyOutcome.Applied(0, 0));
         shop.world.runs.pods.clear();
         shop.world.runs.sights.clear();
@@ -79,7 +80,7 @@ abstract class PullRequestContract extends OnForge {
     }
 
     private String branches() {
-        return shop.world.git.atServer("branch", "--list", "holdpoint/*");
+        return shop.world.git.atServer("for-each-ref", "refs/heads/holdpoint", "refs/holdpoint");
     }
 
     @Test
@@ -93,13 +94,20 @@ abstract class PullRequestContract extends OnForge {
                 .containsExactly("holdpoint/tier-" + shop.status().tier.name().toLowerCase(Locale.ROOT));
         assertThat(shop.page().reviewers())
                 .containsExactlyInAnyOrder(hosted.id("ada"), hosted.id("carl"), hosted.id("dora"));
-        assertThat(hosted.status(preview)).contains(State.PENDING);
+        String head = shop.page().headCommit();
+        assertThat(hosted.status(head)).contains(State.PENDING);
+        assertThat(shop.world.git.atServer("diff", "--name-only", "main", head)).isEqualTo("shop/more.tf");
+        assertThat(shop.world.git.atServer("show", "--name-only", "--format=%B", head))
+                .as("the plan commit")
+                .startsWith("Plan for " + Shop.STACK + ": +")
+                .contains("terraform_data.alarm", "Holdpoint-Plan-SHA256: " + shop.status().plan.digest)
+                .doesNotContain("shop/more.tf");
 
         int before = hosted.requests().size();
         shop.roles.syncPullRequest();
         assertThat(hosted.requests().stream().skip(before))
-                .as("reads of the pull request, our comment and the comment commands")
-                .hasSize(3)
+                .as("reads of the pull request, our comment, the commands and people's remarks")
+                .hasSizeLessThanOrEqualTo(6)
                 .allMatch(request -> request.startsWith("GET "));
 
         hosted.editComment("ben", shop.number(), shop.status().pullRequest.comment, "Harmless.");
@@ -111,10 +119,10 @@ abstract class PullRequestContract extends OnForge {
         assertThat(shop.status().message).isEqualTo("applied and merged");
         assertThat(shop.status().pullRequest.state).isEqualTo(PullRequestState.Merged);
         assertThat(shop.page().state()).isEqualTo(PullRequestState.Merged);
-        assertThat(shop.page().headCommit()).isEqualTo(shop.status().branch.changeCommit);
+        assertThat(shop.page().headCommit()).isEqualTo(head);
         checkMergedPage();
         assertThat(shop.comment()).contains("**Applied**", "approved by `carl`", review);
-        assertThat(hosted.status(shop.status().branch.changeCommit)).contains(State.SUCCESS);
+        assertThat(hosted.status(head)).contains(State.SUCCESS);
         assertThat(shop.world.git.atServer("log", "--name-only", "--format=", "main"))
                 .contains("shop/more.tf")
                 .doesNotContain(".holdpoint");
@@ -242,6 +250,7 @@ abstract class PullRequestContract extends OnForge {
     @Test
     void a_pull_request_that_somebody_else_opened_from_our_branch_is_replaced() throws IOException {
         shop().roles.publish();
+        shop.world.git.atServer("branch", ForgeShop.BRANCH, shop.status().branch.changeCommit);
         hosted.open("ben", ForgeShop.BRANCH, "Harmless", "<!-- holdpoint:change  " + ShopWorld.UID + " -->");
 
         settle();

@@ -34,8 +34,8 @@ abstract class SeveralStacksContract extends OnSeveralStacks {
         awaitReviews(BRANCH, 1, STACKS);
 
         assertThat(git("rev-list", "--count", base + ".." + BRANCH))
-                .as("the edit and one preview commit")
-                .isEqualTo("2");
+                .as("the author's commit alone")
+                .isEqualTo("1");
         assertThat(hosted.comments(number))
                 .singleElement()
                 .asString()

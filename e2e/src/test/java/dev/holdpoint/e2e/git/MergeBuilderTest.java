@@ -65,6 +65,7 @@ class MergeBuilderTest {
         context = new GitScene(folder);
         repository = context.repository(GitRole.OPERATOR);
         change = ofFiles(replacing("infra/shop/main.tf", "replaced\n"));
+        change.getSpec().stacks = List.of("shop");
         Refs refs = repository.fetch();
         base = refs.at("refs/heads/main").orElseThrow();
         BuildResult built = new ChangeBuilder(repository, context.operator.ident(), new StackSpec())

@@ -1,52 +1,25 @@
 package dev.holdpoint.e2e.install;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.abort;
 
-import dev.holdpoint.e2e.cluster.Cache;
-import dev.holdpoint.e2e.cluster.ClusterInstallation;
 import dev.holdpoint.e2e.cluster.Command;
-import dev.holdpoint.e2e.cluster.EmptyCluster;
-import dev.holdpoint.e2e.cluster.GoTool;
-import dev.holdpoint.e2e.cluster.GoTools;
-import dev.holdpoint.e2e.cluster.InstalledCluster;
-import dev.holdpoint.e2e.cluster.LocalCluster;
-import dev.holdpoint.e2e.cluster.NativeCluster;
-import dev.holdpoint.e2e.cluster.Progress;
 import dev.holdpoint.e2e.cluster.TextFile;
 import dev.holdpoint.e2e.cluster.Wait;
-import dev.holdpoint.e2e.dist.CliArchive;
-import dev.holdpoint.e2e.dist.ReleaseInfo;
 import dev.holdpoint.e2e.docs.DocPage;
-import dev.holdpoint.e2e.forge.GiteaServer;
-import dev.holdpoint.e2e.forge.GiteaSetup;
-import dev.holdpoint.e2e.image.Images;
-import dev.holdpoint.e2e.registry.LocalRegistry;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Base64;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import java.util.function.UnaryOperator;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /**
  * The commands of {@code docs/start/getting-started.md}, by one person, from an empty cluster to a merged pull request. The controller manager
  * and the scheduler run as service accounts, as on Gardener.
  */
-class FirstPullRequestTest {
-    private static final Path ROOT =
-            Path.of(System.getProperty("holdpoint.root", ".")).toAbsolutePath().normalize();
-    private static final String REPOSITORY = "/repos/" + ExampleShop.REPOSITORY;
-    private static final String AS_AGENT = "holdpoint propose --kubeconfig ~/agent.kubeconfig";
+class FirstPullRequestTest extends OnEmptyCluster {
     private static final String DEV = """
             module "checkout" {
               source   = "../../modules/service"
@@ -55,123 +28,33 @@ class FirstPullRequestTest {
             }
             """;
 
-    private final Cache cache = Cache.ofThisMachine();
-    private final Progress progress = new Progress(System.err, cache);
-    private final ExampleShop shop = new ExampleShop(ROOT, cache, EmptyCluster.NAME, progress);
-
-    @TempDir
-    private Path folder;
-
-    private volatile String image;
-    private Kubectl admin;
-    private GiteaServer gitea;
-    private NewUser ada;
-
     @Test
     void four_commands_lead_to_a_pull_request_with_a_plan() throws IOException {
-        InstalledCluster.trouble()
-                .or(() -> new GoTools(ROOT, cache, progress).unavailable(GoTool.GITEA))
-                .ifPresent(why -> abort(why));
         DocPage page = DocPage.of(ROOT, "docs/start/getting-started.md");
         List<String> commands = Stream.of("init", "install", "agent kubeconfig", "propose")
                 .map(name -> page.block("holdpoint " + name).strip())
                 .toList();
-        try (EmptyCluster empty = EmptyCluster.start(surroundings())) {
-            try {
-                prepare(empty.cluster());
-                // Without a terminal, answers are flags. Gitea and the registry have a private CA, and the node has the
-                // image.
-                ada.type(commands.get(0) + " --yes --repo " + shop.gitUrl(empty.cluster()) + " --ca-file "
-                        + ada.authority() + " --provider-registry "
-                        + LocalRegistry.url(empty.cluster()) + " --provider-ca-file " + ada.authority()
-                        + " --set pullPolicy=Never");
-                String installed = ada.type(commands.get(1));
-                ada.type(commands.get(2));
-                edit("live/dev/main.tf", "replicas = 1", "replicas = 3");
-                String proposed = ada.type(commands.get(3));
+        onEmptyCluster(DEV, cluster -> {
+            ServiceAccountControlPlane.grant(admin);
+            ServiceAccountControlPlane.restart(cluster, admin);
+            ada.type(commands.get(0) + initFlags(cluster));
+            String installed = ada.type(commands.get(1));
+            ada.type(commands.get(2));
+            edit("live/dev/main.tf", "replicas = 1", "replicas = 3");
+            String proposed = ada.type(commands.get(3));
 
-                String pull = pullRequest(proposed);
-                assertThat(comments(pull))
-                        .anyMatch(comment -> comment.contains("Plan: 2 to add")
-                                && comment.contains("module.checkout.terraform_data.deployment"));
-                assertThat(installed).contains(commands.get(2), "create secret generic", "state import");
-                theSharedAccountIsAStepBeforeProduction(installed);
-                noKeyIsLeftBehind();
-                otherWorkloadsRun();
-                installAgainChangesNothing(commands.get(1));
-                installRefusesWhatWouldStopStacks(commands.get(1));
-                adaApprovesTheRevision(proposed);
-            } catch (AssertionError | RuntimeException e) {
-                describe();
-                throw e;
-            }
-        }
-    }
-
-    private ClusterInstallation surroundings() {
-        return new ClusterInstallation() {
-            @Override
-            public void surround(LocalCluster cluster) {
-                shop.start(cluster);
-            }
-
-            @Override
-            public void prepare(LocalCluster cluster) {
-                image = new Images(ROOT, cache, progress)
-                        .importTo(cluster, Optional.empty())
-                        .holdpoint();
-            }
-
-            @Override
-            public void install(LocalCluster cluster) {}
-        };
-    }
-
-    private void prepare(NativeCluster cluster) throws IOException {
-        admin = new Kubectl(cluster.kubectl(), cluster.adminKubeconfig());
-        ServiceAccountControlPlane.grant(admin);
-        ServiceAccountControlPlane.restart(cluster, admin);
-        gitea = shop.gitea(cluster);
-        gitea.user("operator")
-                .post(
-                        REPOSITORY + "/contents/live/dev/main.tf",
-                        Map.of(
-                                "message",
-                                "Add dev",
-                                "content",
-                                Base64.getEncoder().encodeToString(DEV.getBytes(StandardCharsets.UTF_8))));
-        GiteaSetup.shareAccount(gitea, ExampleShop.REPOSITORY);
-        ada = new NewUser(
-                Files.createDirectory(folder.resolve("ada")),
-                cluster.adminKubeconfig(),
-                cluster.authority().certificateFile());
-        ReleaseInfo release = ReleaseInfo.of(ROOT, Optional.of(image));
-        ada.unpack(new CliArchive(ROOT, cache, progress).write(release, folder.resolve("dist")), release.name());
-        ada.signUp(gitea, ExampleShop.REPOSITORY);
-        Files.writeString(ada.home().resolve("read-token"), gitea.token("reader") + "\n");
-        Files.writeString(ada.home().resolve("bot-token"), gitea.token("operator") + "\n");
-    }
-
-    private void edit(String file, String from, String to) throws IOException {
-        Path path = ada.checkout().resolve(file);
-        assertThat(path).content().contains(from);
-        Files.writeString(path, Files.readString(path).replace(from, to));
-    }
-
-    private static String found(String pattern, String text) {
-        Matcher matcher = Pattern.compile(pattern).matcher(text);
-        assertThat(matcher.find()).as("%s in %s", pattern, text).isTrue();
-        return matcher.group(1);
-    }
-
-    private static String pullRequest(String proposed) {
-        return found("Review: https://\\S+/pulls/(\\d+)", proposed);
-    }
-
-    private List<String> comments(String pull) {
-        return gitea.user("ada")
-                .get(REPOSITORY + "/issues/" + pull + "/comments")
-                .findValuesAsText("body");
+            String pull = pullRequest(proposed);
+            assertThat(comments(pull))
+                    .anyMatch(comment -> comment.contains("Plan: 2 to add")
+                            && comment.contains("module.checkout.terraform_data.deployment"));
+            assertThat(installed).contains(commands.get(2), "create secret generic", "state import");
+            theSharedAccountIsAStepBeforeProduction(installed);
+            noKeyIsLeftBehind();
+            otherWorkloadsRun();
+            installAgainChangesNothing(commands.get(1));
+            installRefusesWhatWouldStopStacks(commands.get(1));
+            adaApprovesTheRevision(proposed);
+        });
     }
 
     private void theSharedAccountIsAStepBeforeProduction(String installed) {
@@ -293,17 +176,5 @@ class FirstPullRequestTest {
                 () -> gitea.user("ada").get(pull).path("merged").asBoolean());
         assertThat(ada.type("git fetch -q && git show origin/main:live/dev/main.tf"))
                 .contains("replicas = 4");
-    }
-
-    private void describe() {
-        if (admin != null) {
-            System.err.println(
-                    admin.attempt("get", "pods,ichg", "-A", "-o", "wide").output());
-            for (String role : List.of("operator", "attestor", "canary")) {
-                System.err.println(admin.attempt(
-                                "logs", "-n", "holdpoint-system", "-l", "app.kubernetes.io/name=" + role, "--tail=40")
-                        .output());
-            }
-        }
     }
 }

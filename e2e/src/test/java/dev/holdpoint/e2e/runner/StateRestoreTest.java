@@ -15,6 +15,7 @@ import dev.holdpoint.core.apply.ApplyOutcome;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.ledger.ChangeEnded;
 import dev.holdpoint.core.ledger.History;
+import dev.holdpoint.ports.Refs;
 import dev.holdpoint.ports.RunApi.Assignment;
 import dev.holdpoint.ports.StateHead;
 import dev.holdpoint.ports.StateStore;
@@ -27,6 +28,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -142,7 +144,7 @@ final class StateRestoreTest {
             assertThat(end.state().orElseThrow().serialBefore()).isEqualTo(newerSerial);
             assertThat(end.state().orElseThrow().serialAfter()).isEqualTo(newerSerial + 1);
         });
-        assertThat(AppliedCommit.byStack(history))
+        assertThat(AppliedCommit.byStack(history, history.proven(), new Refs(new TreeMap<>())))
                 .as("a restore applies no commit")
                 .isEmpty();
         Processes.must(place.world.clone, "git", "fetch", "-q", "origin");

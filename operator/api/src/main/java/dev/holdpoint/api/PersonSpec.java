@@ -37,7 +37,7 @@ public final class PersonSpec {
     public List<ForgeAccountSpec> forgeAccounts;
 
     @Size(max = 64)
-    @JsonPropertyDescription("Stacks whose changes this person may approve; all when absent.")
+    @JsonPropertyDescription("Stacks whose changes this person may approve; all when absent, none when empty.")
     public List<@Size(max = 63) String> stacks;
 
     @JsonPropertyDescription("The highest tier that this person may approve. Default: Critical.")

@@ -33,6 +33,11 @@ public final class PullRequestStatus {
     @JsonPropertyDescription("The last round for which reviewers were requested.")
     public Integer reviewersRound;
 
+    @Size(max = 40)
+    @JsonPropertyDescription(
+            "When an author's pull request first showed a plan of this change, in RFC 3339. Earlier approvals do not count.")
+    public String planShownAt;
+
     @Size(max = 1024)
     @JsonPropertyDescription(
             "Why the change was withdrawn on the forge, for example because its pull request was closed.")

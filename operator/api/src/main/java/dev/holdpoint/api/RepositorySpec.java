@@ -58,6 +58,10 @@ public final class RepositorySpec {
     public ForgeSpec forge;
 
     @JsonPropertyDescription(
+            "The addresses and the message prefix of Holdpoint's commits, for a forge with rules about them.")
+    public CommitsSpec commits;
+
+    @JsonPropertyDescription(
             "A bucket for encrypted copies of the stacks' states. With it, no apply starts until the current state is copied.")
     public StateCopiesSpec stateCopies;
 }

@@ -69,7 +69,7 @@ final class CapabilityGateTest {
     }
 
     private void allow(String person, String name, String commit) {
-        shop.git(person, "fetch", "-q", "origin");
+        shop.git(person, "fetch", "-q", "origin", "+refs/holdpoint/*:refs/holdpoint/*");
         shop.git(
                 person,
                 "-c",

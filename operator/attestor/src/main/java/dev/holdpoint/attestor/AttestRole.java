@@ -123,9 +123,7 @@ final class AttestRole implements Role {
                 + shortfall(seen)
                 + VoteReport.notKept(seen)
                 + evaluation(seen);
-        Actor next = outcome.until().isPresent()
-                ? outcome.awaited()
-                : outcome.trouble().isPresent() ? Actor.PLATFORM : decision.next();
+        Actor next = outcome.next(decision.next());
         reporter.report(change, next, message, status -> {
             votes(status, seen);
             performer.reportHolds(seen, status);

@@ -68,7 +68,7 @@ public final class AttestorWiring {
         RenderCache renders = new RenderCache();
         RunReports reports = new RunReports();
         RoundReader rounds = new RoundReader(ports, renders);
-        this.reviews = new ReviewReader(parts.forges(), RelatedChanges.in(changes), this::wake, ports.steady());
+        this.reviews = new ReviewReader(parts.forges(), changes, this::wake, ports.steady());
         AttestObserver observer = new AttestObserver(
                 ports,
                 new AttestorDependencies(branches, rounds, reports, new RoundJudge(parts.signatures())),
@@ -80,6 +80,7 @@ public final class AttestorWiring {
         List<ApplyHold> holds = new ArrayList<>();
         holds.add(new ProviderHold(parts.forges(), ports.clock()));
         holds.add(new StagingHold(changes, ports.clock()));
+        holds.add(new BranchRulesHold(parts.forges(), changes, ports.clock()));
         StateCopier copier = new StateCopier(copies, parts.client(), ports.clock());
         Executor copying = task -> Thread.ofPlatform().daemon().name("copies").start(task);
         holds.add(new StateCopyHold(copier, copying, ports.clock(), ports.steady()));

@@ -4,25 +4,31 @@ import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.InfrastructurePlan;
 import dev.holdpoint.api.PullRequestSource;
 import dev.holdpoint.api.PullRequestState;
+import dev.holdpoint.core.approval.Decision;
+import dev.holdpoint.core.approval.ForgeReview;
 import dev.holdpoint.core.digest.Sha256;
+import dev.holdpoint.core.ledger.ReviewWitnessed;
 import dev.holdpoint.ports.Forge;
 import dev.holdpoint.ports.Forges;
 import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.ports.Unavailable;
 import dev.holdpoint.reconcile.BoundedCache;
+import dev.holdpoint.reconcile.Changes;
 import dev.holdpoint.reconcile.context.ChangeContext;
+import dev.holdpoint.reconcile.pullrequest.PlanHeads;
 import dev.holdpoint.reconcile.round.RoundReviews;
 import dev.holdpoint.reconcile.watch.ForgePoller;
 import dev.holdpoint.review.derive.RoundDerivation;
 import java.time.Clock;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 
 /** Reads the reviews of a change's pull request with the attestor's own token. */
 final class ReviewReader {
     private final Forges forges;
-    private final RelatedChanges related;
+    private final Changes changes;
     private final ForgePoller poller;
 
     /** By UID, the changes whose pull request was updated since their reviews were read. */
@@ -33,9 +39,9 @@ final class ReviewReader {
 
     private record Remembered(int round, Sha256 settings, Reading reading) {}
 
-    ReviewReader(Forges forges, RelatedChanges related, Consumer<InfrastructureChange> wake, Clock clock) {
+    ReviewReader(Forges forges, Changes changes, Consumer<InfrastructureChange> wake, Clock clock) {
         this.forges = forges;
-        this.related = related;
+        this.changes = changes;
         this.poller = new ForgePoller(
                 change -> {
                     updated.put(change.getMetadata().getUid(), true);
@@ -111,31 +117,67 @@ final class ReviewReader {
         PullRequestSource source = context.change().getSpec().source.pullRequest;
         if (source != null) {
             poller.watch(context.change(), forge, source.number);
-            SourcePullRequestCheck check = new SourcePullRequestCheck(context, forge, related);
-            Optional<RuntimeException> obstacle =
-                    check.obstacle(forge.get(source.number).orElseThrow(() -> ended(source.number)));
+            Optional<RuntimeException> obstacle = new SourcePullRequestCheck(context, forge, changes)
+                    .obstacle(forge.get(source.number).orElseThrow(() -> ended(source.number)));
             if (obstacle.isPresent() || !context.settings().countsReviews()) {
                 return new Reading(RoundReviews.recorded(context, plan), obstacle);
             }
             if (source.number == number) {
-                return new Reading(
-                        RoundReviews.live(
-                                check.ofPreview(
-                                        forge.reviews(number), context.change().getStatus().plan.head),
-                                plan),
-                        Optional.empty());
+                return new Reading(bound(context, forge, number, plan), Optional.empty());
             }
         }
-        String head = RoundDerivation.branch(context.change());
+        String head = Objects.requireNonNullElse(
+                context.change().getStatus().pullRequest.branch, RoundDerivation.branch(context.change()));
         String base = context.settings().repository().getSpec().baseBranch;
         Forge.PullRequest pull = forge.get(number).orElseThrow(() -> ended(number));
-        if (!pull.head().equals(head) || !pull.base().equals(base)) {
+        if (!pull.head().equals(head)
+                || !head.startsWith("holdpoint/")
+                || !pull.base().equals(base)) {
             throw new Stalled("pull request " + number + " does not merge " + head + " into " + base
                     + ", so its reviews are not counted; change its target branch back, or withdraw the change");
         }
         return new Reading(
-                RoundReviews.live(forge.reviews(number), plan),
+                bound(context, forge, number, plan),
                 pull.state() == PullRequestState.Open ? Optional.empty() : Optional.of(ended(number)));
+    }
+
+    /** A review that is for the current plan gets the round's preview as its commit, which is what the ledger records. */
+    private RoundReviews bound(ChangeContext context, Forge forge, long number, InfrastructurePlan plan) {
+        PlanHeads heads = new PlanHeads(context, changes);
+        String preview = context.change().getStatus().plan.head;
+        List<ForgeReview> reviews = ForgeReview.latest(forge.reviews(number)).stream()
+                .map(review -> (review.decision() == Decision.APPROVE
+                                ? context.settings()
+                                                .roster()
+                                                .holderOf(review.account())
+                                                .isPresent()
+                                        && heads.showedPlan(review.commit(), review.submitted())
+                                : heads.hasEdits(review.commit()) && !rejectedAnotherRound(context, review))
+                        ? new ForgeReview(
+                                review.account(),
+                                review.pullRequest(),
+                                review.id(),
+                                review.decision(),
+                                preview,
+                                review.submitted(),
+                                review.dismissed(),
+                                review.typed())
+                        : review)
+                .toList();
+        return RoundReviews.live(reviews, plan);
+    }
+
+    /** A head can serve several rounds. Its rejection ends one of them, or no overruling could start another. */
+    private static boolean rejectedAnotherRound(ChangeContext context, ForgeReview review) {
+        return context.history().proven().stream()
+                .anyMatch(entry -> entry.fact() instanceof ReviewWitnessed seen
+                        && seen.review().account().equals(review.account())
+                        && seen.review().pullRequest() == review.pullRequest()
+                        && seen.review().id() == review.id()
+                        && seen.poll().stack().equals(context.stack())
+                        && !(seen.poll().template().subject().uid().equals(context.uid())
+                                && seen.poll().template().round()
+                                        == context.change().getStatus().round));
     }
 
     private static Unavailable ended(long number) {

@@ -3,27 +3,23 @@ package dev.holdpoint.attestor;
 import dev.holdpoint.api.PullRequestSource;
 import dev.holdpoint.api.PullRequestState;
 import dev.holdpoint.core.approval.ForgeAccount;
-import dev.holdpoint.core.approval.ForgeReview;
 import dev.holdpoint.ports.Forge;
-import dev.holdpoint.ports.Repository;
 import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.ports.Unavailable;
 import dev.holdpoint.ports.UntrustedRef;
+import dev.holdpoint.reconcile.Changes;
 import dev.holdpoint.reconcile.commits.PullRequestCommits;
 import dev.holdpoint.reconcile.context.ChangeContext;
-import dev.holdpoint.review.derive.RoundDerivation;
-import java.util.HashMap;
+import dev.holdpoint.reconcile.edits.ParentChanges;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Predicate;
 
 /**
  * Checks with the attestor's own token what the operator claims about an ordinary pull request: its author, its pushers and its
  * commit. These decide who may not approve.
  */
-record SourcePullRequestCheck(ChangeContext context, Forge forge, RelatedChanges related) {
+record SourcePullRequestCheck(ChangeContext context, Forge forge, Changes changes) {
     private PullRequestSource source() {
         return context.change().getSpec().source.pullRequest;
     }
@@ -49,61 +45,30 @@ record SourcePullRequestCheck(ChangeContext context, Forge forge, RelatedChanges
                 || !pull.base().equals(context.settings().repository().getSpec().baseBranch)) {
             return outdated("is no longer open against the base branch");
         }
-        if (!(context.repository().holding(context.refs(), source.ref, pull.headCommit()) instanceof UntrustedRef.Here)
-                || !new PullRequestCommits(context.repository())
-                        .source(pull.headCommit())
-                        .equals(source.commit)) {
+        if (!(context.repository().holding(context.refs(), source.ref, pull.headCommit())
+                instanceof UntrustedRef.Here)) {
+            return outdated("has a newer commit");
+        }
+        if (source.parent != null) {
+            // Its edits are built from the parent change, whatever anybody pushes to the branch.
+            return ParentChanges.problem(context, changes).map(Unavailable::new);
+        }
+        PullRequestCommits commits = context.pullRequestCommits();
+        if (!commits.source(pull.headCommit()).equals(source.commit)) {
             return outdated("has a newer commit");
         }
         List<Long> named = Objects.requireNonNullElse(source.pushers, List.of());
-        boolean complete = forge.pushers(pull).stream()
+        boolean complete = commits.editors(forge.pushes(pull), pull.headCommit()).stream()
                 .allMatch(id -> named.contains(id)
                         || context.settings()
                                 .roster()
                                 .behind(new ForgeAccount(forge.address(), id))
                                 .isEmpty());
-        return complete
-                ? related.parentProblem().apply(context).map(Unavailable::new)
-                : outdated("has a pusher whom the change does not name");
+        return complete ? Optional.empty() : outdated("has a pusher whom the change does not name");
     }
 
     private Optional<RuntimeException> outdated(String how) {
         return Optional.of(
                 new Unavailable("pull request " + source().number + " " + how + "; the operator ends this change"));
-    }
-
-    /** A review of a commit that has the round's preview files on top of the source commit is a review of that preview. */
-    List<ForgeReview> ofPreview(List<ForgeReview> reviews, String preview) {
-        Map<String, Boolean> shown = new HashMap<>();
-        return ForgeReview.latest(reviews).stream()
-                .map(review -> shown.computeIfAbsent(review.commit(), commit -> shows(commit, preview))
-                        ? new ForgeReview(
-                                review.account(),
-                                review.pullRequest(),
-                                review.id(),
-                                review.decision(),
-                                preview,
-                                review.submitted(),
-                                review.dismissed(),
-                                review.typed())
-                        : review)
-                .toList();
-    }
-
-    private boolean shows(String commit, String preview) {
-        Repository repository = context.repository();
-        return commit.matches("[0-9a-f]{40}")
-                && repository.contains(preview, preview)
-                && repository.contains(commit, source().commit)
-                && new PullRequestCommits(repository).shows(commit, source().commit, preview, compared());
-    }
-
-    /** The commit of a group has the preview files of its other stacks too, and each of them may be planned again. */
-    private Predicate<String> compared() {
-        List<String> others = related.group().apply(context.change()).stream()
-                .filter(other -> !other.getMetadata().getUid().equals(context.uid()))
-                .map(RoundDerivation::folder)
-                .toList();
-        return path -> PullRequestCommits.isPreviewFile(path) && others.stream().noneMatch(path::startsWith);
     }
 }

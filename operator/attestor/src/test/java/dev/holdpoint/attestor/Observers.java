@@ -9,7 +9,7 @@ final class Observers {
 
     static AttestObserver withoutForge(ShopWorld world, AttestorDependencies parts) {
         ReviewReader reviews = new ReviewReader(
-                Forges.NONE, RelatedChanges.NONE, change -> {}, world.ports().steady());
+                Forges.NONE, world.changes(), change -> {}, world.ports().steady());
         return new AttestObserver(world.ports(), parts, reviews, world.changes());
     }
 }

@@ -5,9 +5,11 @@ import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.InfrastructurePlan;
 import dev.holdpoint.controller.pullrequest.ChangeSplitter;
 import dev.holdpoint.core.approval.SshSigner;
+import dev.holdpoint.core.approval.VoteContext;
 import dev.holdpoint.core.flow.ApplyRun;
 import dev.holdpoint.core.flow.Basis;
 import dev.holdpoint.core.flow.FlowPhase;
+import dev.holdpoint.core.flow.GroupMember;
 import dev.holdpoint.core.flow.Judgement;
 import dev.holdpoint.core.flow.LazyFact;
 import dev.holdpoint.core.flow.Objection;
@@ -30,6 +32,7 @@ import dev.holdpoint.reconcile.context.ChangeContextLoader;
 import dev.holdpoint.reconcile.context.ChangeGroup;
 import dev.holdpoint.reconcile.context.StateView;
 import dev.holdpoint.reconcile.edits.OnBase;
+import dev.holdpoint.reconcile.edits.ParentChanges;
 import dev.holdpoint.reconcile.round.RoundReader;
 import dev.holdpoint.reconcile.runs.ApplyRuns;
 import dev.holdpoint.reconcile.runs.RunReports;
@@ -119,7 +122,7 @@ final class ControllerObserver {
                 .orElseGet(ApplyRun.NotStarted::new);
         facts.said = job.flatMap(reports::whyNotApplied);
         facts.cleaned = job.isEmpty()
-                && context.refs().at(context.branchRef()).isEmpty()
+                && ChangeRefs.branches(context, operator).isEmpty()
                 && context.refs().below(context.tagPrefix()).isEmpty();
         facts.split = splits.apply(context, Optional.empty());
         facts.group = new LazyFact<>(() -> ChangeGroup.flowOf(context, changes));
@@ -171,6 +174,7 @@ final class ControllerObserver {
                     branch.standing()
                             .filter(any -> facts.plan instanceof Run.NotStarted)
                             .map(ChangeBranch.Standing::changeCommit));
+            facts.unplannedMembers = new LazyFact<>(() -> unplannedMembers(context));
             facts.gate = new LazyFact<>(() -> CapabilityGate.of(
                     context, branch.standing().orElseThrow(), ports.clock().instant()));
         }
@@ -188,6 +192,26 @@ final class ControllerObserver {
                 preview,
                 facts.split,
                 facts.gate);
+    }
+
+    /** A plan, or an error of the engine, shows that the stack was allowed to run the edits. */
+    private List<String> unplannedMembers(ChangeContext context) {
+        if (ParentChanges.of(context.change()).isEmpty()
+                || context.refs().at(context.branchRef()).isPresent()) {
+            return List.of();
+        }
+        ChangeGroup group = ChangeGroup.of(context.change(), changes);
+        return group.stacks().stream()
+                .filter(stack -> !stack.equals(context.stack()))
+                .filter(stack -> group.find(stack)
+                        .filter(other -> other.getStatus() != null && other.getStatus().round != null)
+                        .filter(other -> other.getStatus().plan != null
+                                || ChangeGroup.progress(other) == GroupMember.Progress.UNPLANNABLE
+                                || ports.plans()
+                                        .find(other.getMetadata().getUid(), other.getStatus().round)
+                                        .isPresent())
+                        .isEmpty())
+                .toList();
     }
 
     private static boolean onBase(ChangeContext context, ChangeStatus status) {
@@ -227,6 +251,9 @@ final class ControllerObserver {
         if (plan.isEmpty()) {
             return planned ? Basis.changed("the plan of this round is gone") : Basis.STANDS;
         }
+        if (stage == FlowPhase.APPROVED && keptRoundHasExpired(context, now)) {
+            return Basis.changed("an approval that was kept from an earlier round has expired");
+        }
         if (stage == FlowPhase.APPROVED && hasEnded(context, now)) {
             return Basis.changed("the auto-approval rule that covered this plan has expired");
         }
@@ -242,12 +269,24 @@ final class ControllerObserver {
 
     /** An order may wait in the queue until its auto-approval rule expires; the apply pod could then only refuse it. */
     private static boolean hasEnded(ChangeContext context, Instant now) {
-        return Optional.ofNullable(context.change().getStatus().approval)
-                .map(approval -> approval.order)
-                .flatMap(order -> context.history().approval(new PlanApproved.Place(context.stack(), order)))
+        return order(context)
                 .flatMap(approved -> approved.ballot().cover())
                 .filter(cover -> !now.isBefore(cover.until()))
                 .isPresent();
+    }
+
+    private static boolean keptRoundHasExpired(ChangeContext context, Instant now) {
+        return order(context).stream()
+                .flatMap(approved -> approved.ballot().kept().stream())
+                .anyMatch(kept -> context.history().polls(context.uid()).stream()
+                        .map(VoteContext::template)
+                        .anyMatch(template -> template.round() == kept.round() && !now.isBefore(template.expires())));
+    }
+
+    private static Optional<PlanApproved> order(ChangeContext context) {
+        return Optional.ofNullable(context.change().getStatus().approval)
+                .map(approval -> approval.order)
+                .flatMap(order -> context.history().approval(new PlanApproved.Place(context.stack(), order)));
     }
 
     private Judgement judgement(ChangeContext context, Preview preview) {

@@ -3,16 +3,14 @@ package dev.holdpoint.controller;
 import dev.holdpoint.api.ChangeStatus;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.controller.pullrequest.ChangeSplitter;
-import dev.holdpoint.controller.pullrequest.HeadWait;
+import dev.holdpoint.controller.pullrequest.PullRequestMerge;
 import dev.holdpoint.controller.runs.RunDriver;
 import dev.holdpoint.core.approval.SshSigner;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.flow.FlowPhase;
 import dev.holdpoint.core.flow.SourceStatus;
 import dev.holdpoint.core.flow.Step;
-import dev.holdpoint.ports.ChangeOrigin;
 import dev.holdpoint.ports.Plans;
-import dev.holdpoint.ports.PushResult;
 import dev.holdpoint.ports.RefMove;
 import dev.holdpoint.ports.RunKind;
 import dev.holdpoint.ports.RunRequest;
@@ -24,11 +22,12 @@ import dev.holdpoint.reconcile.branch.ChangeBranch;
 import dev.holdpoint.reconcile.commits.PreviewCommit;
 import dev.holdpoint.reconcile.context.ChangeContext;
 import dev.holdpoint.reconcile.edits.EditsOfChange;
-import dev.holdpoint.reconcile.edits.PlaceholderCommit;
+import dev.holdpoint.reconcile.edits.ParentChanges;
 import dev.holdpoint.reconcile.modules.ModuleStore;
 import dev.holdpoint.reconcile.runs.RunReports;
 import dev.holdpoint.review.derive.RoundDerivation;
 import dev.holdpoint.review.derive.RoundSources;
+import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -46,33 +45,36 @@ final class ControllerPerformer {
     private final Runs runs;
     private final Plans plans;
     private final RunDriver driver;
+    private final Clock clock;
     private final ChangeBranch branches;
     private final RunReports reports;
     private final MergeOfChange merges;
     private final SshSigner operator;
     private final WarmPoolRefill next;
-    private final HeadWait heads;
+    private final PullRequestMerge pullRequests;
     private final ChangeSplitter splitter;
 
     ControllerPerformer(
             Runs runs,
             Plans plans,
             RunDriver driver,
+            Clock clock,
             ControllerDependencies parts,
             MergeOfChange merges,
             WarmPoolRefill next,
-            HeadWait heads,
+            PullRequestMerge pullRequests,
             ChangeSplitter splitter) {
         this.splitter = splitter;
         this.runs = runs;
         this.plans = plans;
         this.driver = driver;
+        this.clock = clock;
         this.branches = parts.branches();
         this.reports = parts.reports();
         this.merges = merges;
         this.operator = parts.operator();
         this.next = next;
-        this.heads = heads;
+        this.pullRequests = pullRequests;
     }
 
     Outcome perform(Step step, ControllerObservation seen) {
@@ -173,7 +175,8 @@ final class ControllerPerformer {
 
     /**
      * A change that is refused before planning has no branch. An existing one has outdated edits and is removed; the
-     * next reconcile observes the refusal and reports it.
+     * next reconcile observes the refusal and reports it. A commit that some stack may not be allowed to run is held on a ref
+     * that starts no CI, until its review is published.
      */
     private Outcome buildBranch(ChangeContext context, ControllerObservation seen) {
         EditsOfChange.Building building = branches.fresh(context);
@@ -183,14 +186,11 @@ final class ControllerPerformer {
                         && (judged || branches.against(context, building).isEmpty())
                 ? Optional.of(context.repository().write(ready.draft().signedBy(operator)))
                 : Optional.empty();
-        Optional<String> stands = context.refs().at(context.branchRef());
-        if (commit.isEmpty() && stands.isPresent() && context.settings().hasForge()) {
-            // Deleting the branch would close its pull request.
-            commit = Optional.of(PlaceholderCommit.write(context, operator));
-        }
-        return commit.isEmpty() && stands.isEmpty()
-                ? Outcome.DONE
-                : push(context, List.of(new RefMove(context.branchRef(), stands, commit)));
+        boolean held = commit.filter(it -> ParentChanges.of(context.change()).isPresent()
+                        || branches.needsPermission(context, it)
+                        || splitter.splits(context, it))
+                .isPresent();
+        return ChangeRefs.push(context, ChangeRefs.moveTo(context, commit, held));
     }
 
     private Outcome beginPlanning(Step.BeginPlanning begin, ControllerObservation seen) {
@@ -219,10 +219,9 @@ final class ControllerPerformer {
                         seen.preview().orElseThrow(),
                         RoundDerivation.publishedAt(sources),
                         operator));
-        List<RefMove> moves = new ArrayList<>(
-                List.of(new RefMove(context.branchRef(), Optional.of(standing.head()), Optional.of(commit))));
+        List<RefMove> moves = new ArrayList<>(ChangeRefs.moveTo(context, Optional.of(commit), false));
         ModuleStore.update(context, standing.changeCommit(), operator).ifPresent(moves::add);
-        return push(context, moves);
+        return ChangeRefs.push(context, moves);
     }
 
     private static RunRequest order(RunKind kind, int attempt, ControllerObservation seen) {
@@ -244,51 +243,13 @@ final class ControllerPerformer {
                         + " meanwhile; merge the commit "
                         + context.change().getStatus().branch.changeCommit
                         + " by hand, with a merge commit and not squashed, and push that");
-            case MergeOfChange.Merging.Draft draft ->
-                push(context, List.of(mergeMove(context, context.repository().write(draft.commit()))));
+            case MergeOfChange.Merging.Draft draft -> pullRequests.merge(context, draft.commit());
         };
-    }
-
-    /**
-     * A forge detects the merge only if the pull request's head is part of it. So the branch first drops its preview in a push of its
-     * own, and the next reconcile merges.
-     */
-    private RefMove mergeMove(ChangeContext context, String merge) {
-        String edits = context.change().getStatus().branch.changeCommit;
-        Optional<String> preview = context.refs()
-                .at(context.branchRef())
-                .filter(head -> context.settings().hasForge() && !head.equals(edits));
-        if (preview.isPresent()) {
-            return new RefMove(context.branchRef(), preview, Optional.of(edits));
-        }
-        Optional.ofNullable(context.change().getStatus().pullRequest)
-                .filter(pull ->
-                        pull.number != null && !(ChangeOrigin.of(context.change()) instanceof ChangeOrigin.PullRequest))
-                .ifPresent(pull -> heads.await(context, pull.number, edits));
-        return new RefMove(context.baseRef(), context.refs().at(context.baseRef()), Optional.of(merge));
     }
 
     private Outcome cleanUp(ChangeContext context) {
         runs.discard(context.uid());
         runs.discardEndedApply(context.uid());
-        List<RefMove> moves = new ArrayList<>();
-        context.refs()
-                .at(context.branchRef())
-                .ifPresent(at -> moves.add(new RefMove(context.branchRef(), Optional.of(at), Optional.empty())));
-        for (String tag : context.refs().below(context.tagPrefix())) {
-            moves.add(new RefMove(tag, context.refs().at(tag), Optional.empty()));
-        }
-        return moves.isEmpty() ? Outcome.DONE : push(context, moves);
-    }
-
-    private static Outcome push(ChangeContext context, List<RefMove> moves) {
-        return switch (context.repository().push(moves)) {
-            case PushResult.Done done -> Outcome.DONE;
-            // Another push won; the next reconcile sees its result.
-            case PushResult.LeaseLost lost -> Outcome.DONE;
-            case PushResult.Denied denied ->
-                Outcome.stalled("the Git server does not let the operator move " + denied.ref() + ": " + denied.why()
-                        + "; give its account that right");
-        };
+        return ChangeRefs.delete(context, operator, clock.instant());
     }
 }

@@ -64,6 +64,9 @@ final class ControllerRole implements Role {
         FlowDecision<Step> decision = Flow.decide(seen.snapshot(), now);
         Outcome outcome = performer.perform(decision.step(), seen);
         boolean written = report(change, seen, decision, outcome);
+        if (outcome.until().isPresent()) {
+            return RequeueIntervals.until(outcome.until().get(), now);
+        }
         return written && decision.step() instanceof Step.FollowMembers
                 ? RequeueIntervals.AT_ONCE
                 : again(seen.snapshot(), decision.step(), outcome, now);
@@ -76,7 +79,7 @@ final class ControllerRole implements Role {
             return false;
         }
         String message = outcome.trouble().orElse(decision.because());
-        Actor next = outcome.trouble().isPresent() ? Actor.PLATFORM : decision.next();
+        Actor next = outcome.next(decision.next());
         return reporter.report(change, next, message, status -> {
             branch(status, change, seen);
             merged(status, seen);

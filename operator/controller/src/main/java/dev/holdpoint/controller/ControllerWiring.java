@@ -5,8 +5,8 @@ import dev.holdpoint.controller.drift.DriftDetector;
 import dev.holdpoint.controller.housekeeping.OutputPublisher;
 import dev.holdpoint.controller.housekeeping.StaleRefCollector;
 import dev.holdpoint.controller.pullrequest.ChangeSplitter;
-import dev.holdpoint.controller.pullrequest.HeadWait;
 import dev.holdpoint.controller.pullrequest.PullRequestRole;
+import dev.holdpoint.controller.pullrequest.Revisions;
 import dev.holdpoint.controller.runs.RunDriver;
 import dev.holdpoint.controller.settings.RecentSettings;
 import dev.holdpoint.controller.settings.SettingsReporter;
@@ -76,7 +76,13 @@ public final class ControllerWiring {
         StatusWriter reporter = new StatusWriter(parts.client(), ports.clock(), eventRecorder::announce);
         UnappliedChanges unapplied = new UnappliedChanges(parts.client(), new ChangeContextLoader(parts.ports()));
         this.poller = new ForgePoller(this::wakePullRequest, ports.steady());
-        PullRequestRole pullRequestRole = new PullRequestRole(parts, ports, operator, poller, unapplied);
+        PullRequestRole pullRequestRole = new PullRequestRole(
+                parts,
+                ports,
+                operator,
+                poller,
+                unapplied,
+                new Revisions(successions::predecessor, successions::successor));
         ChangeSplitter splitter = pullRequestRole.splitter();
         Role role = new ControllerRole(
                 new ControllerObserver(ports, shared, changes, splitter::observe),
@@ -84,10 +90,11 @@ public final class ControllerWiring {
                         ports.runs(),
                         ports.plans(),
                         RunDriver.of(ports),
+                        ports.clock(),
                         shared,
                         merges,
                         next,
-                        new HeadWait(parts.forges(), ports.steady()),
+                        pullRequestRole.merge(),
                         splitter),
                 reporter,
                 successions,

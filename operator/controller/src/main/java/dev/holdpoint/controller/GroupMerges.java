@@ -5,6 +5,7 @@ import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.ports.CommitDraft;
 import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.reconcile.Changes;
+import dev.holdpoint.reconcile.commits.ChangeMessage;
 import dev.holdpoint.reconcile.context.ChangeContext;
 import dev.holdpoint.reconcile.context.ChangeGroup;
 import java.util.ArrayList;
@@ -40,7 +41,7 @@ record GroupMerges(MergeOfChange single, Changes changes) implements MergeOfChan
                 });
             }
         }
-        CommitDraft merge = new CommitDraft(
+        return new Merging.Draft(new CommitDraft(
                 parents,
                 first.tree(),
                 writes,
@@ -48,12 +49,7 @@ record GroupMerges(MergeOfChange single, Changes changes) implements MergeOfChan
                 first.committer(),
                 first.when(),
                 message.toString(),
-                first.signer());
-        // With stacks left over, the pull request stays open for their follow-up.
-        return new Merging.Draft(
-                group.unappliedStacks().isEmpty()
-                        ? IntakeMerges.withPullRequest(context, merge, writes.keySet())
-                        : merge);
+                first.signer()));
     }
 
     /** A change that cannot be merged stays out, and reports the cause in its own status. */
@@ -74,6 +70,7 @@ record GroupMerges(MergeOfChange single, Changes changes) implements MergeOfChan
         return "\nHoldpoint-Merged-With: " + change.getMetadata().getNamespace() + "/"
                 + change.getMetadata().getName()
                 + ", plan " + status.plan.digest + ", order " + status.approval.order + ", approved by "
-                + String.join(", ", status.approval.approvers);
+                + String.join(", ", status.approval.approvers) + "\n" + ChangeMessage.UID + ": "
+                + change.getMetadata().getUid();
     }
 }

@@ -14,6 +14,7 @@ import dev.holdpoint.core.verdict.Finding;
 import dev.holdpoint.ports.ChangeOperation;
 import dev.holdpoint.reconcile.Phases;
 import dev.holdpoint.reconcile.context.ChangeContext;
+import dev.holdpoint.reconcile.pullrequest.ShownPlan;
 import dev.holdpoint.review.derive.Preview;
 import dev.holdpoint.review.derive.RoundDerivation;
 import dev.holdpoint.review.derive.RoundSources;
@@ -43,6 +44,12 @@ final class PlanReport {
         plan.inputs = template.pins().inputs().hex();
         plan.settings = template.pins().settings().hex();
         plan.head = seen.branch().standing().orElseThrow().head();
+        plan.effects = ShownPlan.of(
+                        preview.derived().planJson(), preview.derived().review())
+                .digest();
+        if (status.plan != null) {
+            plan.effectsSince = plan.effects.equals(status.plan.effects) ? status.plan.effectsSince : plan.round;
+        }
         plan.lineage = sources.plan().getSpec().lineage;
         plan.serial = sources.plan().getSpec().serial;
         // Agents read the status, and the digest of a small state can confirm a guessed password.

@@ -54,6 +54,7 @@ final class SnapshotBuilder {
     ChangeSplitter.Observation split = ChangeSplitter.Observation.NONE;
     LazyFact<GroupFlow> group = new LazyFact<>(() -> new GroupFlow(List.of()));
     LazyFact<Optional<CapabilityGate>> gate = new LazyFact<>(Optional::empty);
+    LazyFact<List<String>> unplannedMembers = new LazyFact<>(List::of);
     Optional<ChangeContext> context = Optional.empty();
 
     SnapshotBuilder(FlowPhase stage, SettingsStanding settings) {
@@ -123,6 +124,7 @@ final class SnapshotBuilder {
                 pull != null && pull.state == PullRequestState.Open,
                 split.facts(),
                 group,
-                new LazyFact<>(() -> gate.get().filter(CapabilityGate::isClosed).map(CapabilityGate::waiting)));
+                new LazyFact<>(() -> gate.get().filter(CapabilityGate::isClosed).map(CapabilityGate::waiting)),
+                unplannedMembers);
     }
 }

@@ -2,6 +2,7 @@ package dev.holdpoint.controller;
 
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.reconcile.Changes;
+import dev.holdpoint.reconcile.commits.ChangeMessage;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
@@ -42,14 +43,19 @@ final class Successions {
 
     /** A newer change by the same requester on the same stack that names this one. */
     Optional<String> supersededBy(InfrastructureChange change) {
+        return successor(change).map(ChangeMessage::place);
+    }
+
+    /** The same as an object. */
+    Optional<InfrastructureChange> successor(InfrastructureChange change) {
         String namespace = change.getMetadata().getNamespace();
         String name = change.getMetadata().getName();
         Set<String> noted = newer.getOrDefault(key(namespace, name), Set.of());
         for (String other : new TreeSet<>(noted)) {
-            if (changes.find(namespace, other)
-                    .filter(it -> takesThePlaceOf(it, change))
-                    .isPresent()) {
-                return Optional.of(namespace + "/" + other);
+            Optional<InfrastructureChange> found =
+                    changes.find(namespace, other).filter(it -> takesThePlaceOf(it, change));
+            if (found.isPresent()) {
+                return found;
             }
             // All that was compared is immutable, so this is final.
             noted.remove(other);

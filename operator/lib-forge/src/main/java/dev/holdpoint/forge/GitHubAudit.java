@@ -2,6 +2,7 @@ package dev.holdpoint.forge;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.holdpoint.api.ForgeSpec;
+import dev.holdpoint.ports.CommitStyle;
 import dev.holdpoint.ports.ForgeAudit;
 import java.time.Clock;
 import java.util.ArrayList;
@@ -31,11 +32,11 @@ public final class GitHubAudit implements ForgeAudit {
     }
 
     @Override
-    public List<Problem> audit(Account account, String baseBranch, ForgeSpec spec) {
+    public List<Problem> audit(Account account, String baseBranch, ForgeSpec spec, CommitStyle style) {
         List<Problem> problems = new ArrayList<>(
                 api.app().map(app -> appPermissions(account, app)).orElseGet(() -> tokenPermissions(account)));
         if (problems.stream().noneMatch(Problem::fatal)) {
-            problems.addAll(new GitHubBranchAudit(api, baseBranch, spec).audit(account));
+            problems.addAll(new GitHubBranchAudit(api, baseBranch, spec).audit(account, style));
         }
         return problems;
     }

@@ -6,6 +6,7 @@ import static dev.holdpoint.forge.OwnPushes.LEDGER;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.holdpoint.api.ForgeSpec;
+import dev.holdpoint.ports.CommitStyle;
 import dev.holdpoint.ports.Forge;
 import dev.holdpoint.ports.ForgeAudit.Account;
 import dev.holdpoint.ports.ForgeAudit.Problem;
@@ -48,7 +49,7 @@ final class GitHubBranchAudit {
         this.pushes = new GitHubPushAudit(api, rulesets);
     }
 
-    List<Problem> audit(Account account) {
+    List<Problem> audit(Account account, CommitStyle style) {
         if (account == Account.READER) {
             return List.of();
         }
@@ -60,7 +61,7 @@ final class GitHubBranchAudit {
         }
         GitHubBranch onBase = GitHubBranch.read(api, base);
         GitHubBranch ledger = GitHubBranch.read(api, LEDGER);
-        OwnPushes own = OwnPushes.of(account);
+        OwnPushes own = OwnPushes.of(account, style);
         if (account == Account.ATTESTOR) {
             problems.addAll(pushes.branch(LEDGER, ledger.rules(), own, Set.of()));
             readableChecks(onBase);

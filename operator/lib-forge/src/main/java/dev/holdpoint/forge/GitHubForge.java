@@ -190,8 +190,8 @@ public final class GitHubForge implements Forge {
     }
 
     @Override
-    public MergeResult merge(PullRequest pull, String head, String title, String body) {
-        return new GitHubMerge(api).merge(pull.number(), head, title, body);
+    public MergeResult merge(PullRequest pull, String head, String title, String body, boolean mayRebase) {
+        return new GitHubMerge(api).merge(pull.number(), head, title, body, mayRebase);
     }
 
     @Override
@@ -205,7 +205,7 @@ public final class GitHubForge implements Forge {
 
     @Override
     public List<Remark> remarks(long number) {
-        return Remarks.of(comments(number), GitHubReviews.remarks(api, number), api.self());
+        return RemarkList.of(comments(number), GitHubReviews.remarks(api, number), api.self());
     }
 
     @Override

@@ -16,7 +16,7 @@ record GitHubMerge(GitHubApi api) {
             Pattern.compile("(?i)base branch was modified|merge already in progress|status check \"" + Forge.STATUS_NAME
                     + "\" is (?:expected|pending|in progress|queued)");
 
-    MergeResult merge(long number, String head, String title, String body) {
+    MergeResult merge(long number, String head, String title, String body, boolean mayRebase) {
         String path = api.repo + "/pulls/" + number;
         Forge.PullRequest pull = GitHubJson.pullRequest(api.get(path).body(), api.self());
         return MergeResults.settled(pull, head).orElseGet(() -> {
@@ -24,24 +24,26 @@ record GitHubMerge(GitHubApi api) {
             if (base.has("merge_queue")) {
                 return new MergeResult.Refused("the base branch has a merge queue, which Holdpoint does not use");
             }
-            return bypassed(pull, base)
-                    .orElseGet(
-                            () -> method(pull, base)
-                                    .map(method -> send(
-                                            path,
-                                            head,
-                                            Map.of(
-                                                    "sha",
-                                                    head,
-                                                    "merge_method",
-                                                    method,
-                                                    "commit_title",
-                                                    title + " (#" + number + ")",
-                                                    "commit_message",
-                                                    body)))
-                                    .orElse(
-                                            new MergeResult.Refused(
-                                                    "the repository's settings and the base branch's rules allow no common merge method")));
+            List<String> allowed = methods(pull, base);
+            Optional<String> method = allowed.stream()
+                    .filter(it -> mayRebase || !it.equals("rebase"))
+                    .findFirst();
+            if (method.isEmpty()) {
+                return allowed.isEmpty()
+                        ? new MergeResult.Refused(
+                                "the repository's settings and the base branch's rules allow no common merge method")
+                        : MergeResults.NO_REBASE;
+            }
+            Map<String, String> request = Map.of(
+                    "sha",
+                    head,
+                    "merge_method",
+                    method.get(),
+                    "commit_title",
+                    title + " (#" + number + ")",
+                    "commit_message",
+                    body);
+            return bypassed(pull, base).orElseGet(() -> send(path, head, request));
         });
     }
 
@@ -58,14 +60,14 @@ record GitHubMerge(GitHubApi api) {
         return unmet.isEmpty() ? Optional.empty() : Optional.of(new MergeResult.Refused(UnmetRules.join(unmet)));
     }
 
-    private Optional<String> method(Forge.PullRequest pull, GitHubBranch base) {
+    private List<String> methods(Forge.PullRequest pull, GitHubBranch base) {
         boolean linear = base.hasClassic()
                 && GitHubGraphQl.read(api, pull.number())
                         .filter(it -> it.classic("requiresLinearHistory").asBoolean())
                         .isPresent();
         return base.mergeMethods(api.get(api.repo).body()).stream()
                 .filter(method -> !linear || !method.equals("merge"))
-                .findFirst();
+                .toList();
     }
 
     private MergeResult send(String path, String head, Map<String, String> request) {

@@ -66,12 +66,12 @@ final class GitHubReviews {
                     default -> Forge.Remark.Kind.COMMENT;
                 };
                 submitted.put(number(row, "/id"), time(row, "/submitted_at"));
-                remarks.add(Remarks.text(
+                remarks.add(RemarkList.text(
                         GitHubJson.user(row), kind, row.path("body").asText(""), time(row, "/submitted_at")));
             }
         }
         for (JsonNode row : submitted.isEmpty() ? List.<JsonNode>of() : api.all(path + "/comments")) {
-            remarks.add(Remarks.onLine(
+            remarks.add(RemarkList.onLine(
                     GitHubJson.user(row),
                     text(row, "/path"),
                     List.of(row.path("original_line"), row.path("line")),

@@ -7,6 +7,7 @@ import static dev.holdpoint.forge.JsonFields.text;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.holdpoint.api.ForgeSpec;
+import dev.holdpoint.ports.CommitStyle;
 import dev.holdpoint.ports.ForgeAudit;
 import java.time.Clock;
 import java.time.LocalDate;
@@ -44,7 +45,7 @@ public final class GitLabAudit implements ForgeAudit {
     }
 
     @Override
-    public List<Problem> audit(Account account, String baseBranch, ForgeSpec spec) {
+    public List<Problem> audit(Account account, String baseBranch, ForgeSpec spec, CommitStyle style) {
         List<Problem> problems = new ArrayList<>();
         RestClient.Response token = api.get("/personal_access_tokens/self", 400, 401, 403);
         if (token.ok()) {
@@ -78,7 +79,7 @@ public final class GitLabAudit implements ForgeAudit {
         } else {
             checkAttestor(spec, problems);
         }
-        problems.addAll(new GitLabPushAudit(project).audit(account));
+        problems.addAll(new GitLabPushAudit(project).audit(account, style));
         return problems;
     }
 
@@ -153,7 +154,7 @@ public final class GitLabAudit implements ForgeAudit {
         rules().ifPresentOrElse(
                         rules -> rules.stream()
                                 .map(rule -> text(rule, "/name"))
-                                .filter(name -> OwnPushes.of(Account.OPERATOR).branches().stream()
+                                .filter(name -> OwnPushes.of(Account.OPERATOR, CommitStyle.DEFAULT).branches().stream()
                                         .anyMatch(own -> matches(name, own)))
                                 .forEach(name -> problems.add(fatal(
                                         "the rule " + name

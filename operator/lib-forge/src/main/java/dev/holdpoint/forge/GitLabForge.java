@@ -271,13 +271,13 @@ public final class GitLabForge implements Forge {
     }
 
     @Override
-    public MergeResult merge(PullRequest pull, String head, String title, String body) {
+    public MergeResult merge(PullRequest pull, String head, String title, String body, boolean mayRebase) {
         return new GitLabMerge(project).merge(pull.number(), head, title, body);
     }
 
     @Override
     public List<Remark> remarks(long number) {
-        return Remarks.of(
+        return RemarkList.of(
                 List.of(),
                 // An internal note is hidden from some who can read the merge request.
                 project.userNotes(number)

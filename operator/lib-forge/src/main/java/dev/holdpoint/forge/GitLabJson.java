@@ -86,13 +86,13 @@ final class GitLabJson {
     static Forge.Remark remark(JsonNode note) {
         JsonNode position = note.path("position");
         return position.hasNonNull("new_path")
-                ? Remarks.onLine(
+                ? RemarkList.onLine(
                         author(note),
                         text(position, "/new_path"),
                         List.of(position.path("new_line"), position.path("old_line")),
                         text(note, "/body"),
                         created(note))
-                : Remarks.text(author(note), Forge.Remark.Kind.COMMENT, text(note, "/body"), created(note));
+                : RemarkList.text(author(note), Forge.Remark.Kind.COMMENT, text(note, "/body"), created(note));
     }
 
     static boolean flag(JsonNode json, String pointer) {

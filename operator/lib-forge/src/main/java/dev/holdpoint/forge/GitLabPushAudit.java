@@ -1,17 +1,22 @@
 package dev.holdpoint.forge;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.holdpoint.ports.CommitStyle;
 import dev.holdpoint.ports.ForgeAudit.Account;
 import dev.holdpoint.ports.ForgeAudit.Problem;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** Tests a project's push rules and protected tags against the commits, branches and tags that Holdpoint pushes. */
 record GitLabPushAudit(GitLabProject project) {
     private static final String PAGE = "under Settings > Repository > Push rules, ";
+
+    /** The options that an account's own address satisfies. */
+    private static final Set<String> BY_ADDRESS = Set.of("commit_committer_check", "member_check");
 
     /** The options that refuse all of Holdpoint's commits, with their labels. */
     private static final List<Map.Entry<String, String>> REFUSING = List.of(
@@ -20,18 +25,23 @@ record GitLabPushAudit(GitLabProject project) {
             Map.entry("member_check", "Check whether the commit author is a GitLab user"),
             Map.entry("reject_non_dco_commits", "Reject commits that aren't DCO certified"));
 
-    List<Problem> audit(Account account) {
+    List<Problem> audit(Account account, CommitStyle style) {
         // 404 on GitLab Free, which has no push rules.
         JsonNode rule =
                 project.api().get(project.path() + "/push_rule", 403, 404).body();
-        OwnPushes own = OwnPushes.of(account);
+        OwnPushes own = OwnPushes.of(account, style);
         List<Problem> problems = new ArrayList<>();
         REFUSING.stream()
                 .filter(option -> rule.path(option.getKey()).asBoolean())
+                .filter(option -> !BY_ADDRESS.contains(option.getKey())
+                        || own.addresses().getFirst().endsWith(".invalid"))
                 .forEach(option -> problems.add(new Problem(
                         true,
                         "a push rule refuses Holdpoint's commits (" + option.getValue() + ")",
-                        PAGE + "clear that option")));
+                        PAGE + "clear that option"
+                                + (BY_ADDRESS.contains(option.getKey())
+                                        ? ", or put the account's address into the repository's spec.commits"
+                                        : ""))));
         if (rule.path("reject_unsigned_commits").asBoolean()) {
             problems.add(new Problem(
                     false,
@@ -69,9 +79,11 @@ record GitLabPushAudit(GitLabProject project) {
         return Optional.of(rule.path(field).asText(""))
                 .filter(regex -> !regex.isEmpty())
                 .flatMap(regex -> OwnPushes.refused(regex, mustMatch, texts))
-                .map(text -> new Problem(
-                        true,
-                        "the push rule " + field + " refuses " + OwnPushes.quoted(text),
-                        PAGE + "change the expression as docs/install/forges.md#push-and-tag-rules describes"));
+                .map(
+                        text -> new Problem(
+                                true,
+                                "the push rule " + field + " refuses " + OwnPushes.quoted(text),
+                                PAGE
+                                        + "change the expression, or set spec.commits, as docs/install/forges.md#push-and-tag-rules describes"));
     }
 }

@@ -3,6 +3,7 @@ package dev.holdpoint.forge;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.holdpoint.api.ForgeSpec;
 import dev.holdpoint.core.ledger.LedgerFolder;
+import dev.holdpoint.ports.CommitStyle;
 import dev.holdpoint.ports.Forge;
 import dev.holdpoint.ports.ForgeAudit;
 import java.time.Clock;
@@ -39,7 +40,7 @@ public final class GiteaAudit implements ForgeAudit {
     }
 
     @Override
-    public List<Problem> audit(Account account, String baseBranch, ForgeSpec spec) {
+    public List<Problem> audit(Account account, String baseBranch, ForgeSpec spec, CommitStyle style) {
         JsonNode repository = api.get(repo).body();
         List<Problem> problems = new ArrayList<>(rights(account, repository.path("permissions")));
         problems.addAll(GiteaScopes.problems(api, account, address.root()));
@@ -209,7 +210,8 @@ public final class GiteaAudit implements ForgeAudit {
                     "the repository has pull requests turned off",
                     place + "\"Enable Repository Pull Requests\""));
         }
-        if (MergeProblems.forgeMerges(spec) && GiteaMerge.style(repository).isEmpty()) {
+        if (MergeProblems.forgeMerges(spec)
+                && GiteaMerge.style(repository, true).isEmpty()) {
             return List.of(Problem.blocking(
                     "the repository allows no merge style", place + "one besides \"Manually merged\""));
         }

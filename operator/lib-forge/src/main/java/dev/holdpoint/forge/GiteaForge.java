@@ -151,18 +151,13 @@ public final class GiteaForge implements Forge {
     }
 
     @Override
-    public MergeResult merge(PullRequest pull, String head, String title, String body) {
-        return merge.merge(pull.number(), head, title, body);
+    public MergeResult merge(PullRequest pull, String head, String title, String body, boolean mayRebase) {
+        return merge.merge(pull.number(), head, title, body, mayRebase);
     }
 
     @Override
     public List<Remark> remarks(long number) {
-        return Remarks.of(comments(number), GiteaRemarks.inReviews(api, repo + "/pulls/" + number), self());
-    }
-
-    @Override
-    public boolean hasProcessed(PullRequest pullRequest, String head) {
-        return new GiteaPushWait(api, repo).await(pullRequest.number(), head);
+        return RemarkList.of(comments(number), GiteaRemarks.inReviews(api, repo + "/pulls/" + number), self());
     }
 
     @Override

@@ -23,25 +23,29 @@ record GiteaMerge(RestClient api, String repo, GiteaConflicts conflicts) {
             Map.entry(FAST_FORWARD, "allow_fast_forward_only_merge"));
 
     /** The repository's default style, or the first allowed one: Gitea keeps a default that is no longer allowed. */
-    static Optional<String> style(JsonNode repository) {
+    static Optional<String> style(JsonNode repository, boolean mayRebase) {
         List<String> allowed = STYLES.stream()
                 .filter(style -> repository.path(style.getValue()).asBoolean())
                 .map(Map.Entry::getKey)
+                .filter(style -> mayRebase || !style.startsWith("rebase"))
                 .toList();
         return Optional.of(repository.path("default_merge_style").asText())
                 .filter(allowed::contains)
                 .or(() -> allowed.stream().findFirst());
     }
 
-    MergeResult merge(long number, String head, String title, String body) {
+    MergeResult merge(long number, String head, String title, String body, boolean mayRebase) {
         String path = repo + "/pulls/" + number;
         Optional<MergeResult> known = known(path, head);
         if (known.isPresent()) {
             return known.get();
         }
-        Optional<String> style = style(api.get(repo).body());
+        JsonNode repository = api.get(repo).body();
+        Optional<String> style = style(repository, mayRebase);
         if (style.isEmpty()) {
-            return new MergeResult.Refused("the repository allows no merge style");
+            return style(repository, true).isEmpty()
+                    ? new MergeResult.Refused("the repository allows no merge style")
+                    : MergeResults.NO_REBASE;
         }
         RestClient.Response response = api.send(
                 "POST",

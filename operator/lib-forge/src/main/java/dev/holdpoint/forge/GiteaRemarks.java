@@ -28,7 +28,7 @@ final class GiteaRemarks {
                 continue;
             }
             Instant submitted = JsonFields.time(review, "/submitted_at");
-            remarks.add(Remarks.text(
+            remarks.add(RemarkList.text(
                     review.at("/user/id").asLong(), kind, review.path("body").asText(""), submitted));
             if (review.path("comments_count").asInt() > 0) {
                 GiteaJson.list(api.get(pull + "/reviews/" + JsonFields.number(review, "/id") + "/comments")
@@ -42,7 +42,7 @@ final class GiteaRemarks {
     /** A line comment is published with its review. A reply joins that review later. */
     private static Remark onLine(JsonNode comment, Instant submitted) {
         Instant created = JsonFields.time(comment, "/created_at");
-        return Remarks.onLine(
+        return RemarkList.onLine(
                 comment.at("/user/id").asLong(),
                 JsonFields.text(comment, "/path"),
                 List.of(comment.path("position"), comment.path("original_position")),

@@ -47,7 +47,7 @@ record GiteaRules(RestClient api, String repo, GiteaConflicts conflicts) {
                 });
         if (GiteaConflicts.isBehind(now)
                 && (rule.path("block_on_outdated_branch").asBoolean()
-                        || GiteaMerge.style(api.get(repo).body()).equals(Optional.of(GiteaMerge.FAST_FORWARD)))) {
+                        || GiteaMerge.style(api.get(repo).body(), true).equals(Optional.of(GiteaMerge.FAST_FORWARD)))) {
             unmet.add(UnmetRules.OUTDATED);
         }
         if (!now.at("/head/sha").asText().equals(pull.headCommit())) {

@@ -6,6 +6,9 @@ import java.util.Optional;
 
 /** The outcomes of a merge that all forges share. */
 final class MergeResults {
+    static final MergeResult NO_REBASE = new MergeResult.Refused(
+            "the repository allows only a rebase, which would conflict or give other files than the applied ones; squash the branch");
+
     private MergeResults() {}
 
     /**

@@ -1,6 +1,7 @@
 package dev.holdpoint.forge;
 
 import dev.holdpoint.core.intake.Requester;
+import dev.holdpoint.ports.CommitStyle;
 import dev.holdpoint.ports.ForgeAudit.Account;
 import java.util.List;
 import java.util.Optional;
@@ -18,16 +19,21 @@ record OwnPushes(List<String> branches, List<String> addresses, List<String> mes
     /** The tag of a signed vote, which a person pushes and the operator deletes. */
     static final String TAG = "holdpoint/namespace/change/r1/person";
 
-    static OwnPushes of(Account account) {
+    static OwnPushes of(Account account, CommitStyle style) {
+        String prefix = style.prefix().map(it -> it + " ").orElse("");
         return account == Account.ATTESTOR
                 ? new OwnPushes(
-                        List.of(LEDGER), List.of("attestor@holdpoint.invalid"), List.of("Record approved, entry 1"))
+                        List.of(LEDGER),
+                        List.of(style.attestorEmail().orElse(CommitStyle.ATTESTOR)),
+                        List.of(prefix + "Record approved, entry 1"))
                 : new OwnPushes(
                         List.of("holdpoint/namespace/change", "holdpoint/_pr/namespace/change"),
-                        List.of("operator@holdpoint.invalid", "person" + Requester.DOMAIN),
+                        style.operatorEmail()
+                                .map(List::of)
+                                .orElse(List.of(CommitStyle.OPERATOR, "person" + Requester.DOMAIN)),
                         List.of(
-                                "Change namespace/change: Title\n\nHoldpoint-Change: namespace/change",
-                                "Review of namespace/change, round 1\n\nHoldpoint-Change-UID: 1"));
+                                prefix + "Change namespace/change: Title\n\nHoldpoint-Change: namespace/change",
+                                prefix + "Review of namespace/change, round 1\n\nHoldpoint-Change-UID: 1"));
     }
 
     /** The first text that a rule's regular expression refuses. A pattern that Java cannot read refuses none. */

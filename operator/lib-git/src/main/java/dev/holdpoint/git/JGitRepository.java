@@ -1,8 +1,10 @@
 package dev.holdpoint.git;
 
 import dev.holdpoint.core.approval.SignedTag;
+import dev.holdpoint.core.change.Tree;
 import dev.holdpoint.core.change.TreeEntry;
 import dev.holdpoint.ports.CommitDraft;
+import dev.holdpoint.ports.CommitStyle;
 import dev.holdpoint.ports.PushResult;
 import dev.holdpoint.ports.RefMove;
 import dev.holdpoint.ports.Refs;
@@ -19,7 +21,9 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.function.BiPredicate;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.eclipse.jgit.errors.TransportException;
 import org.eclipse.jgit.lib.Constants;
 import org.eclipse.jgit.lib.ObjectId;
@@ -33,6 +37,7 @@ import org.eclipse.jgit.lib.ObjectReader;
 public final class JGitRepository implements Repository, AutoCloseable {
     private final GitRemote remote;
     private final RefScope scope;
+    private final CommitStyle style;
     private final GitTransport gitTransport;
 
     /** What nobody's guests point at. */
@@ -61,25 +66,32 @@ public final class JGitRepository implements Repository, AutoCloseable {
      * @throws Stalled when the remote's URL, CA or keys cannot be used, or the folder not be written
      */
     public JGitRepository(Path folder, GitRemote remote, RefScope scope) {
-        this(folder, remote, scope, remote::credential, System::nanoTime);
+        this(folder, remote, scope, CommitStyle.DEFAULT, remote::credential, System::nanoTime);
     }
 
     /** For tests of the background work. */
     static JGitRepository withClock(Path folder, GitRemote remote, RefScope scope, LongSupplier clock) {
-        return new JGitRepository(folder, remote, scope, remote::credential, clock);
+        return new JGitRepository(folder, remote, scope, CommitStyle.DEFAULT, remote::credential, clock);
     }
 
     /** @param credential asked before each fetch and push, in place of the remote's own */
-    public JGitRepository(Path folder, GitRemote remote, RefScope scope, Supplier<GitRemote.Credential> credential) {
-        this(folder, remote, scope, () -> Optional.of(credential.get()), System::nanoTime);
+    public JGitRepository(
+            Path folder,
+            GitRemote remote,
+            RefScope scope,
+            CommitStyle style,
+            Supplier<GitRemote.Credential> credential) {
+        this(folder, remote, scope, style, () -> Optional.of(credential.get()), System::nanoTime);
     }
 
     private JGitRepository(
             Path folder,
             GitRemote remote,
             RefScope scope,
+            CommitStyle style,
             Supplier<Optional<GitRemote.Credential>> credentials,
             LongSupplier clock) {
+        this.style = style;
         this.remote = remote;
         this.scope = scope;
         this.gitTransport = new GitTransport(remote, credentials);
@@ -233,8 +245,8 @@ public final class JGitRepository implements Repository, AutoCloseable {
     }
 
     @Override
-    public Optional<String> mergeBase(String one, String other) {
-        return reading.mergeBase(one, other);
+    public List<String> mergeBases(String one, String other) {
+        return reading.mergeBases(one, other);
     }
 
     @Override
@@ -243,8 +255,25 @@ public final class JGitRepository implements Repository, AutoCloseable {
     }
 
     @Override
-    public Set<String> emails(String from, String to) {
-        return reading.emails(from, to);
+    public Set<String> emails(String from, String to, Predicate<String> skipped) {
+        return reading.emails(from, to, skipped);
+    }
+
+    @Override
+    public Optional<byte[]> mergeFile(String path, String ancestor, String ours, String theirs) {
+        List<byte[]> versions = Stream.of(ancestor, ours, theirs)
+                .flatMap(commit -> file(commit, path).stream())
+                .toList();
+        return versions.size() < 3
+                ? Optional.empty()
+                : locally(() -> TextFiles.merge(versions.get(0), versions.get(1), versions.get(2)))
+                        .filter(merged -> merged.length <= Tree.MAX_FILE);
+    }
+
+    @Override
+    public String diffFile(String path, String from, String to) {
+        return TextFiles.diff(
+                file(from, path).orElse(new byte[0]), file(to, path).orElse(new byte[0]));
     }
 
     @Override
@@ -267,7 +296,7 @@ public final class JGitRepository implements Repository, AutoCloseable {
             ObjectId tree = new TreeEditing(
                             new TreeReading(reader), commit -> LocalReading.treeOf(reader, commit), inserter)
                     .edit(root, draft.writes());
-            String commit = inserter.insert(Constants.OBJ_COMMIT, CommitBytes.of(draft, tree))
+            String commit = inserter.insert(Constants.OBJ_COMMIT, CommitBytes.of(style.applyTo(draft), tree))
                     .name();
             inserter.flush();
             return commit;

@@ -17,6 +17,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.eclipse.jgit.errors.IncorrectObjectTypeException;
 import org.eclipse.jgit.errors.LargeObjectException;
@@ -112,19 +113,21 @@ final class LocalReading {
         });
     }
 
-    Optional<String> mergeBase(String one, String other) {
+    List<String> mergeBases(String one, String other) {
         return read(reader -> {
             try (RevWalk walk = new RevWalk(reader)) {
                 walk.setRetainBody(false);
                 Optional<RevCommit> first = commit(walk, one);
                 Optional<RevCommit> second = commit(walk, other);
                 if (first.isEmpty() || second.isEmpty()) {
-                    return Optional.empty();
+                    return List.of();
                 }
                 walk.setRevFilter(RevFilter.MERGE_BASE);
                 walk.markStart(first.get());
                 walk.markStart(second.get());
-                return Optional.ofNullable(walk.next()).map(RevCommit::name);
+                List<String> bases = new ArrayList<>();
+                walk.forEach(base -> bases.add(base.name()));
+                return bases;
             }
         });
     }
@@ -143,7 +146,7 @@ final class LocalReading {
                 .differences(treeOf(reader, from), treeOf(reader, to), JGitRepository.MAX_TOUCHED));
     }
 
-    Set<String> emails(String from, String to) {
+    Set<String> emails(String from, String to, Predicate<String> skipped) {
         return read(reader -> {
             Set<String> found = new TreeSet<>();
             try (RevWalk walk = new RevWalk(reader)) {
@@ -151,7 +154,11 @@ final class LocalReading {
                 walk.markStart(walk.parseCommit(ObjectId.fromString(to)));
                 walk.markUninteresting(walk.parseCommit(ObjectId.fromString(from)));
                 for (RevCommit next = walk.next(); next != null && found.size() < MAX_ADDRESSES; next = walk.next()) {
-                    CommitAddresses.gather(raw(reader, next), found);
+                    Set<String> addresses = new TreeSet<>();
+                    CommitAddresses.gather(raw(reader, next), addresses);
+                    if (!found.containsAll(addresses) && !skipped.test(next.name())) {
+                        found.addAll(addresses);
+                    }
                 }
             }
             return found;

@@ -16,7 +16,7 @@ import org.eclipse.jgit.transport.Transport;
 
 /** An atomic push with leases, and what the remote's answer means. */
 final class Pushing {
-    private static final int WORDS = 200;
+    private static final int WORDS = 800;
 
     private Pushing() {}
 

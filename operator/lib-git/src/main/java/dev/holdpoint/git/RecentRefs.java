@@ -17,6 +17,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 
 /**
  * A {@link Repository} that caches the remote's refs briefly, for the controller, which decides nothing that an apply
@@ -134,8 +135,8 @@ public final class RecentRefs implements Repository {
     }
 
     @Override
-    public Optional<String> mergeBase(String one, String other) {
-        return source.mergeBase(one, other);
+    public List<String> mergeBases(String one, String other) {
+        return source.mergeBases(one, other);
     }
 
     @Override
@@ -144,8 +145,18 @@ public final class RecentRefs implements Repository {
     }
 
     @Override
-    public Set<String> emails(String from, String to) {
-        return source.emails(from, to);
+    public Set<String> emails(String from, String to, Predicate<String> skipped) {
+        return source.emails(from, to, skipped);
+    }
+
+    @Override
+    public Optional<byte[]> mergeFile(String path, String ancestor, String ours, String theirs) {
+        return source.mergeFile(path, ancestor, ours, theirs);
+    }
+
+    @Override
+    public String diffFile(String path, String from, String to) {
+        return source.diffFile(path, from, to);
     }
 
     @Override

@@ -3,6 +3,7 @@ package dev.holdpoint.git;
 import dev.holdpoint.core.ledger.LedgerFolder;
 import dev.holdpoint.ports.Repository;
 import java.util.List;
+import java.util.stream.Stream;
 import org.eclipse.jgit.transport.RefSpec;
 
 /**
@@ -36,14 +37,14 @@ public record RefScope(List<String> names, List<String> prefixes) {
     public static RefScope ofRole(String baseBranch) {
         return new RefScope(
                 List.of(HEADS + baseBranch, LedgerFolder.BRANCH),
-                List.of(CHANGES, Repository.MODULES, AGENTS, TAGS + "holdpoint/"));
+                List.of(CHANGES, Repository.HELD, Repository.MODULES, AGENTS, TAGS + "holdpoint/"));
     }
 
     /** What one change needs: the base branch, the ledger, its own branch, its votes, and modules that its stack may list. */
     public static RefScope of(String baseBranch, String namespace, String change) {
         String own = "holdpoint/" + namespace + "/" + change;
         return new RefScope(
-                List.of(HEADS + baseBranch, LedgerFolder.BRANCH, HEADS + own),
+                List.of(HEADS + baseBranch, LedgerFolder.BRANCH, HEADS + own, Repository.APPLIED),
                 List.of(Repository.MODULES, TAGS + own + "/"));
     }
 
@@ -68,11 +69,15 @@ public record RefScope(List<String> names, List<String> prefixes) {
 
     /** Whether nothing can be done without this ref. The branch of a change or a module concerns only some changes. */
     boolean requires(String ref) {
-        return names.contains(ref) || !(isGuest(ref) || ref.startsWith(CHANGES) || ref.startsWith(Repository.MODULES));
+        return !ref.equals(Repository.APPLIED)
+                && (names.contains(ref)
+                        || !(isGuest(ref)
+                                || Stream.of(CHANGES, Repository.HELD, Repository.MODULES)
+                                        .anyMatch(ref::startsWith)));
     }
 
     List<RefSpec> specs() {
-        return java.util.stream.Stream.concat(
+        return Stream.concat(
                         names.stream().map(name -> new RefSpec(name + ":" + name)),
                         prefixes.stream().map(prefix -> new RefSpec(prefix + "*:" + prefix + "*")))
                 .toList();

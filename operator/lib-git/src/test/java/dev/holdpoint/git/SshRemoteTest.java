@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.holdpoint.core.approval.SshPrivateKey;
 import dev.holdpoint.ports.CommitDraft;
+import dev.holdpoint.ports.CommitStyle;
 import dev.holdpoint.ports.PushResult;
 import dev.holdpoint.ports.RefMove;
 import dev.holdpoint.ports.Stalled;
@@ -267,8 +268,8 @@ class SshRemoteTest {
     void a_new_key_is_used_at_the_next_fetch() {
         GitRemote.Credential first = server.user("operator");
         GitRemote.Credential[] current = {first};
-        try (JGitRepository repository =
-                new JGitRepository(folder.resolve("rotated"), known(first), RefScope.ALL, () -> current[0])) {
+        try (JGitRepository repository = new JGitRepository(
+                folder.resolve("rotated"), known(first), RefScope.ALL, CommitStyle.DEFAULT, () -> current[0])) {
             repository.fetch();
             repository.fetch();
             assertThat(server.logins).hasValue(1);

@@ -66,8 +66,9 @@ public interface Forge {
      * no commit of its own, so the title and body are then unused.
      *
      * @param title without the pull request's number, which is appended
+     * @param mayRebase false if a rebase would give other files than a merge; another allowed method is then used
      */
-    MergeResult merge(PullRequest pull, String head, String title, String body);
+    MergeResult merge(PullRequest pull, String head, String title, String body, boolean mayRebase);
 
     /** By full ref name, the commits of the merge queue's entries that need Holdpoint's status. Cheap to poll. */
     default Map<String, String> mergeQueue(String baseBranch) {
@@ -76,11 +77,6 @@ public interface Forge {
 
     /** The review texts, line comments and comments by accounts other than ours, oldest first. None is blank or a draft. */
     List<Remark> remarks(long number);
-
-    /** Whether the forge has finished its background work on the push that made this commit the head. May block for a few seconds. */
-    default boolean hasProcessed(PullRequest pullRequest, String head) {
-        return pullRequest.headCommit().equals(head);
-    }
 
     void close(long number);
 
@@ -163,7 +159,26 @@ public interface Forge {
             String headCommit,
             long author,
             boolean draft,
-            boolean authorIsBot) {}
+            boolean authorIsBot) {
+        /** The pull request as it was with an earlier head. */
+        public PullRequest at(String commit) {
+            return new PullRequest(
+                    number,
+                    url,
+                    state,
+                    head,
+                    base,
+                    own,
+                    body,
+                    labels,
+                    mergeCommit,
+                    title,
+                    commit,
+                    author,
+                    draft,
+                    authorIsBot);
+        }
+    }
 
     /** One update of a pull request's branch. A commit that the forge does not tell is the empty string. */
     record Push(long account, String before, String after) {}

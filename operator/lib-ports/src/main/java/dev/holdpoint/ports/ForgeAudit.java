@@ -6,7 +6,7 @@ import java.util.List;
 /** Checks how one account and one repository are set up on a forge. Reads only. */
 public interface ForgeAudit {
     /** The problems with this account's rights and the base branch's protection. A site administrator's account is fatal. */
-    List<Problem> audit(Account account, String baseBranch, ForgeSpec spec);
+    List<Problem> audit(Account account, String baseBranch, ForgeSpec spec, CommitStyle style);
 
     /** The role that uses the account. */
     enum Account {

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.function.Predicate;
 
 /**
  * One Git repository as an object database; no worktree is ever made. Commits are named by their 40 hexadecimal digits.
@@ -17,6 +18,15 @@ import java.util.SortedMap;
 public interface Repository {
     /** Branches that hold commits of shared modules. */
     String MODULES = "refs/heads/modules/";
+
+    /** Change commits that may not be on a branch yet. No forge starts CI for these refs. */
+    String HELD = "refs/holdpoint/";
+
+    /** The branches of the pull requests that Holdpoint opens, as short names. No namespace has an underscore. */
+    String PULL_REQUESTS = "holdpoint/_pr/";
+
+    /** A branch without files whose history keeps the applied commits that the forge has squashed or rebased. */
+    String APPLIED = "refs/heads/holdpoint/_applied";
 
     /** Most paths that {@link #touched} tells; one more says that there are others. */
     int MAX_TOUCHED = 100_000;
@@ -67,8 +77,13 @@ public interface Repository {
     /** Whether {@code ancestor} is {@code commit} or is reachable from it; a commit that is not here is not. */
     boolean contains(String commit, String ancestor);
 
-    /** The best common ancestor; empty when the histories have nothing in common. */
-    Optional<String> mergeBase(String one, String other);
+    /** The best common ancestors: none when the histories have nothing in common, and several after criss-cross merges. */
+    List<String> mergeBases(String one, String other);
+
+    /** One of the best common ancestors. */
+    default Optional<String> mergeBase(String one, String other) {
+        return mergeBases(one, other).stream().findFirst();
+    }
 
     /**
      * Raw paths that differ between the trees of two commits, with the Git mode afterwards; 0 where the file went. When
@@ -80,7 +95,22 @@ public interface Repository {
      * Addresses of all authors, committers and co-authors (trailer Co-authored-by) in {@code from..to}, lower case;
      * reading ends after a thousand.
      */
-    Set<String> emails(String from, String to);
+    default Set<String> emails(String from, String to) {
+        return emails(from, to, commit -> false);
+    }
+
+    /** The same without some commits. */
+    Set<String> emails(String from, String to, Predicate<String> skipped);
+
+    /**
+     * Merges two versions of a text file line by line.
+     *
+     * @return empty if their edits overlap, or if one of the three commits does not have it as a text {@link #file}
+     */
+    Optional<byte[]> mergeFile(String path, String ancestor, String ours, String theirs);
+
+    /** The hunks of a {@link #file}'s unified diff. A file that cannot be read counts as empty. */
+    String diffFile(String path, String from, String to);
 
     /** Writes a commit into the local object database. Nothing is pushed. */
     String write(CommitDraft draft);

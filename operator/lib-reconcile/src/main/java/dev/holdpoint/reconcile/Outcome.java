@@ -31,6 +31,11 @@ public record Outcome(
     public static Outcome awaits(Actor actor, String why, Instant recheck) {
         return new Outcome(Optional.empty(), Optional.of(why), Optional.of(recheck), false, actor);
     }
+    /** Who must act after this outcome, if the decision named that actor. */
+    public Actor next(Actor decided) {
+        return until.isPresent() ? awaited : trouble.isPresent() ? Actor.PLATFORM : decided;
+    }
+
     /** Done outside; the next pass sees it. */
     public static final Outcome DONE = new Outcome(Optional.empty(), Optional.empty(), Optional.empty(), false);
 

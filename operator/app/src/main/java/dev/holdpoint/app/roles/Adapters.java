@@ -20,6 +20,7 @@ import dev.holdpoint.kubernetes.storage.KubePlans;
 import dev.holdpoint.kubernetes.storage.KubeStateStore;
 import dev.holdpoint.kubernetes.storage.PlanShare;
 import dev.holdpoint.ports.Cipher;
+import dev.holdpoint.ports.CommitStyle;
 import dev.holdpoint.ports.Forges;
 import dev.holdpoint.ports.GitLogin;
 import dev.holdpoint.ports.Ledger;
@@ -182,6 +183,7 @@ public final class Adapters {
                                 Optional.empty(),
                                 git.limits()),
                         git.scope().apply(spec),
+                        CommitStyle.of(spec.getSpec()),
                         () -> credential(spec)));
     }
 
@@ -190,10 +192,10 @@ public final class Adapters {
         return new GitRemote.Credential(login.user(), login.secret());
     }
 
-    /** Another URL, proof of the remote or base branch is another local copy. */
+    /** Another URL, proof of the remote, base branch or commit style is another local copy. */
     private static String key(ChangeRepository spec) {
         String identity = spec.getSpec().url + "\n" + spec.getSpec().caBundle + "\n" + spec.getSpec().hostKey + "\n"
-                + spec.getSpec().baseBranch;
+                + spec.getSpec().baseBranch + "\n" + CommitStyle.of(spec.getSpec());
         return Sha256.of(identity.getBytes(StandardCharsets.UTF_8)).shortName(20);
     }
 }

@@ -33,7 +33,7 @@ final class RoleAudits {
         return credentials
                 .readerToken(repository)
                 .map(token -> audit(repository, () -> token, () -> new GitHubCredential.Token(token)))
-                .orElse((reader, baseBranch, spec) -> withoutToken(repository));
+                .orElse((reader, baseBranch, spec, style) -> withoutToken(repository));
     }
 
     /** Over HTTPS, the reader's token comes from the operator's GitHub App, and Holdpoint itself limits it to reading. */

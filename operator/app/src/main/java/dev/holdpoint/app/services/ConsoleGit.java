@@ -12,6 +12,7 @@ import dev.holdpoint.git.GitRemote;
 import dev.holdpoint.git.JGitRepository;
 import dev.holdpoint.git.RefScope;
 import dev.holdpoint.git.ledger.GitLedgerReader;
+import dev.holdpoint.ports.CommitStyle;
 import dev.holdpoint.ports.GitLogin;
 import dev.holdpoint.ports.Stalled;
 import java.nio.charset.StandardCharsets;
@@ -52,7 +53,8 @@ final class ConsoleGit implements Function<ChangeRepository, GitMirrors.Access>,
                             Optional.ofNullable(spec.hostKey),
                             Optional.empty(),
                             GitRemote.Limits.USUAL);
-                    var git = new JGitRepository(folder.resolve(key), remote, SCOPE, () -> credential(spec.url));
+                    var git = new JGitRepository(
+                            folder.resolve(key), remote, SCOPE, CommitStyle.DEFAULT, () -> credential(spec.url));
                     return new GitMirrors.Access(git, new GitLedgerReader(git, rosterPin));
                 });
     }

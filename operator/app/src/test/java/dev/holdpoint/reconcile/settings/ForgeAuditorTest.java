@@ -46,7 +46,7 @@ class ForgeAuditorTest {
                 Lister.uncached(world.kube.client()),
                 world.ports(),
                 List.of(accounts),
-                (repository, any) -> (account, base, spec) -> {
+                (repository, any) -> (account, base, spec, style) -> {
                     asked.add(account);
                     return problems.get();
                 });

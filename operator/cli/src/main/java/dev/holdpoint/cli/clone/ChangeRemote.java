@@ -9,6 +9,7 @@ import dev.holdpoint.core.approval.Roster;
 import dev.holdpoint.core.approval.SignaturePolicy;
 import dev.holdpoint.core.ledger.LedgerFolder;
 import dev.holdpoint.core.ledger.SettingsRecorded;
+import dev.holdpoint.ports.Repository;
 import dev.holdpoint.ports.Unavailable;
 import dev.holdpoint.settings.CanonicalSettings;
 import java.util.Comparator;
@@ -22,9 +23,10 @@ public record ChangeRemote(Clone local, String name) {
         return local.git();
     }
 
-    /** The head of the change's branch. */
+    /** The head of the change's branch, or its commit while that waits for permission and is on no branch. */
     public String fetch(ChangeName change) {
         return fetch(change.branch())
+                .or(() -> fetch(Repository.HELD + change, "refs/holdpoint-remotes/" + name + "/" + change))
                 .orElseThrow(() -> new UserError(
                         Exit.BAD_INPUT,
                         "there is no change " + change + " at " + name
@@ -32,8 +34,10 @@ public record ChangeRemote(Clone local, String name) {
     }
 
     private Optional<String> fetch(String branch) {
-        String tracked = "refs/remotes/" + name + "/" + branch;
-        String ref = "refs/heads/" + branch;
+        return fetch("refs/heads/" + branch, "refs/remotes/" + name + "/" + branch);
+    }
+
+    private Optional<String> fetch(String ref, String tracked) {
         try {
             git().run("fetch", "-q", name, "+" + ref + ":" + tracked);
         } catch (Unavailable e) {

@@ -158,7 +158,7 @@ final class ReadinessTest {
                 Lister.uncached(client),
                 ports,
                 List.of(accounts),
-                (repository, any) -> (account, base, spec) -> problems.get());
+                (repository, any) -> (account, base, spec, style) -> problems.get());
     }
 
     private Ports withLedger(Supplier<History> read) {

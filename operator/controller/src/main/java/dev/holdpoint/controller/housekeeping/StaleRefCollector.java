@@ -20,6 +20,9 @@ import dev.holdpoint.reconcile.CommitSignatures;
 import dev.holdpoint.reconcile.Lister;
 import dev.holdpoint.reconcile.Ports;
 import dev.holdpoint.reconcile.RepositoryTasks;
+import dev.holdpoint.reconcile.commits.ChangeMessage;
+import dev.holdpoint.reconcile.commits.CommitText;
+import dev.holdpoint.reconcile.commits.PullRequestCommits;
 import dev.holdpoint.reconcile.context.LedgerHeads;
 import dev.holdpoint.reconcile.context.StateView;
 import dev.holdpoint.reconcile.housekeeping.Throttle;
@@ -39,6 +42,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -57,7 +61,8 @@ public final class StaleRefCollector {
     private static final int AT_ONCE = 200;
 
     private static final String CHANGE = "([a-z0-9-]+/[a-z0-9.-]+)";
-    private static final Pattern BRANCH = Pattern.compile("refs/heads/holdpoint/" + CHANGE);
+    private static final Pattern BRANCH =
+            Pattern.compile("refs/(?:heads/)?holdpoint/(?:_pr/)?" + CHANGE + "(?:_[0-9a-f]+)?");
     private static final Pattern VOTE = Pattern.compile("refs/tags/holdpoint/" + CHANGE + "/r[1-9][0-9]*/.+");
 
     private final KubernetesClient client;
@@ -107,7 +112,8 @@ public final class StaleRefCollector {
         Set<String> living = changes.names();
         SortedMap<String, String> now = new TreeMap<>();
         refs.byName().forEach((ref, at) -> {
-            if (changeOf(ref).filter(name -> !living.contains(name)).isPresent()) {
+            if (changeOf(ref).filter(name -> !living.contains(name)).isPresent()
+                    && !isInherited(git, refs, ref, living)) {
                 now.put(ref, at);
             }
         });
@@ -119,6 +125,20 @@ public final class StaleRefCollector {
         if (!due.isEmpty()) {
             remove(repository, git, due);
         }
+    }
+
+    /** A pull request's branch keeps its first change's name, and its newest commits name the revision that uses it. */
+    private static boolean isInherited(Repository git, Refs refs, String ref, Set<String> living) {
+        return ref.startsWith("refs/heads/" + Repository.PULL_REQUESTS)
+                && !refs.unread().containsKey(ref)
+                && Stream.iterate(
+                                refs.at(ref),
+                                Optional::isPresent,
+                                at -> CommitText.parents(git.commit(at.orElseThrow())).stream()
+                                        .findFirst())
+                        .limit(PullRequestCommits.MAX_NEUTRAL)
+                        .flatMap(at -> CommitText.trailers(git.commit(at.orElseThrow()), ChangeMessage.CHANGE).stream())
+                        .anyMatch(living::contains);
     }
 
     /** The change whose branch or vote this is, by the names that Holdpoint gives them. */

@@ -1,17 +1,25 @@
 package dev.holdpoint.controller.pullrequest;
 
+import dev.holdpoint.api.Phase;
 import dev.holdpoint.core.change.EditRules;
 import dev.holdpoint.core.change.EditScope;
 import dev.holdpoint.core.change.TreeEntry;
+import dev.holdpoint.core.ledger.PlanApproved;
 import dev.holdpoint.core.scan.InputPaths;
 import dev.holdpoint.ports.SettingsSource;
+import dev.holdpoint.ports.StateStore;
 import dev.holdpoint.reconcile.BoundedCache;
+import dev.holdpoint.reconcile.Changes;
+import dev.holdpoint.reconcile.commits.PullRequestCommits;
+import dev.holdpoint.reconcile.commits.ThreeWayMerge;
 import dev.holdpoint.reconcile.context.ChangeContext;
+import dev.holdpoint.reconcile.context.StateView;
 import dev.holdpoint.reconcile.edits.PullRequestAuthors;
 import dev.holdpoint.review.scan.StackScope;
 import dev.holdpoint.review.scan.StaticScan;
 import dev.holdpoint.settings.RecordedStack;
 import dev.holdpoint.settings.StagingSettings;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -69,6 +77,57 @@ final class AffectedStacks {
                                         .chain(it.stack().name(), it.stack().spec())
                                         .rank()))
                 .toList();
+    }
+
+    /**
+     * The stacks that a merge of this commit would leave with unapplied edits. An applied change that waits for its merge covers
+     * the same edits. Empty if that cannot be told, or if the commit must not be merged.
+     */
+    Optional<List<String>> unapplied(ChangeContext context, PullRequestDependencies parts, String commit) {
+        StateStore states = parts.ports().stateStore();
+        PullRequestCommits commits = context.pullRequestCommits();
+        return commits.pending(commit)
+                .filter(any -> !commits.addsPreviewFiles(commit) && !hidesChange(context, parts.changes(), commit))
+                .map(edited -> of(context, commits.base(), commit, edited).stream()
+                        .filter(stack -> states.find(stack.stack().name())
+                                .flatMap(state -> new StateView(state).unmerged())
+                                .flatMap(order -> context.history()
+                                        .approval(new PlanApproved.Place(
+                                                stack.stack().name(), order)))
+                                .filter(approved -> hasEditsOf(
+                                        context,
+                                        commit,
+                                        approved.template().subject().changeCommit(),
+                                        stack.inputs()))
+                                .isEmpty())
+                        .map(stack -> stack.stack().name())
+                        .toList());
+    }
+
+    /** Whether a commit has a change's commit in its history but not its edits. That change would then count as merged. */
+    private static boolean hidesChange(ChangeContext context, Changes changes, String commit) {
+        List<String> changeCommits = new ArrayList<>();
+        if (context.pullRequestCommits().hasChangeCommit(commit)) {
+            changes.each(change -> Optional.ofNullable(change.getStatus())
+                    .filter(status -> status.phase != Phase.Superseded)
+                    .map(status -> status.branch)
+                    .map(branch -> branch.changeCommit)
+                    .ifPresent(changeCommits::add));
+        }
+        return changeCommits.stream()
+                .anyMatch(it -> context.repository().contains(commit, it)
+                        && !context.repository().contains(context.baseHead(), it)
+                        && !hasEditsOf(context, commit, it, Set.of()));
+    }
+
+    /** Whether a commit has all edits of a change commit, and these paths as the change has them. */
+    static boolean hasEditsOf(ChangeContext context, String commit, String changeCommit, Set<String> paths) {
+        return ThreeWayMerge.of(context.repository(), context.baseHead(), changeCommit)
+                .filter(applied -> ThreeWayMerge.of(context.repository(), context.baseHead(), commit)
+                        .filter(other -> applied.agreesWith(other, paths)
+                                && applied.agreesWith(other, applied.edits().keySet()))
+                        .isPresent())
+                .isPresent();
     }
 
     /** The signed stack of this name, unless it was deleted. */

@@ -10,7 +10,6 @@ import dev.holdpoint.core.flow.LazyFact;
 import dev.holdpoint.core.flow.SplitView;
 import dev.holdpoint.ports.ChangeOrigin;
 import dev.holdpoint.reconcile.ChangeConditions;
-import dev.holdpoint.reconcile.commits.PullRequestCommits;
 import dev.holdpoint.reconcile.context.ChangeContext;
 import dev.holdpoint.reconcile.context.ChangeGroup;
 import dev.holdpoint.reconcile.edits.ParentChanges;
@@ -74,6 +73,12 @@ public final class ChangeSplitter {
                         .map(StackSelection::group);
     }
 
+    /** Whether this commit of the change would be planned for several stacks. */
+    public boolean splits(ChangeContext context, String commit) {
+        return maySplit(context)
+                && select(context, commit, Optional.empty(), true).isPresent();
+    }
+
     /** Withdraws the members of a change that ends before they are merged. */
     public void end(Observation seen) {
         seen.members().forEach(member -> parts.writer().withdraw(member, SplitPullRequests.PARENT_ENDED));
@@ -105,7 +110,16 @@ public final class ChangeSplitter {
                 Objects.requireNonNullElse(status.members, List.of()),
                 status.members == null || status.pullRequest == null || status.pullRequest.number == null
                         ? List.of()
-                        : parts.sources().all(context, status.pullRequest.number));
+                        : parts.sources().all(context, status.pullRequest.number).stream()
+                                .filter(member -> isMember(context, member))
+                                .toList());
+    }
+
+    /** A pull request also has the members of the revisions before this change. */
+    static boolean isMember(ChangeContext context, InfrastructureChange member) {
+        return ParentChanges.of(member)
+                .filter(parent -> parent.uid.equals(context.uid()))
+                .isPresent();
     }
 
     /**
@@ -117,8 +131,8 @@ public final class ChangeSplitter {
         Set<String> always = withOwn ? Set.of(context.stack()) : Set.of();
         return context.refs()
                 .at(context.baseRef())
-                .flatMap(base -> new PullRequestCommits(context.repository())
-                        .pending(commit, base)
+                .flatMap(base -> context.pullRequestCommits()
+                        .pending(commit)
                         .flatMap(edited -> StackSelection.together(
                                 affected.of(context, base, commit, edited, always),
                                 last,

@@ -11,7 +11,6 @@ import dev.holdpoint.core.approval.CombinedStatement;
 import dev.holdpoint.core.flow.GroupMember;
 import dev.holdpoint.ports.Forge;
 import dev.holdpoint.reconcile.Changes;
-import dev.holdpoint.reconcile.commits.PullRequestCommits.PreviewFiles;
 import dev.holdpoint.reconcile.context.ChangeContext;
 import dev.holdpoint.reconcile.context.ChangeGroup;
 import dev.holdpoint.reconcile.edits.ParentChanges;
@@ -30,7 +29,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Shows all changes of a {@link ChangeGroup} on their pull request: one preview commit, one comment, one label and one commit
+ * Shows all changes of a {@link ChangeGroup} on their pull request: one comment, one label and one commit
  * status. Every change's reconcile shows the whole group, so they take turns and read the group in their turn.
  */
 final class GroupDisplay {
@@ -47,7 +46,8 @@ final class GroupDisplay {
         this.display = display;
     }
 
-    private <T> T inTurn(ChangeContext context, Function<ChangeGroup, T> work) {
+    /** Reads the group, and lets no other of its changes write to the pull request during the work. */
+    <T> T inTurn(ChangeContext context, Function<ChangeGroup, T> work) {
         Lock lock = locks.get(Math.floorMod(source(context).number, LOCKS));
         lock.lock();
         try {
@@ -65,70 +65,46 @@ final class GroupDisplay {
         return Objects.requireNonNullElse(change.getSpec().source.pullRequest.followUp, 0);
     }
 
-    /** Pushes the preview files once every stack is planned, so that one review covers them all. Empty until then. */
-    Optional<SourceBranch.Result> showPreviews(ChangeContext context, SourceBranch branch) {
-        return inTurn(context, group -> {
-            List<InfrastructureChange> open = group.changes().stream()
-                    .filter(change -> ChangeGroup.phase(change) == Phase.AwaitingApproval)
-                    .toList();
-            if (open.isEmpty()
-                    || group.changes().size() < group.stacks().size()
-                    || group.changes().stream()
-                            .map(ChangeGroup::progress)
-                            .anyMatch(GroupMember.Progress.PLANNING::equals)
-                    || !open.stream().allMatch(change -> hasPreview(context, change.getStatus().plan))) {
-                return Optional.empty();
-            }
-            // Files of stacks that are approved already stay: a push may make the forge dismiss its reviews.
-            List<String> kept = group.changes().stream()
-                    .filter(change -> ChangeGroup.phase(change) != Phase.Refused)
-                    .map(RoundDerivation::folder)
-                    .toList();
-            List<PreviewFiles> files = new ArrayList<>();
-            files.add(new PreviewFiles(
-                    open.getFirst().getStatus().plan.head, path -> kept.stream().noneMatch(path::startsWith)));
-            open.forEach(change -> files.add(new PreviewFiles(
-                    change.getStatus().plan.head, path -> path.startsWith(RoundDerivation.folder(change)))));
-            return Optional.of(branch.show(
-                    files, source(context).commit, "Add the reviews of " + String.join(", ", group.stacks())));
-        });
+    /** Whether every stack has its plan, so that one review covers them all. */
+    static boolean isPlanned(List<InfrastructureChange> group) {
+        return !group.isEmpty()
+                && group.size() >= ChangeGroup.stacksOf(group.getFirst()).size()
+                && group.stream().map(ChangeGroup::progress).noneMatch(GroupMember.Progress.PLANNING::equals);
     }
 
     private static boolean hasPreview(ChangeContext context, PlanStatus plan) {
         return context.repository().contains(plan.head, plan.head);
     }
 
-    /** See {@link PullRequestDisplay#show(ChangeContext, Forge, Forge.PullRequest, String, Optional)}. */
-    long show(ChangeContext context, Forge forge, Forge.PullRequest pull, String note, Optional<String> head) {
-        return inTurn(context, group -> {
-            GroupText text = text(context, forge, group, note);
-            long comment = display.notice(forge, pull.number(), text.comment(forge.commentLimit()));
-            List<ChangeStatus> statuses = text.sections().stream()
-                    .filter(section -> !section.isDeferred())
-                    .flatMap(section -> section.change().stream())
-                    .map(InfrastructureChange::getStatus)
-                    .toList();
-            forge.setLabel(
-                    pull,
-                    statuses.stream()
-                            .filter(status -> PullRequestDisplay.label(status).isPresent())
-                            .max(Comparator.comparing(
-                                    (ChangeStatus status) -> status.phase == Phase.Refused ? null : status.plan.tier,
-                                    Comparator.nullsLast(Comparator.<TierName>naturalOrder())))
-                            .flatMap(PullRequestDisplay::label));
-            Forge.CommitStatus status = new Forge.CommitStatus(
-                    text.sections().stream().anyMatch(GroupText.Section::isStopped)
-                            ? Forge.CommitStatus.State.FAILURE
-                            : Forge.CommitStatus.State.PENDING,
-                    text.summary(),
-                    pull.url(),
-                    statuses.stream()
-                            .flatMap(it -> PullRequestDisplay.annotations(it).stream())
-                            .distinct()
-                            .toList());
-            head.ifPresent(commit -> display.status(forge, pull, commit, status));
-            return comment;
-        });
+    /** Writes the comment and the label. Call it {@link #inTurn}. */
+    PullRequestDisplay.Shown show(
+            ChangeContext context, ChangeGroup group, Forge forge, Forge.PullRequest pull, String note) {
+        GroupText text = text(context, forge, group, note);
+        long comment = display.notice(forge, pull.number(), text.comment(forge.commentLimit()));
+        List<ChangeStatus> statuses = text.sections().stream()
+                .filter(section -> !section.isDeferred())
+                .flatMap(section -> section.change().stream())
+                .map(InfrastructureChange::getStatus)
+                .toList();
+        forge.setLabel(
+                pull,
+                statuses.stream()
+                        .filter(status -> PullRequestDisplay.label(status).isPresent())
+                        .max(Comparator.comparing(
+                                (ChangeStatus status) -> status.phase == Phase.Refused ? null : status.plan.tier,
+                                Comparator.nullsLast(Comparator.<TierName>naturalOrder())))
+                        .flatMap(PullRequestDisplay::label));
+        Forge.CommitStatus status = new Forge.CommitStatus(
+                text.sections().stream().anyMatch(GroupText.Section::isStopped)
+                        ? Forge.CommitStatus.State.FAILURE
+                        : Forge.CommitStatus.State.PENDING,
+                text.summary(),
+                pull.url(),
+                statuses.stream()
+                        .flatMap(it -> PullRequestDisplay.annotations(it).stream())
+                        .distinct()
+                        .toList());
+        return new PullRequestDisplay.Shown(comment, group.changes(), status);
     }
 
     /** Brings the comment of a partly applied group to its final state. The label and the status are its follow-up's. */
@@ -145,11 +121,16 @@ final class GroupDisplay {
 
     private static GroupText text(ChangeContext context, Forge forge, ChangeGroup group, String note) {
         List<GroupText.Section> sections = new ArrayList<>();
+        boolean planned = isPlanned(group.changes());
         for (GroupMember member : group.flow(context.history()).members()) {
             Optional<InfrastructureChange> change =
                     group.find(member.stack()).filter(it -> it.getStatus() != null && it.getStatus().phase != null);
             sections.add(change.map(it -> section(
-                            context.with(it), forge, member, member.stack().equals(context.stack()) ? note : ""))
+                            context.with(it),
+                            forge,
+                            member,
+                            member.stack().equals(context.stack()) ? note : "",
+                            planned))
                     .orElseGet(() ->
                             new GroupText.Section(member, change, "", Optional.empty(), "", "", Optional.empty())));
         }
@@ -162,9 +143,12 @@ final class GroupDisplay {
         return new GroupText(marker, followUp, source(context).commit, sections);
     }
 
-    private static GroupText.Section section(ChangeContext context, Forge forge, GroupMember member, String note) {
+    /** @param planned whether all stacks have their plans. A review of a page with only some of them would count for all. */
+    private static GroupText.Section section(
+            ChangeContext context, Forge forge, GroupMember member, String note, boolean planned) {
         InfrastructureChange change = context.change();
         Optional<String> head = PullRequestDisplay.plan(change.getStatus())
+                .filter(plan -> planned || change.getStatus().phase != Phase.AwaitingApproval)
                 .filter(plan -> hasPreview(context, plan))
                 .map(plan -> plan.head);
         String folder = RoundDerivation.folder(change);
@@ -175,7 +159,7 @@ final class GroupDisplay {
                 head.flatMap(it -> context.repository().file(it, folder + "REVIEW.md"))
                         .map(bytes -> new String(bytes, StandardCharsets.UTF_8)),
                 head.map(it -> forge.fileUrl(it, folder + "REVIEW.md")).orElse(""),
-                "",
+                PullRequestDisplay.diff(context),
                 head.filter(it -> change.getStatus().phase == Phase.AwaitingApproval)
                         .flatMap(it -> context.repository()
                                 .file(it, folder + "APPROVE.txt")

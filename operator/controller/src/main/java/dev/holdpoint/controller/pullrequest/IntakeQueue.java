@@ -14,18 +14,21 @@ import dev.holdpoint.reconcile.housekeeping.Throttle;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Follows the pull requests of each repository that has a stack with the trigger, and hands updated ones to the intake. */
+/** Follows the pull requests of each repository that has a forge, and hands updated ones to the intake. */
 final class IntakeQueue {
     private static final Logger LOG = LoggerFactory.getLogger(IntakeQueue.class);
     private static final Duration LIST_STACKS = Duration.ofSeconds(10);
@@ -45,8 +48,17 @@ final class IntakeQueue {
         final Map<Long, Attempt> pending = new ConcurrentHashMap<>();
         final AtomicBoolean working = new AtomicBoolean();
         volatile List<String> stacks = List.of();
+        volatile boolean planning;
         volatile String versions = "";
+
+        /** The commits of the merge queue that have their status. */
+        final Set<String> queued = new HashSet<>();
+
+        Instant nextQueuePoll = Instant.MIN;
         volatile Instant renewal = Instant.MIN;
+
+        /** The forge and the base branch, as of the last renewal. */
+        volatile Optional<Supplier<Map<String, String>>> mergeQueue = Optional.empty();
     }
 
     /** Compared by identity, so that an update which arrives during an attempt is not lost. */
@@ -90,15 +102,23 @@ final class IntakeQueue {
 
     private void list() {
         Map<String, List<InfrastructureStack>> byRepository = parts.lister().list(InfrastructureStack.class).stream()
-                .filter(stack -> PullRequestAuthors.arePlanned(stack.getSpec()))
+                .filter(stack -> PullRequestAuthors.arePlanned(stack.getSpec())
+                        || parts.lister()
+                                .find(ChangeRepository.class, stack.getSpec().repository)
+                                .filter(it -> it.getSpec().forge != null)
+                                .isPresent())
                 .collect(Collectors.groupingBy(stack -> stack.getSpec().repository));
         repositories.keySet().retainAll(byRepository.keySet());
         byRepository.forEach((name, stacks) -> {
             Followed followed = repositories.computeIfAbsent(name, any -> new Followed());
             followed.stacks =
                     stacks.stream().map(stack -> stack.getMetadata().getName()).toList();
+            followed.planning = stacks.stream().anyMatch(stack -> PullRequestAuthors.arePlanned(stack.getSpec()));
             // A new stack counts only once the ledger has it, which is later than its object appears.
             String versions = followed.stacks + " "
+                    + stacks.stream()
+                            .map(stack -> PullRequestAuthors.arePlanned(stack.getSpec()))
+                            .toList()
                     + stacks.stream()
                             .map(stack -> stack.getStatus() != null && stack.getStatus().inForce != null)
                             .toList()
@@ -116,12 +136,20 @@ final class IntakeQueue {
         if (!now.isBefore(followed.renewal)) {
             followed.renewal = now.plus(LIST_STACKS);
             attempt(name, ALL, () -> {
-                parts.poller().subscribe(name, forge(context(followed)), update -> {
+                ChangeContext context = context(followed);
+                Forge forge = forge(context);
+                String base = context.settings().repository().getSpec().baseBranch;
+                followed.mergeQueue = Optional.of(() -> forge.mergeQueue(base));
+                parts.poller().subscribe(name, forge, update -> {
                     (update.all() ? Set.of(ALL) : update.changed())
                             .forEach(number -> followed.pending.put(number, new Attempt()));
                 });
                 followed.renewal = now.plus(RENEW);
             });
+        }
+        if (!now.isBefore(followed.nextQueuePoll)) {
+            followed.nextQueuePoll = now.plus(LIST_STACKS);
+            followed.mergeQueue.ifPresent(queue -> attempt(name, ALL, () -> examineQueue(followed, queue.get())));
         }
         for (long number : new TreeSet<>(followed.pending.keySet()).reversed()) {
             Attempt attempt = followed.pending.get(number);
@@ -137,15 +165,27 @@ final class IntakeQueue {
         }
     }
 
+    private void examineQueue(Followed followed, Map<String, String> entries) {
+        followed.queued.retainAll(entries.values());
+        entries.forEach((ref, commit) -> {
+            if (!followed.queued.contains(commit)) {
+                ChangeContext context = context(followed);
+                intake.examineQueued(context, forge(context), ref, commit);
+                followed.queued.add(commit);
+            }
+        });
+    }
+
     private void examine(Followed followed, long number) {
         ChangeContext context = context(followed);
         Forge forge = forge(context);
         if (number == ALL) {
             forge.listOpen().stream()
-                    .filter(pull -> !pull.own() || intake.failedChange(pull).isPresent())
+                    .filter(pull -> !pull.head().startsWith("holdpoint/")
+                            || (followed.planning && intake.failedChange(pull).isPresent()))
                     .forEach(pull -> followed.pending.putIfAbsent(pull.number(), new Attempt()));
         } else {
-            forge.get(number).ifPresent(pull -> intake.examine(context, forge, pull));
+            forge.get(number).ifPresent(pull -> intake.examine(context, forge, pull, followed.planning));
         }
     }
 

@@ -10,11 +10,13 @@ import dev.holdpoint.reconcile.context.ChangeGroup;
 import dev.holdpoint.review.text.PullRequestNotices;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
 
 /**
  * One ordinary pull request at one moment.
  *
- * @param source the head without Holdpoint's preview commits
+ * @param source the head without the neutral commits on top
  * @param group its newest change, with those that are planned together with it
  * @param failed the change that opened it, if it is Holdpoint's own
  * @param split whether it belongs to the context's change, which is split into one change per stack
@@ -42,6 +44,13 @@ record IntakeSubject(
     /** Any of the newest changes. They differ only in their stack and its files. */
     Optional<InfrastructureChange> last() {
         return changes().stream().findFirst();
+    }
+
+    /** The accounts that pushed edits. Nobody's push to a split change's branch is taken up. */
+    SortedSet<Long> editors() {
+        return split
+                ? new TreeSet<>()
+                : context().pullRequestCommits().editors(discussion.forge().pushes(pull()), pull().headCommit());
     }
 
     boolean isBeingApplied() {

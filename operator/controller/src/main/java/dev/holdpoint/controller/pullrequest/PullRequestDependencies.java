@@ -24,6 +24,10 @@ record PullRequestDependencies(
         PullRequestDisplay display,
         CommentCommands commands,
         HandMerges handMerges) {
+    PlanCommits planCommits() {
+        return new PlanCommits(changes, operator, ports.clock());
+    }
+
     static PullRequestDependencies of(RoleDependencies role, Ports ports, SshSigner operator, ForgePoller poller) {
         KubernetesClient client = role.client();
         PullRequestStatusWriter writer = new PullRequestStatusWriter(client);

@@ -7,11 +7,14 @@ import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.PlanStatus;
 import dev.holdpoint.ports.ChangeOrigin;
 import dev.holdpoint.ports.Forge;
+import dev.holdpoint.ports.Repository;
 import dev.holdpoint.reconcile.BoundedCache;
 import dev.holdpoint.reconcile.Phases;
 import dev.holdpoint.reconcile.context.ChangeContext;
 import dev.holdpoint.reconcile.edits.PullRequestAuthors;
+import dev.holdpoint.reconcile.pullrequest.PlanHeads;
 import dev.holdpoint.review.derive.RoundDerivation;
+import dev.holdpoint.review.text.PermissionText;
 import dev.holdpoint.review.text.PullRequestText;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -24,30 +27,56 @@ import java.util.regex.Pattern;
 final class PullRequestDisplay {
     private static final Pattern FILE_AND_LINE = Pattern.compile("^([^:]+):([1-9][0-9]{0,8})(?::[0-9]+)?$");
 
+    /** More than any forge's comment has room for, so that the comment says when the diff is cut. */
+    private static final int MAX_DIFF = 1 << 20;
+
     /** By pull request, the commit status that was set last. After a restart it is set once more, which is harmless. */
     private final BoundedCache<List<Object>> statuses = new BoundedCache<>();
 
     /**
-     * Returns the id of the comment.
+     * What a comment shows.
+     *
+     * @param changes as they were read for it
+     * @param status for the commit that has their edits
+     */
+    record Shown(long comment, List<InfrastructureChange> changes, Forge.CommitStatus status) {}
+
+    /**
+     * Writes the comment and the label.
      *
      * @param note a sentence for the comment; may be empty
      */
-    long show(ChangeContext context, Forge forge, Forge.PullRequest pull, String note) {
-        return show(context, forge, pull, note, context.refs().at(context.branchRef()));
+    Shown show(ChangeContext context, Forge forge, Forge.PullRequest pull, String note) {
+        ChangeStatus status = context.change().getStatus();
+        long comment = comment(context, forge, pull.number(), note);
+        forge.setLabel(pull, label(status));
+        return new Shown(
+                comment,
+                List.of(context.change()),
+                new Forge.CommitStatus(
+                        state(status),
+                        new PullRequestText(context.change()).summary(),
+                        pull.url(),
+                        annotations(status)));
     }
 
-    /** @param head the commit that gets the status, if any */
-    long show(ChangeContext context, Forge forge, Forge.PullRequest pull, String note, Optional<String> head) {
+    /** The unified diff of a commit that waits for permission, and so is on no branch; otherwise empty. */
+    static String diff(ChangeContext context) {
         ChangeStatus status = context.change().getStatus();
-        PullRequestText text = new PullRequestText(context.change());
-        long comment = comment(context, forge, pull.number(), text, note.isEmpty() ? advice(context) : note);
-        forge.setLabel(pull, label(status));
-        head.ifPresent(commit -> status(
-                forge,
-                pull,
-                commit,
-                new Forge.CommitStatus(state(status, commit), text.summary(), pull.url(), annotations(status))));
-        return comment;
+        Repository repository = context.repository();
+        if (PermissionText.awaited(status)
+                .filter(it -> repository.contains(it.commit, it.commit))
+                .isEmpty()) {
+            return "";
+        }
+        StringBuilder diff = new StringBuilder();
+        repository.touched(status.branch.base, status.branch.changeCommit).forEach((path, mode) -> {
+            if (diff.length() < MAX_DIFF) {
+                diff.append("--- a/" + path + "\n+++ " + (mode == 0 ? "/dev/null" : "b/" + path) + "\n")
+                        .append(repository.diffFile(path, status.branch.base, status.branch.changeCommit));
+            }
+        });
+        return diff.toString();
     }
 
     void status(Forge forge, Forge.PullRequest pull, String commit, Forge.CommitStatus status) {
@@ -73,7 +102,7 @@ final class PullRequestDisplay {
         boolean ordinary = ChangeOrigin.of(change) instanceof ChangeOrigin.PullRequest;
         // The list of resources already names the command for these sources.
         boolean named = status.progress != null
-                && (SourcePullRequests.showsPlan(change) || ChangeOrigin.of(change) instanceof ChangeOrigin.Unapplied);
+                && (PlanHeads.isOnSource(change) || ChangeOrigin.of(change) instanceof ChangeOrigin.Unapplied);
         if (status.phase == Phase.Failed
                 && !named
                 && (ordinary
@@ -82,7 +111,7 @@ final class PullRequestDisplay {
                                 && PullRequestAuthors.arePlanned(
                                         context.settings().stack().getSpec())))) {
             return "To plan again from the state as it is now, comment `/holdpoint plan`"
-                    + (SourcePullRequests.showsPlan(change) || !ordinary ? "." : " on the original pull request.");
+                    + (PlanHeads.isOnSource(change) || !ordinary ? "." : " on the original pull request.");
         }
         boolean undeclared = status.phase == Phase.Refused
                 && status.findings != null
@@ -110,7 +139,8 @@ final class PullRequestDisplay {
     }
 
     /** Anyone who can write to the repository can edit our comment, so it is compared with the forge's copy each time. */
-    private static long comment(ChangeContext context, Forge forge, long number, PullRequestText text, String note) {
+    static long comment(ChangeContext context, Forge forge, long number, String note) {
+        PullRequestText text = new PullRequestText(context.change());
         ChangeStatus status = context.change().getStatus();
         Optional<Forge.Comment> existing = Optional.ofNullable(status.pullRequest.comment)
                 .flatMap(id -> forge.comment(number, Optional.of(id), text.marker()))
@@ -125,7 +155,11 @@ final class PullRequestDisplay {
             review = existing.flatMap(comment -> PullRequestText.reviewIn(comment.text()));
         }
         String wanted = text.comment(
-                note, review, plan.map(it -> forge.fileUrl(it.head, path)).orElse(""), "", forge.commentLimit());
+                note.isEmpty() ? advice(context) : note,
+                review,
+                plan.map(it -> forge.fileUrl(it.head, path)).orElse(""),
+                diff(context),
+                forge.commentLimit());
         return existing.filter(comment -> comment.text().strip().equals(wanted.strip()))
                 .map(Forge.Comment::id)
                 .orElseGet(() -> forge.writeComment(number, existing.map(Forge.Comment::id), wanted));
@@ -153,14 +187,11 @@ final class PullRequestDisplay {
         });
     }
 
-    /** Only the applied edits turn green, never a preview commit, so that a required status keeps the merge button off. */
-    static Forge.CommitStatus.State state(ChangeStatus status, String head) {
+    /** Green only after the apply, so that a required status keeps the merge button off until then. */
+    static Forge.CommitStatus.State state(ChangeStatus status) {
         return switch (status.phase) {
             case Pending, Open, Planning, AwaitingApproval, Approved, Applying -> Forge.CommitStatus.State.PENDING;
-            case Applied ->
-                head.equals(status.branch.changeCommit)
-                        ? Forge.CommitStatus.State.SUCCESS
-                        : Forge.CommitStatus.State.PENDING;
+            case Applied -> Forge.CommitStatus.State.SUCCESS;
             case Refused, Rejected, Failed, Withdrawn, Superseded, Expired -> Forge.CommitStatus.State.FAILURE;
         };
     }

@@ -9,7 +9,6 @@ import dev.holdpoint.core.ledger.LedgerFolder;
 import dev.holdpoint.ports.Forge;
 import dev.holdpoint.ports.Forge.CommitStatus.State;
 import dev.holdpoint.ports.Repository;
-import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.ports.Unavailable;
 import dev.holdpoint.ports.UntrustedRef;
 import dev.holdpoint.reconcile.commits.PullRequestCommits;
@@ -23,11 +22,16 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** Decides what one ordinary pull request needs: a new change, an approver's permission, or a green status. */
 final class PullRequestIntake {
     private static final int MAX_BRANCH = 255;
     private static final String OWN = "holdpoint/";
+    private static final String NO_STACK = "No stack is affected";
+
+    private static final Pattern DESCRIPTION = Pattern.compile("<!-- holdpoint:change +([-0-9a-f]{36}) -->");
 
     private final PullRequestDependencies parts;
     private final AffectedStacks stacks;
@@ -37,13 +41,33 @@ final class PullRequestIntake {
         this.stacks = new AffectedStacks(parts.ports().settings());
     }
 
-    /** @param context of any stack of the repository */
-    void examine(ChangeContext context, Forge forge, Forge.PullRequest pull) {
-        Optional<InfrastructureChange> failed = pull.own() ? failedChange(pull) : Optional.empty();
+    /**
+     * @param context of any stack of the repository
+     * @param planning whether any stack plans pull requests. If none does, one that affects no stack still gets its green status.
+     */
+    void examine(ChangeContext context, Forge forge, Forge.PullRequest pull, boolean planning) {
+        Optional<InfrastructureChange> failed =
+                planning && pull.own() && pull.state() == PullRequestState.Open ? failedChange(pull) : Optional.empty();
         boolean ordinary = !pull.own() && !pull.head().startsWith(OWN);
         if (pull.state() != PullRequestState.Open
                 || !context.baseRef().equals("refs/heads/" + pull.base())
-                || !(ordinary || failed.isPresent())) {
+                || (pull.head().startsWith(OWN) && failed.isEmpty())) {
+            return;
+        }
+        if (!planning || !(ordinary || failed.isPresent())) {
+            if (context.repository().holding(context.refs(), forge.headRef(pull.number()), pull.headCommit())
+                    instanceof UntrustedRef.Missing(var why)) {
+                throw new Unavailable(why);
+            }
+            if (context.repository().contains(pull.headCommit(), pull.headCommit())
+                    && affectsNoStack(context, pull.headCommit())) {
+                parts.display()
+                        .status(
+                                forge,
+                                pull,
+                                pull.headCommit(),
+                                new Forge.CommitStatus(State.SUCCESS, NO_STACK, pull.url()));
+            }
             return;
         }
         Discussion discussion = new Discussion(context, forge, pull);
@@ -58,37 +82,58 @@ final class PullRequestIntake {
                                         + ". Remove the large file from the branch's whole history, and push the branch again.");
             case UntrustedRef.Here(var head) ->
                 examine(new IntakeSubject(
-                        parts,
-                        discussion,
-                        new PullRequestCommits(context.repository()).source(head),
-                        last,
-                        failed,
-                        false));
+                        parts, discussion, context.pullRequestCommits().source(head), last, failed, false));
         }
     }
 
-    /** The pull request of a failed change stays open, and continues as an ordinary one. */
+    /** A merge queue waits for the required status on commits of its own, which are on no pull request. */
+    void examineQueued(ChangeContext context, Forge forge, String ref, String commit) {
+        if (context.repository().holding(context.refs(), ref, commit) instanceof UntrustedRef.Here) {
+            boolean clear = affectsNoStack(context, commit);
+            forge.setStatus(
+                    commit,
+                    new Forge.CommitStatus(
+                            clear ? State.SUCCESS : State.FAILURE,
+                            clear ? "Nothing is left to apply" : "Has edits of a stack that are not applied",
+                            forge.fileUrl(commit, "")));
+        }
+    }
+
+    private boolean affectsNoStack(ChangeContext context, String commit) {
+        return stacks.unapplied(context, parts, commit).equals(Optional.of(List.of()));
+    }
+
+    /** The pull request of a failed change stays open, and continues as an ordinary one. Its description names the last revision. */
     Optional<InfrastructureChange> failedChange(Forge.PullRequest pull) {
-        String[] name = pull.head().split("/", -1);
-        return name.length != 3 || !pull.head().startsWith(OWN)
-                ? Optional.empty()
-                : parts.changes()
-                        .find(name[1], name[2])
-                        .filter(change -> change.getStatus() != null && FailedChanges.canContinue(change))
-                        .filter(change -> change.getStatus().pullRequest != null
-                                && Objects.equals(change.getStatus().pullRequest.number, pull.number()));
+        String[] name = pull.head()
+                .replaceFirst("^" + OWN + "(_pr/)?", "")
+                .replaceFirst("_.*", "")
+                .split("/", -1);
+        Optional<InfrastructureChange> first = name.length == 2 && pull.head().startsWith(OWN)
+                ? parts.changes().find(name[0], name[1])
+                : Optional.empty();
+        return first.filter(change -> Revisions.number(change).equals(Optional.of(pull.number()))
+                        && ChangeGroup.phase(change) != Phase.Superseded)
+                .or(() -> Optional.of(DESCRIPTION.matcher(pull.body()))
+                        .filter(Matcher::lookingAt)
+                        .flatMap(marker -> parts.changes().byUid(marker.group(1))))
+                .filter(change -> change.getStatus() != null && FailedChanges.canContinue(change))
+                .filter(change -> change.getStatus().pullRequest != null
+                        && Objects.equals(change.getStatus().pullRequest.number, pull.number()));
     }
 
     private void examine(IntakeSubject subject) {
         ChangeContext context = subject.context();
-        String baseHead = context.refs()
-                .at(context.baseRef())
-                .orElseThrow(() -> new Stalled("the repository has no branch " + context.baseRef() + "; create it"));
-        Optional<SortedSet<String>> edited =
-                new PullRequestCommits(context.repository()).pending(subject.source(), baseHead);
+        String baseHead = context.baseHead();
+        Optional<SortedSet<String>> edited = context.pullRequestCommits().pending(subject.source());
         if (edited.isEmpty()) {
-            subject.notPlanned("The branch shares no history with "
-                    + subject.pull().base() + ", or edits too many files. Start it from that branch again.");
+            subject.notPlanned(
+                    context.repository().mergeBases(subject.source(), baseHead).size() > 1
+                            ? "The branch has several merge bases, which give different edits. Merge "
+                                    + subject.pull().base() + " into it."
+                            : "The branch shares no history with "
+                                    + subject.pull().base()
+                                    + ", or edits too many files. Start it from that branch again.");
             return;
         }
         List<AffectedStacks.Affected> affected = stacks.of(context, baseHead, subject.source(), edited.get());
@@ -144,11 +189,11 @@ final class PullRequestIntake {
         } else if (roots.needStacks() && !unmanaged) {
             subject.status(State.PENDING, "Adds a root module that has no stack; see Holdpoint's comment");
         } else {
-            allowMerge(subject, baseHead);
+            allowMerge(subject);
         }
     }
 
-    /** The previews of a group are on the pull request's own branch, so a fork's stacks are planned one after another. */
+    /** A group has no linked pull request, so a fork's stacks are planned one after another. */
     private Optional<StackSelection> together(IntakeSubject subject, List<AffectedStacks.Affected> affected) {
         return StackSelection.together(
                         affected,
@@ -179,7 +224,7 @@ final class PullRequestIntake {
                         .or(() -> recorded(subject, name).map(AffectedStacks.Affected::new)));
     }
 
-    /** Previews never go to a branch that Holdpoint itself reads. */
+    /** Plan commits never go to a branch that Holdpoint itself reads. */
     private boolean mayPushTo(String branch) {
         String ref = "refs/heads/" + branch;
         return !branch.isEmpty()
@@ -191,25 +236,13 @@ final class PullRequestIntake {
     }
 
     /** With no stack left to plan, the required status must not block an ordinary merge. Preview files must not be merged. */
-    private void allowMerge(IntakeSubject subject, String baseHead) {
-        Repository repository = subject.context().repository();
-        Forge.PullRequest pull = subject.pull();
-        String fork = repository.mergeBase(pull.headCommit(), baseHead).orElseThrow();
-        if (new PullRequestCommits(repository).hasChangeCommit(subject.source(), baseHead)) {
+    private void allowMerge(IntakeSubject subject) {
+        PullRequestCommits commits = subject.context().pullRequestCommits();
+        if (commits.hasChangeCommit(subject.source())) {
             subject.status(State.FAILURE, "Has a commit of a Holdpoint change; squash or close this branch");
-        } else if (repository.touched(fork, pull.headCommit()).entrySet().stream()
-                .noneMatch(file -> file.getValue() != 0 && PullRequestCommits.isPreviewFile(file.getKey()))) {
-            subject.status(
-                    State.SUCCESS, subject.last().isPresent() ? "Nothing is left to apply" : "No stack is affected");
-        } else if (subject.last().isEmpty()
-                || !mayPushTo(pull.head())
-                || new SourceBranch(
-                                        subject.context(),
-                                        pull.head(),
-                                        parts.operator(),
-                                        parts.ports().clock())
-                                .showPreviewOf(fork, subject.source(), "Remove the review files")
-                        instanceof SourceBranch.Result.Denied) {
+        } else if (!commits.addsPreviewFiles(subject.pull().headCommit())) {
+            subject.status(State.SUCCESS, subject.last().isPresent() ? "Nothing is left to apply" : NO_STACK);
+        } else {
             subject.status(State.FAILURE, "Delete the folder .holdpoint from this branch");
         }
     }

@@ -22,7 +22,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
-import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -53,7 +52,7 @@ record PullRequestPlanner(
             }
             return;
         }
-        SortedSet<Long> pushers = new TreeSet<>(discussion.forge().pushers(subject.pull()));
+        SortedSet<Long> pushers = subject.editors();
         if (command.isEmpty() && isCovered(pushers) && !hasNewAuthors()) {
             createMissing();
             return;
@@ -207,6 +206,7 @@ record PullRequestPlanner(
         spec.source.pullRequest = source;
         boolean byAgent = subject.split()
                 || subject.failed().isPresent()
+                || subject.pull().authorIsBot()
                 || subject.context()
                         .settings()
                         .roster()

@@ -12,8 +12,6 @@ import dev.holdpoint.core.flow.Actor;
 import dev.holdpoint.core.text.Excerpt;
 import dev.holdpoint.ports.ChangeOrigin;
 import dev.holdpoint.ports.Forge;
-import dev.holdpoint.ports.PushResult;
-import dev.holdpoint.ports.RefMove;
 import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.reconcile.Phases;
 import dev.holdpoint.reconcile.Ports;
@@ -22,15 +20,14 @@ import dev.holdpoint.reconcile.Role;
 import dev.holdpoint.reconcile.RoleDependencies;
 import dev.holdpoint.reconcile.context.ChangeContext;
 import dev.holdpoint.reconcile.context.ChangeContextLoader;
+import dev.holdpoint.reconcile.context.ChangeGroup;
 import dev.holdpoint.reconcile.edits.OnBase;
 import dev.holdpoint.reconcile.edits.ParentChanges;
-import dev.holdpoint.reconcile.edits.PlaceholderCommit;
 import dev.holdpoint.reconcile.edits.PullRequestAuthors;
+import dev.holdpoint.reconcile.pullrequest.PlanHeads;
 import dev.holdpoint.reconcile.watch.ForgePoller;
-import dev.holdpoint.review.derive.RoundDerivation;
 import dev.holdpoint.review.text.PullRequestText;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executor;
@@ -51,10 +48,17 @@ public final class PullRequestRole implements Role {
     private final OwnCommands own;
     private final SourcePullRequests sources;
     private final SplitPullRequests splits;
+    private final Revisions revisions;
 
     /** @param ports with the settings as the controller reads them */
     public PullRequestRole(
-            RoleDependencies role, Ports ports, SshSigner operator, ForgePoller poller, UnappliedChanges unapplied) {
+            RoleDependencies role,
+            Ports ports,
+            SshSigner operator,
+            ForgePoller poller,
+            UnappliedChanges unapplied,
+            Revisions revisions) {
+        this.revisions = revisions;
         this.parts = PullRequestDependencies.of(role, ports, operator, poller);
         this.ports = ports;
         this.poller = poller;
@@ -69,6 +73,11 @@ public final class PullRequestRole implements Role {
     /** Decides for the controller which changes are split. */
     public ChangeSplitter splitter() {
         return splits.splitter();
+    }
+
+    /** Merges applied changes for the controller. */
+    public PullRequestMerge merge() {
+        return new PullRequestMerge(parts);
     }
 
     /** Turns updated pull requests into changes. To be called after each poll, by one thread. */
@@ -104,7 +113,7 @@ public final class PullRequestRole implements Role {
             return RequeueIntervals.IDLE;
         }
         Forge forge = parts.forges().of(context.settings().repository());
-        if (SourcePullRequests.showsPlan(change)) {
+        if (PlanHeads.isOnSource(change)) {
             return sources.reconcile(context, forge);
         }
         if (known.isEmpty()) {
@@ -114,6 +123,11 @@ public final class PullRequestRole implements Role {
         Optional<Forge.PullRequest> pull = forge.get(known.get().number);
         if (ChangeOrigin.of(change) instanceof ChangeOrigin.PullRequest) {
             sources.link(context, forge);
+        }
+        Optional<InfrastructureChange> heir = revisions.heir(change);
+        if (heir.isPresent()
+                && pull.filter(it -> it.state() == PullRequestState.Open).isPresent()) {
+            return handOver(context, forge, heir.get());
         }
         if (ParentChanges.isSplit(change)
                 && (!ended || parts.sources().last(context, known.get().number).isPresent())) {
@@ -133,23 +147,59 @@ public final class PullRequestRole implements Role {
                 .isPresent();
     }
 
+    /** Whether the change was refused because its requester may not ask at all. */
+    static boolean isUninvited(InfrastructureChange change) {
+        ChangeStatus status = change.getStatus();
+        return ChangeGroup.phase(change) == Phase.Refused
+                && status.findings != null
+                && status.findings.stream().anyMatch(it -> NOT_A_REQUESTER.contains(it.rule));
+    }
+
+    /** The change commit, if it may be on a branch. */
+    private static Optional<String> edits(ChangeContext context) {
+        return Optional.ofNullable(context.change().getStatus().branch)
+                .map(branch -> branch.changeCommit)
+                .filter(commit -> context.refs()
+                        .at(context.branchRef())
+                        .filter(head -> context.repository().contains(head, commit))
+                        .isPresent());
+    }
+
+    /** The earlier comment stays, so that the discussion below it keeps its subject. */
+    private Duration handOver(ChangeContext context, Forge forge, InfrastructureChange heir) {
+        if (Revisions.number(heir).isEmpty()) {
+            return RequeueIntervals.AGAIN;
+        }
+        if (!ParentChanges.isSplit(context.change())) {
+            PullRequestDisplay.comment(context, forge, context.change().getStatus().pullRequest.number, "");
+        }
+        return finished(context, PullRequestState.Detached, Optional.empty());
+    }
+
     private Duration open(ChangeContext context, Forge forge) {
-        ChangeStatus status = context.change().getStatus();
-        boolean refused = status.phase == Phase.Refused;
-        if (status.phase == Phase.Pending
-                || (refused
-                        && status.findings != null
-                        && status.findings.stream().anyMatch(it -> NOT_A_REQUESTER.contains(it.rule)))) {
+        if (context.change().getStatus().phase == Phase.Pending || isUninvited(context.change())) {
             return RequeueIntervals.IDLE;
         }
-        if (context.refs().at(context.branchRef()).isEmpty()) {
-            return refused && moveBranch(context, PlaceholderCommit.write(context, parts.operator()))
-                    ? RequeueIntervals.AT_ONCE
-                    : RequeueIntervals.QUEUED;
-        }
         PullRequestText text = new PullRequestText(context.change());
+        Optional<InfrastructureChange> older = revisions.toContinue(context.change());
+        if (older.filter(it -> ChangeGroup.phase(it) != Phase.Superseded).isPresent()) {
+            return RequeueIntervals.AGAIN;
+        }
+        Optional<Forge.PullRequest> inherited =
+                older.flatMap(Revisions::number).flatMap(forge::get).filter(it -> it.state() == PullRequestState.Open);
+        if (inherited.isPresent()) {
+            forge.edit(
+                    inherited.get().number(),
+                    text.title(),
+                    text.description(context.settings().roster()));
+            return opened(context, inherited.get());
+        }
+        PullRequestBranch branch = PullRequestBranch.fresh(context, parts.operator());
+        if (branch.update(edits(context)).isEmpty()) {
+            return RequeueIntervals.AGAIN;
+        }
         Forge.PullRequest pull = forge.open(
-                RoundDerivation.branch(context.change()),
+                branch.name(),
                 context.settings().repository().getSpec().baseBranch,
                 text.title(),
                 text.description(context.settings().roster()));
@@ -158,8 +208,13 @@ public final class PullRequestRole implements Role {
             forge.close(pull.number());
             return RequeueIntervals.AGAIN;
         }
+        return opened(context, pull);
+    }
+
+    private Duration opened(ChangeContext context, Forge.PullRequest pull) {
         writer.resolved(context.change(), it -> {
             it.number = pull.number();
+            it.branch = pull.head();
             it.url = pull.url();
             it.state = PullRequestState.Open;
         });
@@ -175,15 +230,42 @@ public final class PullRequestRole implements Role {
                     it -> it.withdrawal = it.withdrawal != null ? it.withdrawal : reason.orElse(null));
             return RequeueIntervals.IDLE;
         }
-        long comment = display.show(context, forge, open.get(), "");
+        Forge.PullRequest pull = open.get();
+        // The branch of a pull request from an earlier release is the change's own.
+        String branch = context.change().getStatus().pullRequest.branch;
+        Optional<String> head = branch == null
+                ? context.refs().at(context.branchRef())
+                : new PullRequestBranch(context, branch, parts.operator()).update(edits(context));
+        PullRequestDisplay.Shown shown = display.show(context, forge, pull, "");
+        if (head.isPresent() && branch != null) {
+            head = switch (parts.planCommits().show(context, shown.changes(), pull, head.get())) {
+                case PlanCommits.Result.At(var commit) -> Optional.of(commit);
+                case PlanCommits.Result.Moved moved -> Optional.empty();
+                case PlanCommits.Result.Denied(var why) ->
+                    throw new Stalled("the plan cannot be pushed to " + branch + ": " + why
+                            + "; allow the operator's account to push there, or open a new change");
+            };
+        }
+        head.ifPresent(commit -> display.status(forge, pull, commit, shown.status()));
         Optional<Integer> requested =
-                ReviewerRequests.request(context, forge, open.get().number(), Optional.empty());
-        own.answer(new Discussion(context, forge, open.get()));
-        writer.resolved(context.change(), it -> {
-            it.comment = comment;
+                head.flatMap(commit -> ReviewerRequests.request(context, forge, pull.number(), commit));
+        Discussion discussion = new Discussion(context, forge, pull);
+        own.answer(discussion);
+        writer.resolved(context.change(), Feedback.read(discussion).andThen(it -> {
+            it.comment = shown.comment();
             requested.ifPresent(round -> it.reviewersRound = round);
-        });
-        return RequeueIntervals.IDLE;
+        }));
+        return head.isPresent() ? RequeueIntervals.IDLE : RequeueIntervals.AGAIN;
+    }
+
+    /** Shows a change that has ended, and returns the id of its comment. Only a head with the applied edits turns green. */
+    private long showEnd(ChangeContext context, Forge forge, Forge.PullRequest pull, String note) {
+        PullRequestDisplay.Shown shown = display.show(context, forge, pull, note);
+        if (context.change().getStatus().phase != Phase.Applied
+                || new PlanHeads(context, parts.changes()).hasEdits(pull.headCommit())) {
+            display.status(forge, pull, pull.headCommit(), shown.status());
+        }
+        return shown.comment();
     }
 
     /** The pull request of a failed change stays open. Once a comment has planned it again, the new change updates it. */
@@ -192,7 +274,7 @@ public final class PullRequestRole implements Role {
             return finished(context, pull.state(), Optional.empty());
         }
         if (!retried) {
-            long comment = display.show(context, forge, pull, "");
+            long comment = showEnd(context, forge, pull, "");
             writer.resolved(context.change(), it -> it.comment = comment);
         }
         return RequeueIntervals.IDLE;
@@ -221,31 +303,29 @@ public final class PullRequestRole implements Role {
         }
         parts.handMerges().check(context, pull);
         if (pull.state() != PullRequestState.Open) {
-            return finished(context, pull.state(), Optional.of(display.show(context, forge, pull, "")));
+            return finished(context, pull.state(), Optional.of(showEnd(context, forge, pull, "")));
         }
         String note = "";
         if (status.phase == Phase.Applied) {
-            // The controller drops the preview before it merges. After a conflict, a person must merge without it too.
-            String edits = status.branch.changeCommit;
-            Optional<String> merge = OnBase.since(context, edits);
-            if (context.refs()
-                    .at(context.branchRef())
-                    .filter(head -> !head.equals(edits))
-                    .isPresent()) {
-                display.show(context, forge, pull, "");
-                return moveBranch(context, edits) ? RequeueIntervals.AT_ONCE : RequeueIntervals.AGAIN;
-            }
-            long comment = display.show(context, forge, pull, "");
+            Optional<String> merge = OnBase.since(context, status.branch.changeCommit);
+            long comment = showEnd(context, forge, pull, "");
             if (merge.isEmpty()) {
                 return RequeueIntervals.IDLE;
             }
-            Optional<String> refusal = forge.markMerged(pull.number(), merge.get());
+            if (!context.repository().contains(context.baseHead(), pull.headCommit())
+                    && status.outcome.merged == null) {
+                // The forge may be recording its own merge.
+                return RequeueIntervals.AGAIN;
+            }
+            Optional<String> refusal = context.repository().contains(context.baseHead(), pull.headCommit())
+                    ? forge.markMerged(pull.number(), merge.get())
+                    : Optional.of("The base branch does not contain this pull request's commits.");
             if (refusal.isEmpty()) {
                 return finished(context, PullRequestState.Merged, Optional.of(comment));
             }
             note = "The edits are merged as " + merge.get() + ". " + refusal.get();
         }
-        long comment = display.show(context, forge, pull, note);
+        long comment = showEnd(context, forge, pull, note);
         forge.close(pull.number());
         return finished(context, PullRequestState.Closed, Optional.of(comment));
     }
@@ -258,18 +338,6 @@ public final class PullRequestRole implements Role {
         });
         sources.recheck(context);
         return RequeueIntervals.OVER;
-    }
-
-    /** Returns false if somebody else moved the branch first. */
-    private static boolean moveBranch(ChangeContext context, String commit) {
-        RefMove move = new RefMove(context.branchRef(), context.refs().at(context.branchRef()), Optional.of(commit));
-        return switch (context.repository().push(List.of(move))) {
-            case PushResult.Done done -> true;
-            case PushResult.LeaseLost lost -> false;
-            case PushResult.Denied denied ->
-                throw new Stalled("the Git server does not let the operator move " + denied.ref() + ": " + denied.why()
-                        + "; allow its account to force-push there");
-        };
     }
 
     @Override

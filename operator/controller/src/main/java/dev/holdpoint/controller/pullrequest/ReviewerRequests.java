@@ -8,8 +8,11 @@ import dev.holdpoint.core.approval.Person;
 import dev.holdpoint.core.verdict.Tier;
 import dev.holdpoint.ports.Forge;
 import dev.holdpoint.reconcile.context.ChangeContext;
+import dev.holdpoint.review.derive.KeptTiers;
+import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -24,16 +27,17 @@ final class ReviewerRequests {
     /**
      * Returns the round if reviews were requested for it now.
      *
-     * @param shown the commit that people review, if it is not the preview commit itself
+     * @param shown the commit that people review
      */
-    static Optional<Integer> request(ChangeContext context, Forge forge, long number, Optional<String> shown) {
+    static Optional<Integer> request(ChangeContext context, Forge forge, long number, String shown) {
         ChangeStatus status = context.change().getStatus();
         if (status.phase != Phase.AwaitingApproval || status.round.equals(status.pullRequest.reviewersRound)) {
             return Optional.empty();
         }
         // A new request would turn the approval of somebody who was quicker than we are back into "review requested".
         Set<ForgeAccount> done = forge.reviews(number).stream()
-                .filter(review -> review.commit().equals(shown.orElse(status.plan.head)))
+                .filter(review -> review.commit().equals(shown)
+                        && !review.submitted().isBefore(Instant.parse(status.plan.publishedAt)))
                 .map(ForgeReview::account)
                 .collect(Collectors.toSet());
         List<Long> accounts = eligible(context).stream()
@@ -44,9 +48,19 @@ final class ReviewerRequests {
                 .limit(MAX_REVIEWERS)
                 .toList();
         if (!accounts.isEmpty()) {
-            forge.requestReviews(number, accounts, Optional.empty());
+            // Earlier approvals of the same effects may still count.
+            boolean mayKeep = KeptTiers.of(context.settings().policySpecs()).contains(tier(status))
+                    && Objects.requireNonNullElse(status.plan.effectsSince, 1) < status.round;
+            forge.requestReviews(
+                    number,
+                    accounts,
+                    Optional.of(Instant.parse(status.plan.publishedAt)).filter(any -> !mayKeep));
         }
         return Optional.of(status.round);
+    }
+
+    private static Tier tier(ChangeStatus status) {
+        return Tier.valueOf(status.plan.tier.name().toUpperCase(Locale.ROOT));
     }
 
     /** The people who may approve the current round; none unless it waits for approval. */
@@ -55,7 +69,7 @@ final class ReviewerRequests {
         if (status.phase != Phase.AwaitingApproval || status.plan.required == 0) {
             return List.of();
         }
-        Tier tier = Tier.valueOf(status.plan.tier.name().toUpperCase(Locale.ROOT));
+        Tier tier = tier(status);
         String stack = context.change().getSpec().stacks.getFirst();
         return context.settings().roster().content().people().stream()
                 .filter(person -> !status.plan.barred.contains(person.name()))

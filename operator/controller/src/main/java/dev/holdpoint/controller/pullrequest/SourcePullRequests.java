@@ -6,25 +6,29 @@ import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.PullRequestSource;
 import dev.holdpoint.api.PullRequestState;
 import dev.holdpoint.api.PullRequestStatus;
+import dev.holdpoint.controller.pullrequest.PullRequestDisplay.Shown;
 import dev.holdpoint.ports.Forge;
+import dev.holdpoint.ports.Repository;
 import dev.holdpoint.ports.UntrustedRef;
 import dev.holdpoint.reconcile.Phases;
 import dev.holdpoint.reconcile.RequeueIntervals;
 import dev.holdpoint.reconcile.Withdrawals;
-import dev.holdpoint.reconcile.commits.PullRequestCommits;
 import dev.holdpoint.reconcile.context.ChangeContext;
 import dev.holdpoint.reconcile.context.ChangeGroup;
 import dev.holdpoint.reconcile.edits.OnBase;
 import dev.holdpoint.reconcile.edits.ParentChanges;
+import dev.holdpoint.reconcile.pullrequest.PlanHeads;
 import dev.holdpoint.review.text.GroupText;
 import dev.holdpoint.review.text.PullRequestNotices;
 import dev.holdpoint.review.text.PullRequestText;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 
-/** Shows a change on the ordinary pull request that it came from. Holdpoint never closes that pull request or rewrites its branch. */
+/** Shows a change on the ordinary pull request that it came from. Holdpoint never rewrites an author's branch. */
 final class SourcePullRequests {
     static final String CLOSED = "the pull request was closed";
     static final String RETARGETED = "the pull request has another base branch now";
@@ -42,13 +46,6 @@ final class SourcePullRequests {
         this.parts = parts;
         this.intake = intake;
         this.groups = new GroupDisplay(parts.changes(), parts.display());
-    }
-
-    /** Whether the plan is shown on the source pull request, and not on one of Holdpoint's own. */
-    static boolean showsPlan(InfrastructureChange change) {
-        PullRequestSource source = change.getSpec().source.pullRequest;
-        PullRequestStatus status = change.getStatus().pullRequest;
-        return source != null && source.branch != null && (status == null || !Objects.equals(status.linked, true));
     }
 
     private static PullRequestSource source(ChangeContext context) {
@@ -101,10 +98,12 @@ final class SourcePullRequests {
                 .ifPresent(parent -> parts.writer().withdraw(change, SplitPullRequests.PARENT_ENDED));
     }
 
-    private long show(ChangeContext context, Forge forge, Forge.PullRequest pull, String note, Optional<String> head) {
+    /** Writes the comment and the label, and then does more in the same turn of the group. */
+    private <T> T show(
+            ChangeContext context, Forge forge, Forge.PullRequest pull, String note, Function<Shown, T> then) {
         return ChangeGroup.isMember(context.change())
-                ? groups.show(context, forge, pull, note, head)
-                : parts.display().show(context, forge, pull, note, head);
+                ? groups.inTurn(context, group -> then.apply(groups.show(context, group, forge, pull, note)))
+                : then.apply(parts.display().show(context, forge, pull, note));
     }
 
     /** Withdraws the change if its pull request is no longer open against the base branch. */
@@ -137,38 +136,42 @@ final class SourcePullRequests {
         return Withdrawals.reason(context.change()).filter(NEW_COMMIT::equals).isPresent();
     }
 
-    /** Empty if there is no preview to show yet. */
-    private Optional<SourceBranch.Result> showPreview(ChangeContext context) {
-        ChangeStatus status = context.change().getStatus();
-        SourceBranch branch = new SourceBranch(
-                context, source(context).branch, parts.operator(), parts.ports().clock());
-        if (ChangeGroup.isMember(context.change())) {
-            return groups.showPreviews(context, branch);
-        }
-        if (status.phase != Phase.AwaitingApproval
-                || !context.repository().contains(status.plan.head, status.plan.head)) {
-            return Optional.empty();
-        }
-        String message = "Add the review of " + context.stack() + ", round " + status.round
-                + "\n\nHoldpoint-Change-UID: " + context.uid();
-        return Optional.of(branch.showPreviewOf(status.plan.head, source(context).commit, message));
-    }
-
     private Duration update(ChangeContext context, Forge forge, Forge.PullRequest pull) {
-        Optional<String> shown = Optional.empty();
         if (isOutdated(context)) {
             return RequeueIntervals.IDLE;
         }
-        // The preview comes first: a review counts only for the commit that has it.
-        Optional<SourceBranch.Result> pushed = showPreview(context);
-        if (pushed.isPresent()) {
-            switch (pushed.get()) {
-                case SourceBranch.Result.At(var head) -> shown = Optional.of(head);
-                case SourceBranch.Result.Moved moved -> {
-                    recheck(context);
-                    return RequeueIntervals.BEHIND;
+        return show(context, forge, pull, "", shown -> {
+            if (GroupDisplay.isPlanned(shown.changes())) {
+                shown.changes().forEach(this::recordShown);
+            }
+            Optional<String> head =
+                    PlanHeads.isMaintained(context.change()) ? splitHead(context, pull) : ownHead(context, pull);
+            boolean planned = head.isPresent() && GroupDisplay.isPlanned(shown.changes());
+            PlanCommits.Result result = planned
+                    ? parts.planCommits().show(context, shown.changes(), pull, head.get())
+                    : head.<PlanCommits.Result>map(PlanCommits.Result.At::new).orElseGet(PlanCommits.Result.Moved::new);
+            return switch (result) {
+                case PlanCommits.Result.At(var commit) -> {
+                    parts.display().status(forge, pull, commit, shown.status());
+                    Optional<Integer> requested = planned
+                            ? ReviewerRequests.request(context, forge, pull.number(), commit)
+                            : Optional.empty();
+                    parts.writer()
+                            .resolved(
+                                    context.change(),
+                                    Feedback.read(new CommentCommands.Discussion(context, forge, pull))
+                                            .andThen(it -> {
+                                                it.comment = shown.comment();
+                                                requested.ifPresent(round -> it.reviewersRound = round);
+                                            }));
+                    yield RequeueIntervals.IDLE;
                 }
-                case SourceBranch.Result.Denied denied -> {
+                case PlanCommits.Result.Moved moved -> {
+                    parts.writer().resolved(context.change(), it -> it.comment = shown.comment());
+                    recheck(context);
+                    yield RequeueIntervals.BEHIND;
+                }
+                case PlanCommits.Result.Denied denied -> {
                     if (ChangeGroup.isMember(context.change())) {
                         parts.display()
                                 .notice(
@@ -177,29 +180,41 @@ final class SourcePullRequests {
                                         GroupText.linked(GroupDisplay.followUp(context.change())));
                     }
                     parts.writer().resolved(context.change(), SourcePullRequests::toLinked);
-                    return RequeueIntervals.AT_ONCE;
+                    yield RequeueIntervals.AT_ONCE;
                 }
-            }
-        }
-        long comment = show(context, forge, pull, "", shown.or(() -> ownHead(context, pull)));
-        Optional<Integer> requested =
-                shown.isEmpty() ? Optional.empty() : ReviewerRequests.request(context, forge, pull.number(), shown);
-        parts.writer().resolved(context.change(), it -> {
-            it.comment = comment;
-            requested.ifPresent(round -> it.reviewersRound = round);
+            };
         });
-        return RequeueIntervals.IDLE;
+    }
+
+    private void recordShown(InfrastructureChange change) {
+        PullRequestStatus status = change.getStatus().pullRequest;
+        if (change.getStatus().phase == Phase.AwaitingApproval && status != null && status.planShownAt == null) {
+            String now = parts.ports()
+                    .clock()
+                    .instant()
+                    .truncatedTo(ChronoUnit.SECONDS)
+                    .toString();
+            parts.writer().write(change, it -> it.planShownAt = Objects.requireNonNullElse(it.planShownAt, now));
+        }
+    }
+
+    /** A split change's edits reach its pull request once a member has published its review, since all may run them then. */
+    private Optional<String> splitHead(ChangeContext context, Forge.PullRequest pull) {
+        PullRequestBranch branch = new PullRequestBranch(context.refetched(), pull.head(), parts.operator());
+        return pull.head().startsWith(Repository.PULL_REQUESTS)
+                        && context.refs().at(context.branchRef()).isPresent()
+                        && context.repository().contains(source(context).commit, source(context).commit)
+                ? branch.update(Optional.of(source(context).commit))
+                : branch.head();
     }
 
     /** The pull request's head, if it still has this change's edits. The status of a later commit is not this change's to set. */
-    private static Optional<String> ownHead(ChangeContext context, Forge.PullRequest pull) {
-        PullRequestSource source = source(context);
+    private Optional<String> ownHead(ChangeContext context, Forge.PullRequest pull) {
         return Optional.of(pull.headCommit())
-                .filter(head -> head.equals(source.commit)
-                        || (context.repository().holding(context.refs(), source.ref, head) instanceof UntrustedRef.Here
-                                && new PullRequestCommits(context.repository())
-                                        .source(head)
-                                        .equals(source.commit)));
+                .filter(head -> head.equals(source(context).commit)
+                        || (context.repository().holding(context.refs(), source(context).ref, head)
+                                        instanceof UntrustedRef.Here
+                                && new PlanHeads(context, parts.changes()).hasEdits(head)));
     }
 
     private static void toLinked(PullRequestStatus status) {
@@ -227,7 +242,7 @@ final class SourcePullRequests {
         if (status.phase == Phase.Applied && pull.state() == PullRequestState.Open) {
             Optional<String> merge = OnBase.since(context, status.branch.changeCommit);
             if (merge.isEmpty()) {
-                show(context, forge, pull, "", Optional.empty());
+                show(context, forge, pull, "", Shown::comment);
                 return RequeueIntervals.IDLE;
             }
             note = "This stack's edits are merged as " + merge.get() + ". The pull request stays open for its other "
@@ -242,7 +257,11 @@ final class SourcePullRequests {
         boolean merged = status.phase == Phase.Applied && state == PullRequestState.Merged;
         boolean intakeSetsStatus = status.phase == Phase.Applied
                 || Withdrawals.reason(context.change()).filter(NO_EDITS::equals).isPresent();
-        long comment = show(context, forge, pull, note, intakeSetsStatus ? Optional.empty() : ownHead(context, pull));
+        Optional<String> head = intakeSetsStatus ? Optional.empty() : ownHead(context, pull);
+        long comment = show(context, forge, pull, note, shown -> {
+            head.ifPresent(commit -> parts.display().status(forge, pull, commit, shown.status()));
+            return shown.comment();
+        });
         if (merged) {
             parts.display()
                     .status(
@@ -296,13 +315,23 @@ final class SourcePullRequests {
                             forge,
                             pull.get(),
                             source.commit,
-                            new Forge.CommitStatus(
-                                    PullRequestDisplay.state(status, source.commit), summary, status.pullRequest.url));
+                            new Forge.CommitStatus(PullRequestDisplay.state(status), summary, status.pullRequest.url));
         } else if (pull.get().state() == PullRequestState.Open) {
             OnBase.since(context, status.branch.changeCommit)
-                    .filter(merge ->
-                            context.repository().contains(merge, pull.get().headCommit()))
-                    .ifPresent(merge -> forge.markMerged(source.number, merge));
+                    .ifPresent(merge -> conclude(context, forge, pull.get(), merge));
+        }
+    }
+
+    /** After a squash of the linked pull request, the forge cannot show its source as merged. */
+    private void conclude(ChangeContext context, Forge forge, Forge.PullRequest pull, String merge) {
+        if (context.repository().contains(merge, pull.headCommit())) {
+            forge.markMerged(pull.number(), merge);
+        } else if (pull.headCommit().equals(source(context).commit)
+                && context.pullRequestCommits()
+                        .pending(pull.headCommit())
+                        .filter(Set::isEmpty)
+                        .isPresent()) {
+            forge.close(pull.number());
         }
     }
 }

@@ -7,7 +7,6 @@ import dev.holdpoint.ports.Forge;
 import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.reconcile.RequeueIntervals;
 import dev.holdpoint.reconcile.Withdrawals;
-import dev.holdpoint.reconcile.commits.PullRequestCommits;
 import dev.holdpoint.reconcile.context.ChangeContext;
 import dev.holdpoint.reconcile.context.ChangeGroup;
 import java.time.Duration;
@@ -27,7 +26,9 @@ record SplitPullRequests(PullRequestDependencies parts, ChangeSplitter splitter)
                 parts.sources().last(context, number).map(it -> ChangeGroup.of(it, parts.changes()));
         boolean started = splitter.members(context).hasStarted();
         Optional<Forge.PullRequest> open = found.filter(pull -> pull.state() == PullRequestState.Open);
-        Optional<String> withdrawal = last.flatMap(SplitPullRequests::withdrawal);
+        Optional<String> withdrawal = last.filter(group ->
+                        ChangeSplitter.isMember(context, group.changes().getFirst()))
+                .flatMap(SplitPullRequests::withdrawal);
         if (withdrawal.isEmpty()
                 && open.isEmpty()
                 && !(started
@@ -43,21 +44,20 @@ record SplitPullRequests(PullRequestDependencies parts, ChangeSplitter splitter)
         }
         String commit = change.getStatus().branch.changeCommit;
         if (context.refs()
-                .at(context.branchRef())
-                .filter(head -> new PullRequestCommits(context.repository())
-                        .source(head)
-                        .equals(commit))
+                .at(context.changeRefName())
+                .filter(head -> head.equals(commit)
+                        || context.pullRequestCommits().source(head).equals(commit))
                 .isEmpty()) {
             if (started) {
-                throw new Stalled(
-                        "somebody moved the branch " + context.branchRef() + " after the first apply; withdraw"
-                                + " this change, and open a new one for the stacks that are left");
+                throw new Stalled("somebody moved " + context.changeRefName() + " after the first apply; withdraw"
+                        + " this change, and open a new one for the stacks that are left");
             }
             // The controller builds the branch again.
             return RequeueIntervals.AGAIN;
         }
-        plan(new Discussion(context, forge, open.get()), commit, last, started);
-        parts.writer().resolved(change, it -> {});
+        Discussion discussion = new Discussion(context, forge, open.get());
+        plan(discussion, commit, last, started);
+        parts.writer().resolved(change, Feedback.read(discussion));
         return RequeueIntervals.IDLE;
     }
 

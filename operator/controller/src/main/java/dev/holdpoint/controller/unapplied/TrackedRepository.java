@@ -67,7 +67,7 @@ final class TrackedRepository {
         if (head.equals(Optional.of(now)) && ledgerHead.equals(refs.at(LedgerFolder.BRANCH))) {
             return false;
         }
-        results = read(git, now);
+        results = read(git, refs, now);
         head = Optional.of(now);
         ledgerHead = refs.at(LedgerFolder.BRANCH);
         Map<String, UnappliedCommits> before = unapplied;
@@ -80,9 +80,9 @@ final class TrackedRepository {
     }
 
     /** Leaves out stacks that were never applied. */
-    private Map<String, Result> read(Repository git, String now) {
+    private Map<String, Result> read(Repository git, Refs refs, String now) {
         History history = ledgers.apply(repository).read(Optional.empty());
-        Map<String, AppliedCommit> lastApplied = AppliedCommit.byStack(history);
+        Map<String, AppliedCommit> lastApplied = AppliedCommit.byStack(history, history.proven(), refs);
         // After a force-push, no earlier result is valid.
         Optional<Set<String>> touched = head.filter(old -> git.contains(now, old))
                 .map(old -> git.touched(old, now).keySet());
@@ -94,7 +94,8 @@ final class TrackedRepository {
             Result old = results.get(name);
             if (old != null
                     && old.version().equals(version)
-                    && old.applied().equals(applied)
+                    && applied != null
+                    && old.applied().changeCommit().equals(applied.changeCommit())
                     && (old.commits().isEmpty() || old.commits().applied().isPresent())
                     && touched.filter(paths -> !old.inputs().isAffectedBy(paths))
                             .isPresent()) {

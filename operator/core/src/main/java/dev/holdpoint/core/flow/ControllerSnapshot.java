@@ -1,6 +1,7 @@
 package dev.holdpoint.core.flow;
 
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -36,6 +37,7 @@ import java.util.Optional;
  * @param split the member changes, if the edits affect several stacks
  * @param group the stacks that are planned together with this one; no members if it is planned alone
  * @param missingPermission why the commit may not be planned yet; empty if it needs no permission or has it
+ * @param unplannedMembers the other stacks of a split change that have no plan yet, if this change's commit is on no branch
  */
 public record ControllerSnapshot(
         FlowPhase stage,
@@ -65,4 +67,5 @@ public record ControllerSnapshot(
         boolean pullRequestOpen,
         SplitView split,
         LazyFact<GroupFlow> group,
-        LazyFact<Optional<Hold>> missingPermission) {}
+        LazyFact<Optional<Hold>> missingPermission,
+        LazyFact<List<String>> unplannedMembers) {}

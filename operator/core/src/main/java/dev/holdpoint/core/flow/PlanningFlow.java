@@ -160,7 +160,14 @@ final class PlanningFlow {
         }
         // Its review would ask people for what nobody may give.
         if (!seen.previewed() && !(seen.judgement() instanceof Judgement.HeldElsewhere)) {
-            return decision(new Step.PublishPreview(), "publishing the review", Actor.HOLDPOINT);
+            // Publishing puts the shared edits on a branch, and another stack may not be allowed to run them.
+            List<String> unplanned = seen.unplannedMembers().get();
+            return unplanned.isEmpty()
+                    ? decision(new Step.PublishPreview(), "publishing the review", Actor.HOLDPOINT)
+                    : decision(
+                            new Step.AwaitGroup(),
+                            "planned; the review follows the plans of " + String.join(", ", unplanned),
+                            Actor.HOLDPOINT);
         }
         return switch (seen.judgement()) {
             case Judgement.None none -> decision(new Step.Wait(), "the plan has no verdict yet", Actor.HOLDPOINT);

@@ -82,7 +82,8 @@ final class Transcript {
                         Optional.ofNullable(f.get("outcome")),
                         new LazyFact<>(() -> expensive(f, "members").map(why -> new Hold(why, Actor.APPROVERS)))),
                 new LazyFact<>(() -> group(f)),
-                new LazyFact<>(() -> expensive(f, "permission").map(why -> new Hold(why, Actor.APPROVERS))));
+                new LazyFact<>(() -> expensive(f, "permission").map(why -> new Hold(why, Actor.APPROVERS))),
+                new LazyFact<>(() -> expensive(f, "unplanned").stream().toList()));
     }
 
     static AttestSnapshot attestor(Map<String, String> f) {

@@ -12,6 +12,7 @@ import dev.holdpoint.core.ledger.LedgerFolder;
 import dev.holdpoint.core.ledger.Proven;
 import dev.holdpoint.core.ledger.SignedEntry;
 import dev.holdpoint.ports.CommitDraft;
+import dev.holdpoint.ports.CommitStyle;
 import dev.holdpoint.ports.Ledger;
 import dev.holdpoint.ports.PushResult;
 import dev.holdpoint.ports.RefMove;
@@ -31,7 +32,7 @@ import java.util.TreeMap;
  * for use by several threads; of two that append after the same history one is told to read again.
  */
 public final class GitLedger implements Ledger {
-    static final CommitDraft.Ident ATTESTOR = new CommitDraft.Ident("Holdpoint attestor", "attestor@holdpoint.invalid");
+    static final CommitDraft.Ident ATTESTOR = new CommitDraft.Ident("Holdpoint attestor", CommitStyle.ATTESTOR);
 
     private final Repository repository;
     private final LedgerBranch branch;

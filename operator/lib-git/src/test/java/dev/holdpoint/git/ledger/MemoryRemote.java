@@ -21,6 +21,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 
 /** A Git server in memory, as far as a ledger needs one. Tests may rewrite it behind everybody's back. */
 final class MemoryRemote {
@@ -113,7 +114,7 @@ final class MemoryRemote {
         }
 
         @Override
-        public Optional<String> mergeBase(String one, String other) {
+        public List<String> mergeBases(String one, String other) {
             throw new UnsupportedOperationException("a ledger never merges");
         }
 
@@ -140,7 +141,17 @@ final class MemoryRemote {
         }
 
         @Override
-        public Set<String> emails(String from, String to) {
+        public Optional<byte[]> mergeFile(String path, String ancestor, String ours, String theirs) {
+            throw new UnsupportedOperationException("a ledger never merges");
+        }
+
+        @Override
+        public String diffFile(String path, String from, String to) {
+            throw new UnsupportedOperationException("a ledger's files never change");
+        }
+
+        @Override
+        public Set<String> emails(String from, String to, Predicate<String> skipped) {
             throw new UnsupportedOperationException("a ledger has one author");
         }
 

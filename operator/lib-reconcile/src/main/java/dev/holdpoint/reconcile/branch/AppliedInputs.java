@@ -28,13 +28,12 @@ public record AppliedInputs(String commit, Tree tree, UnappliedCommits unapplied
      * @throws Stalled if the commit is lost, or the stack's current settings do not allow it to be planned
      */
     public static Optional<AppliedInputs> of(ChangeContext context, RoundDerivation rounds) {
-        return Optional.ofNullable(AppliedCommit.byStack(context.history()).get(context.stack()))
-                .map(last -> of(context, rounds, last));
+        return AppliedCommit.of(context, context.stack()).map(last -> of(context, rounds, last));
     }
 
     private static AppliedInputs of(ChangeContext context, RoundDerivation rounds, AppliedCommit last) {
         StackSpec stack = context.settings().stack().getSpec();
-        String head = ChangeChecks.baseHead(context);
+        String head = context.baseHead();
         // A merge by hand may contain more than was reviewed, which must not get secrets or capabilities.
         boolean reviewedOnly = stack.secrets != null || stack.capabilities != null;
         String commit = last.in(context.repository(), head)

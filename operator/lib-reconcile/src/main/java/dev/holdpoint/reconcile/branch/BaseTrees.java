@@ -8,7 +8,6 @@ import dev.holdpoint.reconcile.context.AppliedCommit;
 import dev.holdpoint.reconcile.context.ChangeContext;
 import dev.holdpoint.reconcile.modules.ModuleStore;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
@@ -50,7 +49,6 @@ final class BaseTrees {
                         context.modules().commit(),
                         context.refs().at(ModuleStore.REF),
                         context.refs().at(context.baseRef()),
-                        Optional.ofNullable(
-                                AppliedCommit.byStack(context.history()).get(context.stack())));
+                        AppliedCommit.of(context, context.stack()));
     }
 }

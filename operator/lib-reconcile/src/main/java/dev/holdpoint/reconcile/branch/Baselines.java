@@ -60,7 +60,7 @@ public final class Baselines {
 
     private static Optional<AppliedCommit> last(ChangeContext context) {
         return UnappliedCommits.areTracked(stack(context)) || ChangeGroup.isFollowUp(context.change())
-                ? Optional.ofNullable(AppliedCommit.byStack(context.history()).get(context.stack()))
+                ? AppliedCommit.of(context, context.stack())
                 : Optional.empty();
     }
 

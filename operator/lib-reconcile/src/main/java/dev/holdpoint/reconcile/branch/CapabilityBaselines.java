@@ -90,10 +90,9 @@ public final class CapabilityBaselines {
     private static List<String> baselines(ChangeContext context, String base, List<Proven> ledger) {
         Repository repository = context.repository();
         Optional<AppliedCommit> last = Optional.ofNullable(
-                AppliedCommit.byStack(context.history(), ledger).get(context.stack()));
+                AppliedCommit.byStack(context.history(), ledger, context.refs()).get(context.stack()));
         // A merge by hand may contain more than was reviewed, so only the change commit itself counts.
-        Optional<String> applied =
-                last.map(AppliedCommit::changeCommit).filter(commit -> repository.contains(base, commit));
+        Optional<String> applied = last.flatMap(it -> it.reviewedIn(repository, base));
         Optional<String> signed = Optional.ofNullable(context.settings().stack().getSpec().capabilities.baseline)
                 .filter(commit -> repository.contains(base, commit))
                 .filter(commit -> last.flatMap(it -> it.in(repository, base))

@@ -188,7 +188,7 @@ public final class ChangeBranch {
 
     /** What a new branch would hold, on the base branch as it is now. */
     public EditsOfChange.Building fresh(ChangeContext context) {
-        return edits.build(context, ChangeChecks.baseHead(context));
+        return edits.build(context, context.baseHead());
     }
 
     /** How the branch of the change stands, as it is now. */
@@ -198,8 +198,17 @@ public final class ChangeBranch {
             return Found.only(new SourceStatus.Refused(refused));
         }
         Optional<String> head =
-                context.refs().at(context.branchRef()).filter(commit -> !PlaceholderCommit.is(context, commit));
+                context.refs().at(context.changeRefName()).filter(commit -> !PlaceholderCommit.is(context, commit));
         return head.isEmpty() ? unbuilt(context) : built(context, head.get());
+    }
+
+    /** Whether a commit that was just built has capabilities that need permission. True if that cannot be told. */
+    public boolean needsPermission(ChangeContext context, String commit) {
+        return context.settings().stack().getSpec().capabilities != null
+                && built(context, commit)
+                        .standing()
+                        .filter(standing -> standing.altered(context).isEmpty())
+                        .isEmpty();
     }
 
     private Found unbuilt(ChangeContext context) {
@@ -223,7 +232,7 @@ public final class ChangeBranch {
         for (String commit : candidates(context, head)) {
             Optional<String> base = CommitText.parents(context.repository().commit(commit)).stream()
                     .findFirst();
-            if (base.isEmpty() || !context.repository().contains(ChangeChecks.baseHead(context), base.get())) {
+            if (base.isEmpty() || !context.repository().contains(context.baseHead(), base.get())) {
                 continue;
             }
             switch (edits.build(context, base.get())) {
@@ -247,14 +256,14 @@ public final class ChangeBranch {
         return Found.only(new SourceStatus.Moved(
                 isRewritten(context)
                         ? "the base branch was rewritten and no longer holds the commit that this change was made on"
-                        : MOVED + context.branchRef() + ", or the edits are other ones now"));
+                        : MOVED + context.changeRefName() + ", or the edits are other ones now"));
     }
 
     private static boolean isRewritten(ChangeContext context) {
         return Optional.ofNullable(context.change().getStatus())
                 .map(status -> status.branch)
                 .map(branch -> branch.base)
-                .filter(base -> !context.repository().contains(ChangeChecks.baseHead(context), base))
+                .filter(base -> !context.repository().contains(context.baseHead(), base))
                 .isPresent();
     }
 

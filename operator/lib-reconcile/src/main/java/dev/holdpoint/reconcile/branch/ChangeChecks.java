@@ -9,7 +9,6 @@ import dev.holdpoint.core.flow.SourceStatus;
 import dev.holdpoint.core.scan.ScanFinding;
 import dev.holdpoint.ports.Repository;
 import dev.holdpoint.ports.SettingsSource;
-import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.reconcile.branch.ChangeBranch.Found;
 import dev.holdpoint.reconcile.branch.ChangeBranch.Standing;
 import dev.holdpoint.reconcile.context.ChangeContext;
@@ -53,7 +52,7 @@ final class ChangeChecks {
             return Found.only(
                     new SourceStatus.Moved("the base branch changed files of the stack since the change was made"));
         }
-        if (baselines.isOutdated(context, diff.base(), baseHead(context))) {
+        if (baselines.isOutdated(context, diff.base(), context.baseHead())) {
             return Found.only(
                     new SourceStatus.Moved("another change was applied to the stack since this one was made"));
         }
@@ -86,7 +85,7 @@ final class ChangeChecks {
 
     /** Whether the base branch has since changed an input of the stack, which outdates the plan, or an edited file, which would not merge. */
     private boolean inputsMoved(ChangeContext context, ChangeDiff diff) {
-        String now = baseHead(context);
+        String now = context.baseHead();
         if (now.equals(diff.base())) {
             return false;
         }
@@ -103,7 +102,7 @@ final class ChangeChecks {
 
     /** Why a change is refused before any of its code runs. */
     private List<Objection> judge(ChangeContext context, ChangeDiff diff) {
-        List<Objection> findings = new ArrayList<>(others.objections(context, diff, baseHead(context)));
+        List<Objection> findings = new ArrayList<>(others.objections(context, diff, context.baseHead()));
         UnappliedCommits unapplied = baselines.unapplied(context, diff.base());
         findings.addAll(Baselines.objections(context, unapplied));
         findings.addAll(
@@ -134,14 +133,6 @@ final class ChangeChecks {
                 List.copyOf(context.repository().touched(base, commit).keySet()),
                 baseTrees.of(context, base, () -> ChangeDiff.inputs(context, stack, base)),
                 ChangeDiff.inputs(context, stack, commit));
-    }
-
-    static String baseHead(ChangeContext context) {
-        return context.refs()
-                .at(context.baseRef())
-                .orElseThrow(() -> new Stalled("the repository "
-                        + context.settings().repository().getSpec().url + " has no branch " + context.baseRef()
-                        + "; create it, or name the right one in the ChangeRepository"));
     }
 
     static List<Objection> objections(List<EditFinding> findings) {

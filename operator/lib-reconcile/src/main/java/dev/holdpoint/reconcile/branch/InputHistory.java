@@ -2,6 +2,7 @@ package dev.holdpoint.reconcile.branch;
 
 import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.core.approval.VoteContext;
+import dev.holdpoint.core.ledger.ChangeEnded;
 import dev.holdpoint.core.ledger.History;
 import dev.holdpoint.core.ledger.Proven;
 import dev.holdpoint.core.ledger.ReviewWitnessed;
@@ -57,7 +58,10 @@ public final class InputHistory {
         boolean finished = walk.run();
         List<String> ids = walk.listed.isEmpty()
                 ? List.of(walk.discardingMerge())
-                : Stream.concat(walk.listed.stream(), walk.discarding.stream()).toList();
+                : Stream.concat(
+                                walk.listed.stream().flatMap(commit -> unsquashed(commit, last, ledger).stream()),
+                                walk.discarding.stream())
+                        .toList();
         Set<String> emails = emails(ids, ledger);
         return new UnappliedCommits(
                 applied,
@@ -68,6 +72,36 @@ public final class InputHistory {
                         && !walk.listed.isEmpty()
                         && walk.discarding.isEmpty()
                         && emails.size() < MAX_EMAILS);
+    }
+
+    /**
+     * The change commits of other stacks that the forge squashed into exactly this commit, or else the commit itself. The squash of
+     * an agent's change names the operator's account as its author.
+     */
+    private List<String> unsquashed(String commit, AppliedCommit last, History ledger) {
+        List<String> changes = ledger.proven().stream()
+                .flatMap(entry -> entry.fact() instanceof ChangeEnded ended
+                                && ended.mergeCommit().equals(Optional.of(commit))
+                        ? ended.order().stream()
+                        : Stream.empty())
+                .flatMap(order -> ledger.approval(order.place()).stream())
+                .map(approved -> approved.template().subject().changeCommit())
+                .filter(change -> last.archive()
+                        .filter(archive -> repository.contains(archive, change))
+                        .isPresent())
+                .toList();
+        if (changes.isEmpty() || parents(commit).size() != 1) {
+            return List.of(commit);
+        }
+        Set<String> unexplained = new HashSet<>(
+                repository.touched(parents(commit).getFirst(), commit).keySet());
+        for (String change : changes) {
+            Set<String> apart = repository.touched(change, commit).keySet();
+            repository.touched(parents(change).getFirst(), change).keySet().stream()
+                    .filter(path -> apart.size() <= Repository.MAX_TOUCHED && !apart.contains(path))
+                    .forEach(unexplained::remove);
+        }
+        return unexplained.isEmpty() ? changes : List.of(commit);
     }
 
     private final class Walk {

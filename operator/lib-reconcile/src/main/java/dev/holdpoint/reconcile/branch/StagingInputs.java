@@ -9,6 +9,7 @@ import dev.holdpoint.core.ledger.StackApply;
 import dev.holdpoint.ports.ChangeOperation;
 import dev.holdpoint.ports.Repository;
 import dev.holdpoint.reconcile.commits.CommitText;
+import dev.holdpoint.reconcile.context.AppliedCommit;
 import dev.holdpoint.reconcile.context.ChangeContext;
 import dev.holdpoint.reconcile.context.ChangeGroup;
 import dev.holdpoint.settings.RecordedStack;
@@ -72,12 +73,7 @@ public record StagingInputs(
                 .filter(apply -> !apply.isStateOnly())
                 .findFirst()
                 .or(() -> applies.stream().findFirst())
-                .filter(apply -> isMerged(context, apply));
-    }
-
-    /** Every role can read such a commit. Another one may be in one role's cache only. */
-    private static boolean isMerged(ChangeContext context, StackApply apply) {
-        return context.repository().contains(ChangeChecks.baseHead(context), apply.commit());
+                .filter(apply -> AppliedCommit.isKept(context, apply.commit()));
     }
 
     private static Predicate<InputVersion> usedByStaging(
@@ -93,8 +89,8 @@ public record StagingInputs(
                 .map(commit -> UsedFiles.at(context.repository(), staging, commit))
                 .toList();
         InputVersions versions = new InputVersions(StackApply.of(ledger, name).reversed().stream()
-                .filter(apply ->
-                        apply.approved().staging().isPresent() || (apply.succeeded() && isMerged(context, apply)))
+                .filter(apply -> apply.approved().staging().isPresent()
+                        || (apply.succeeded() && AppliedCommit.isKept(context, apply.commit())))
                 .findFirst()
                 .map(apply -> PinnedVersions.of(context.repository(), apply))
                 .orElseGet(() -> PinnedVersions.allowedBy(spec)));

@@ -111,10 +111,13 @@ public final class ChangeBuilder {
     private Edits ofPullRequest(ChangeSpec spec, BaseBranch target, Refs refs) {
         PushedEdits.Reading reading =
                 new PushedEdits(repository, refs, target).read(spec.source.pullRequest, spec.requester);
-        return reading.source().isPresent()
-                        && reading.touched().isEmpty()
+        return reading.merge().filter(merge -> merge.edits().isEmpty()).isPresent()
                         && (spec.replace != null || spec.source.pullRequest.stacks != null)
-                ? new Edits(new TreeMap<>(), reading.source(), reading.emails(), reading.findings())
+                ? new Edits(
+                        new TreeMap<>(),
+                        reading.merge().map(ThreeWayMerge::source),
+                        reading.emails(),
+                        reading.findings())
                 : pushed(reading, target);
     }
 
@@ -174,26 +177,22 @@ public final class ChangeBuilder {
     }
 
     private Edits pushed(PushedEdits.Reading reading, BaseBranch target) {
-        if (reading.source().isEmpty()) {
+        if (reading.merge().isEmpty()) {
             return Edits.refused(reading.findings());
         }
-        String source = reading.source().get();
+        ThreeWayMerge merge = reading.merge().get();
         List<EditFinding> findings = new ArrayList<>(reading.findings());
-        SortedMap<String, FileWrite> writes = new TreeMap<>();
-        reading.touched()
-                .forEach((path, mode) ->
-                        writes.put(path, mode == 0 ? new FileWrite.Remove() : new FileWrite.CopyFrom(source)));
+        SortedMap<String, FileWrite> writes = merge.writes();
         BaseBranch scoped = withModules(target, writes);
-        findings.addAll(rules(reading.touched(), before(scoped, writes.keySet()), scoped));
-        reading.touched().forEach((path, mode) -> {
+        findings.addAll(rules(merge.edits(), before(scoped, writes.keySet()), scoped));
+        merge.edits().forEach((path, mode) -> {
             if (mode == TreeEntry.REGULAR || mode == TreeEntry.EXECUTABLE) {
-                findings.addAll(repository
-                        .file(source, path)
+                findings.addAll(merge.content(path)
                         .map(bytes -> EditRules.content(path, bytes))
                         .orElseGet(() -> List.of(EditRules.tooLarge(path))));
             }
         });
-        return new Edits(writes, reading.source(), reading.emails(), findings);
+        return new Edits(writes, Optional.of(merge.source()), reading.emails(), findings);
     }
 
     /** The files on the base, with their modes: of the stack's folder, and of the shared folders that are edited. */

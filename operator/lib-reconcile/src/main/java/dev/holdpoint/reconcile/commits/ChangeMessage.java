@@ -13,6 +13,15 @@ import java.util.stream.Collectors;
  * references, which would close issues at the merge.
  */
 public final class ChangeMessage {
+    /** The trailer with a change's namespace and name. */
+    public static final String CHANGE = "Holdpoint-Change";
+
+    /** The trailer with a change's UID. */
+    public static final String UID = "Holdpoint-Change-UID";
+
+    /** The trailer with the pull request's branch that a commit was made for. */
+    public static final String BRANCH = "Holdpoint-Branch";
+
     private static final int TITLE = 72;
     private static final int WORDS = 8192;
 
@@ -25,30 +34,37 @@ public final class ChangeMessage {
                 + change.getSpec()
                         .reasoning
                         .lines()
-                        .map(line -> ("> " + claim(line, WORDS)).stripTrailing())
+                        .map(line -> quoted(line.strip()))
                         .collect(Collectors.joining("\n"))
                 + "\n\n" + identity(change);
+    }
+
+    /** One line of untrusted text, with its indentation. */
+    public static String quoted(String line) {
+        return ("> " + " ".repeat(line.length() - line.stripLeading().length()) + claim(line, WORDS)).stripTrailing();
     }
 
     /** Whether a raw commit claims to be the one with this change's edits. */
     public static boolean isOf(InfrastructureChange change, byte[] commit) {
         String text = new String(commit, StandardCharsets.UTF_8);
-        return text.contains("\n\nChange " + place(change) + ": ") && text.contains("\n\n" + identity(change));
+        return text.contains("Change " + place(change) + ": ") && text.contains("\n\n" + identity(change));
     }
 
     static String merge(InfrastructureChange change, Map<String, String> trailers) {
-        return "Merge change " + place(change) + "\n\n" + identity(change)
+        return "Merge " + change.getSpec().stacks.getFirst() + ": " + claim(change.getSpec().title, TITLE) + "\n\n"
+                + identity(change)
                 + trailers.entrySet().stream()
                         .map(trailer -> "\n" + trailer.getKey() + ": " + claim(trailer.getValue(), WORDS))
                         .collect(Collectors.joining());
     }
 
-    private static String place(InfrastructureChange change) {
+    /** The change's namespace and name. */
+    public static String place(InfrastructureChange change) {
         return change.getMetadata().getNamespace() + "/" + change.getMetadata().getName();
     }
 
     private static String identity(InfrastructureChange change) {
-        return "Holdpoint-Change: " + place(change) + "\nHoldpoint-Change-UID: "
+        return CHANGE + ": " + place(change) + "\n" + UID + ": "
                 + change.getMetadata().getUid()
                 + switch (ChangeOperation.of(change)) {
                     case ChangeOperation.Apply() -> "";

@@ -1,18 +1,20 @@
 package dev.holdpoint.reconcile.commits;
 
 import dev.holdpoint.core.text.Excerpt;
+import dev.holdpoint.ports.CommitDraft;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** The header of a raw commit object. */
 public final class CommitText {
     private static final String PARENT = "parent ";
     private static final String SIGNATURE = "gpgsig ";
-    private static final Pattern AUTHOR = Pattern.compile("\nauthor [^<\n]*+<([^<>\n]*+)>");
+    private static final Pattern AUTHOR = Pattern.compile("\nauthor ([^<\n]*+)<([^<>\n]*+)>");
     private static final int LONGEST = 320;
 
     private CommitText() {}
@@ -34,14 +36,35 @@ public final class CommitText {
 
     /** In lower case; empty if the header has none. */
     public static String authorEmail(byte[] raw) {
+        return author(raw).email().toLowerCase(Locale.ROOT);
+    }
+
+    /** Name and address are empty if the header has none. */
+    public static CommitDraft.Ident author(byte[] raw) {
         Matcher author = AUTHOR.matcher(new String(raw, StandardCharsets.UTF_8).split("\n\n", 2)[0]);
-        return author.find() ? cut(author.group(1).strip()).toLowerCase(Locale.ROOT) : "";
+        return author.find()
+                ? new CommitDraft.Ident(
+                        cut(author.group(1).strip()), cut(author.group(2).strip()))
+                : new CommitDraft.Ident("", "");
+    }
+
+    public static String message(byte[] raw) {
+        String[] parts = new String(raw, StandardCharsets.UTF_8).split("\n\n", 2);
+        return parts.length < 2 ? "" : parts[1];
+    }
+
+    /** The values of all lines {@code KEY: VALUE} in the message. Holdpoint quotes other people's text, so none of it matches. */
+    public static List<String> trailers(byte[] raw, String key) {
+        return Stream.of(message(raw).split("\n"))
+                .skip(1)
+                .filter(line -> line.startsWith(key + ": "))
+                .map(line -> line.substring(key.length() + 2).strip())
+                .toList();
     }
 
     /** The start of the message's first line. */
     public static String subject(byte[] raw) {
-        String[] parts = new String(raw, StandardCharsets.UTF_8).split("\n\n", 2);
-        return parts.length < 2 ? "" : cut(parts[1].strip().lines().findFirst().orElse(""));
+        return cut(message(raw).strip().lines().findFirst().orElse(""));
     }
 
     private static String cut(String text) {

@@ -19,7 +19,7 @@ record EditedTree(Repository repository, String base, Map<String, FileWrite> wri
                 .flatMap(write -> write instanceof FileWrite.CopyFrom(var source) ? Stream.of(source) : Stream.empty())
                 .distinct()
                 .flatMap(source -> repository.tree(source, folder).stream())
-                .filter(entry -> writes.containsKey(entry.rawPath()));
+                .filter(entry -> writes.get(entry.rawPath()) instanceof FileWrite.CopyFrom);
         Stream<TreeEntry> inline = writes.keySet().stream()
                 .filter(path -> RepoPath.isWithin(path, folder))
                 .flatMap(path -> writes.get(path) instanceof FileWrite.Put(var content, var mode)

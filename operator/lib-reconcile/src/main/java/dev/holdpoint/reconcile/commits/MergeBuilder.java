@@ -2,7 +2,6 @@ package dev.holdpoint.reconcile.commits;
 
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.ports.CommitDraft;
-import dev.holdpoint.ports.CommitDraft.FileWrite;
 import dev.holdpoint.ports.Repository;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -11,7 +10,6 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.SortedMap;
 import java.util.SortedSet;
-import java.util.TreeMap;
 
 /** Builds the commit that brings a change's edits, and nothing else, to the current head of the base branch. */
 public final class MergeBuilder {
@@ -31,7 +29,7 @@ public final class MergeBuilder {
         /** The base branch holds the change since this commit. */
         record AlreadyMerged(String commit) implements Merge {}
 
-        /** The base branch changed these files since; a person must bring the edits over. */
+        /** The base branch has conflicting edits of these files; a person must bring the edits over. */
         record Conflict(SortedSet<String> files) implements Merge {}
 
         /** The base branch no longer holds the commit that the change stands on. */
@@ -60,22 +58,17 @@ public final class MergeBuilder {
             return new Merge.BaseRewritten(base);
         }
         SortedMap<String, Integer> touched = repository.touched(base, changeCommit);
-        Divergence divergence = Divergence.of(repository, base, baseHead, changeCommit, touched);
-        if (!divergence.conflicts().isEmpty()) {
-            return new Merge.Conflict(divergence.conflicts());
+        ThreeWayMerge merge = ThreeWayMerge.of(repository, base, baseHead, changeCommit, touched);
+        if (!merge.conflicts().isEmpty()) {
+            return new Merge.Conflict(merge.conflicts());
         }
-        SortedMap<String, FileWrite> writes = new TreeMap<>();
-        touched.forEach((path, mode) -> {
-            if (path.equals(".holdpoint") || path.startsWith(".holdpoint/")) {
-                throw new IllegalArgumentException("a preview is not merged: " + changeCommit);
-            }
-            writes.put(path, mode == 0 ? new FileWrite.Remove() : new FileWrite.CopyFrom(changeCommit));
-        });
-        writes.keySet().removeAll(divergence.alreadyThere());
+        if (touched.keySet().stream().anyMatch(PullRequestCommits::isPreviewFile)) {
+            throw new IllegalArgumentException("a preview is not merged: " + changeCommit);
+        }
         return new Merge.Ready(new CommitDraft(
                 List.of(baseHead, changeCommit),
                 Optional.of(baseHead),
-                writes,
+                merge.writes(),
                 operator.ident(),
                 operator.ident(),
                 when,

@@ -2,6 +2,7 @@ package dev.holdpoint.reconcile.commits;
 
 import dev.holdpoint.core.approval.SshSigner;
 import dev.holdpoint.ports.CommitDraft;
+import dev.holdpoint.ports.CommitStyle;
 import dev.holdpoint.review.derive.Preview;
 import java.time.Instant;
 import java.util.List;
@@ -13,7 +14,7 @@ import java.util.TreeMap;
 public final class PreviewCommit {
     private static final int REGULAR = 0100644;
     /** Nobody's address: the operator is no person. */
-    public static final CommitDraft.Ident OPERATOR = new CommitDraft.Ident("holdpoint", "operator@holdpoint.invalid");
+    public static final CommitDraft.Ident OPERATOR = new CommitDraft.Ident("holdpoint", CommitStyle.OPERATOR);
 
     private PreviewCommit() {}
 

@@ -3,129 +3,139 @@ package dev.holdpoint.reconcile.commits;
 import dev.holdpoint.core.change.RepoPath;
 import dev.holdpoint.core.intake.Requester;
 import dev.holdpoint.ports.CommitDraft;
+import dev.holdpoint.ports.Forge;
 import dev.holdpoint.ports.Repository;
 import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedMap;
 import java.util.SortedSet;
-import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
- * Reads and writes the commits of an ordinary pull request. Holdpoint adds each round's preview files to its branch, so its edits
- * are always read without them.
+ * Reads the commits of a pull request. A neutral commit leaves its edits as they are: an empty commit, a clean merge of the base
+ * branch, or a commit with the review files that earlier releases added.
+ *
+ * @param base a commit of the base branch, usually its head
  */
-public record PullRequestCommits(Repository repository) {
-    /** A longer run of preview commits means that something keeps undoing them. */
-    public static final int MAX_PREVIEWS = 50;
+public record PullRequestCommits(Repository repository, String base) {
+    /** A longer run of neutral commits means that something keeps pushing them. */
+    public static final int MAX_NEUTRAL = 50;
 
     /** As many as a repository reads. */
     private static final int MAX_AUTHORS = 1000;
 
-    private static final String FOLDER = ".holdpoint";
-
     public static boolean isPreviewFile(String path) {
-        return RepoPath.isWithin(path, FOLDER);
+        return RepoPath.isWithin(path, ".holdpoint");
     }
 
-    /** The newest commit at or below the head that is not only an update of preview files. */
+    /** The newest commit at or below the head that is not neutral. */
     public String source(String head) {
         return downToSource(head).getLast();
     }
 
-    /** The number of preview commits on top of the {@link #source}. */
-    public int previews(String head) {
-        return downToSource(head).size() - 1;
-    }
-
-    private List<String> downToSource(String head) {
+    /** The head and its first parents, down to the {@link #source}. */
+    public List<String> downToSource(String head) {
         List<String> commits = new ArrayList<>(List.of(head));
-        while (commits.size() <= 2 * MAX_PREVIEWS) {
-            List<String> parents = CommitText.parents(repository.commit(commits.getLast()));
-            if (parents.size() != 1 || !differsOnlyInPreview(parents.getFirst(), commits.getLast())) {
-                break;
-            }
-            commits.add(parents.getFirst());
+        while (commits.size() <= 2 * MAX_NEUTRAL && isNeutral(commits.getLast())) {
+            commits.add(CommitText.parents(repository.commit(commits.getLast())).getFirst());
         }
         return commits;
     }
 
-    private boolean differsOnlyInPreview(String from, String to) {
-        Set<String> touched = repository.touched(from, to).keySet();
-        return !touched.isEmpty()
-                && touched.size() <= Repository.MAX_TOUCHED
-                && touched.stream().allMatch(PullRequestCommits::isPreviewFile);
+    /** The first commit of a branch is never neutral, because a branch without edits needs a source too. */
+    boolean isNeutral(String commit) {
+        List<String> parents = CommitText.parents(repository.commit(commit));
+        boolean unchanged = switch (parents.size()) {
+            case 1 -> differsOnlyInPreview(parents.getFirst(), commit);
+            case 2 ->
+                repository.contains(base, parents.getLast())
+                        && ThreeWayMerge.giveTheSame(repository, parents.getLast(), parents.getFirst(), commit);
+            default -> false;
+        };
+        return unchanged && !repository.contains(base, parents.getFirst());
     }
 
-    /** The edited files that the base branch lacks. Empty if the histories are unrelated or the edits too many to list. */
-    public Optional<SortedSet<String>> pending(String source, String baseHead) {
-        return repository.mergeBase(source, baseHead).flatMap(fork -> {
-            SortedMap<String, Integer> touched = repository.touched(fork, source);
-            if (touched.size() > Repository.MAX_TOUCHED) {
-                return Optional.empty();
-            }
-            SortedSet<String> pending = new TreeSet<>(touched.keySet());
-            pending.removeIf(PullRequestCommits::isPreviewFile);
-            pending.removeAll(
-                    Divergence.of(repository, fork, baseHead, source, touched).alreadyThere());
-            return Optional.of(pending);
-        });
+    private boolean differsOnlyInPreview(String from, String to) {
+        Set<String> touched = repository.touched(from, to).keySet();
+        return touched.size() <= Repository.MAX_TOUCHED && touched.stream().allMatch(PullRequestCommits::isPreviewFile);
+    }
+
+    /** The accounts that pushed anything but neutral commits, or whose pushes cannot be told. They may not approve. */
+    public SortedSet<Long> editors(Set<Forge.Push> pushes, String head) {
+        return pushes.stream()
+                .filter(push -> !(push.after().matches("[0-9a-f]{40}")
+                        && repository.contains(head, push.after())
+                        && downToSource(push.after()).indexOf(push.before()) > 0))
+                .map(Forge.Push::account)
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    /** The edited files that the base lacks. Empty if the histories are unrelated or the edits too many to list. */
+    public Optional<SortedSet<String>> pending(String source) {
+        return ThreeWayMerge.of(repository, base, source)
+                .map(merge -> merge.edits().keySet().stream()
+                        .filter(path -> !isPreviewFile(path))
+                        .collect(Collectors.toCollection(TreeSet::new)));
     }
 
     /**
      * Whether the source's own history has the commit of a change. Merging that history would make the change count as merged,
      * whatever became of its edits.
      */
-    public boolean hasChangeCommit(String source, String baseHead) {
-        Set<String> authors = repository.emails(baseHead, source);
+    public boolean hasChangeCommit(String source) {
+        Set<String> authors = repository.emails(base, source);
         return authors.size() >= MAX_AUTHORS || authors.stream().anyMatch(email -> email.endsWith(Requester.DOMAIN));
     }
 
-    /**
-     * Whether a commit has exactly the source's files and the preview's preview files, which is what a reviewer of it has seen.
-     *
-     * @param compared the preview files that must be equal
-     */
-    public boolean shows(String commit, String source, String preview, Predicate<String> compared) {
-        Set<String> apart = repository.touched(commit, preview).keySet();
-        return apart.size() <= Repository.MAX_TOUCHED
-                && apart.stream().noneMatch(compared)
-                && (commit.equals(source)
-                        || repository.touched(source, commit).isEmpty()
-                        || differsOnlyInPreview(source, commit));
+    /** Whether a merge would add or change review files, which only an earlier release put on a pull request's branch. */
+    public boolean addsPreviewFiles(String head) {
+        return ThreeWayMerge.of(repository, base, head).stream()
+                .flatMap(merge -> merge.edits().entrySet().stream())
+                .anyMatch(file -> file.getValue() != 0 && isPreviewFile(file.getKey()));
     }
 
-    /** Takes some preview files from a commit, and removes those of them that it lacks. */
-    public record PreviewFiles(String commit, Predicate<String> paths) {}
-
-    /** A commit on top of the head that has these preview files; empty if the head has them already. */
-    public Optional<CommitDraft> withPreviews(
-            String head, List<PreviewFiles> wanted, String message, OperatorIdentity operator, Instant when) {
-        SortedMap<String, CommitDraft.FileWrite> writes = new TreeMap<>();
-        wanted.forEach(files -> repository.touched(head, files.commit()).forEach((path, mode) -> {
-            if (isPreviewFile(path) && files.paths().test(path)) {
-                writes.put(
-                        path,
-                        mode == 0
-                                ? new CommitDraft.FileWrite.Remove()
-                                : new CommitDraft.FileWrite.CopyFrom(files.commit()));
+    /**
+     * Whether a rebase onto the base gives the same files as a merge. It drops merge commits with the edits made in them, and brings
+     * the other commits over one by one. This does the same, and leaves unreferenced commits in the local repository.
+     */
+    public boolean rebasesLikeMerge(String head) {
+        String onto = base;
+        for (String commit : own(head).reversed()) {
+            List<String> parents = CommitText.parents(repository.commit(commit));
+            if (parents.isEmpty() || !parents.stream().skip(1).allMatch(parent -> repository.contains(base, parent))) {
+                return false;
             }
-        }));
-        return writes.isEmpty()
-                ? Optional.empty()
-                : Optional.of(new CommitDraft(
-                        List.of(head),
-                        Optional.of(head),
-                        writes,
-                        operator.ident(),
-                        operator.ident(),
-                        when.truncatedTo(ChronoUnit.SECONDS),
-                        message + "\n",
-                        Optional.of(operator.signer())));
+            if (parents.size() == 1) {
+                Optional<ThreeWayMerge> step = ThreeWayMerge.from(repository, parents.getFirst(), onto, commit)
+                        .filter(merge -> merge.conflicts().isEmpty());
+                if (step.isEmpty()) {
+                    return false;
+                }
+                onto = repository.write(new CommitDraft(
+                        List.of(onto),
+                        Optional.of(onto),
+                        step.get().writes(),
+                        PreviewCommit.OPERATOR,
+                        PreviewCommit.OPERATOR,
+                        Instant.EPOCH,
+                        "Rebase\n",
+                        Optional.empty()));
+            }
+        }
+        return ThreeWayMerge.giveTheSame(repository, base, onto, head);
+    }
+
+    /** The source and its first parents that the base lacks, newest first, up to a limit. */
+    public List<String> own(String source) {
+        List<String> commits = new ArrayList<>();
+        Optional<String> next = Optional.of(source);
+        while (commits.size() < 4 * MAX_NEUTRAL && next.isPresent() && !repository.contains(base, next.get())) {
+            commits.add(next.get());
+            next = CommitText.parents(repository.commit(next.get())).stream().findFirst();
+        }
+        return commits;
     }
 }

@@ -7,7 +7,6 @@ import dev.holdpoint.core.change.EditFinding;
 import dev.holdpoint.ports.Refs;
 import dev.holdpoint.ports.Repository;
 import dev.holdpoint.ports.UntrustedRef;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
@@ -16,6 +15,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Reads the edits that an agent pushed, by comparing its branch with the merge base. */
 final class PushedEdits {
@@ -33,15 +33,10 @@ final class PushedEdits {
         this.target = target;
     }
 
-    /** What was pushed: its files with their modes, 0 where one goes; or objections. */
-    record Reading(
-            Optional<String> source,
-            SortedMap<String, Integer> touched,
-            Set<String> emails,
-            List<EditFinding> findings) {
+    /** The pushed edits on the base commit, or objections. */
+    record Reading(Optional<ThreeWayMerge> merge, Set<String> emails, List<EditFinding> findings) {
         static Reading refused(String rule, String where, String saw, String remedy) {
-            return new Reading(
-                    Optional.empty(), new TreeMap<>(), Set.of(), List.of(new EditFinding(rule, where, saw, remedy)));
+            return new Reading(Optional.empty(), Set.of(), List.of(new EditFinding(rule, where, saw, remedy)));
         }
     }
 
@@ -83,7 +78,7 @@ final class PushedEdits {
 
     /** The edits of a pull request's commit in the listed files. Its pushers are returned among the authors. */
     Reading read(PullRequestSource pull, String requester) {
-        return switch (repository.holding(refs, pull.ref, pull.commit)) {
+        return switch (find(pull)) {
             case UntrustedRef.Here(var commit) ->
                 withPushers(
                         read(commit, Set.copyOf(Objects.requireNonNullElse(pull.paths, List.of()))::contains),
@@ -100,24 +95,43 @@ final class PushedEdits {
         };
     }
 
+    /** A split change's commit reaches its pull request only once it may be planned. */
+    private UntrustedRef find(PullRequestSource pull) {
+        Stream<String> ofParent = Stream.ofNullable(pull.parent)
+                .map(parent -> parent.namespace + "/" + parent.name)
+                .flatMap(name -> Stream.of(Repository.HELD + name, "refs/heads/holdpoint/" + name));
+        return ofParent.map(ref -> repository.holding(refs, ref, pull.commit))
+                .filter(UntrustedRef.Here.class::isInstance)
+                .findFirst()
+                .orElseGet(() -> repository.holding(refs, pull.ref, pull.commit));
+    }
+
     private static Reading withPushers(Reading reading, PullRequestSource pull, String requester) {
         Set<String> authors = new HashSet<>(reading.emails());
         ForgeAccount.ofUserName(requester)
                 .ifPresent(author -> Objects.requireNonNullElse(pull.pushers, List.<Long>of())
                         .forEach(id -> authors.add(new ForgeAccount(author.forge(), id).userName())));
-        return new Reading(reading.source(), reading.touched(), authors, reading.findings());
+        return new Reading(reading.merge(), authors, reading.findings());
     }
 
     private Reading read(String source, Predicate<String> included) {
-        Optional<String> fork = repository.mergeBase(source, target.base());
-        if (fork.isEmpty()) {
+        List<String> forks = repository.mergeBases(source, target.base());
+        if (forks.isEmpty()) {
             return Reading.refused(
                     "source-unrelated",
                     "source.git",
                     "it has no history in common with " + target.branch() + ".",
                     "Start the branch from " + target.branch() + ".");
         }
-        return compare(source, fork.get(), included);
+        if (forks.size() > 1
+                && ThreeWayMerge.of(repository, target.base(), source).isEmpty()) {
+            return Reading.refused(
+                    "edit-conflict",
+                    "source.git",
+                    "it has several merge bases with " + target.branch() + ", which give different edits.",
+                    "Merge " + target.branch() + " into the branch, and push again.");
+        }
+        return compare(source, forks.getFirst(), included);
     }
 
     private Reading compare(String source, String fork, Predicate<String> included) {
@@ -132,17 +146,18 @@ final class PushedEdits {
                     "more than " + MAX_EDITS + " files.",
                     "Split it into changes that people can review.");
         }
-        Divergence divergence = Divergence.of(repository, fork, target.base(), source, touched);
-        List<EditFinding> findings = new ArrayList<>();
-        for (String path : divergence.conflicts()) {
-            findings.add(new EditFinding(
-                    "edit-conflict",
-                    ChangeBuilder.printable(path),
-                    target.branch() + " changed it, too, since the branch left it.",
-                    "Rebase the branch on " + target.branch() + " and push it again."));
-        }
-        SortedMap<String, Integer> edits = new TreeMap<>(touched);
-        edits.keySet().removeAll(divergence.alreadyThere());
-        return new Reading(Optional.of(source), edits, repository.emails(fork, source), findings);
+        ThreeWayMerge merge = ThreeWayMerge.of(repository, fork, target.base(), source, touched);
+        List<EditFinding> findings = merge.conflicts().stream()
+                .map(path -> new EditFinding(
+                        "edit-conflict",
+                        ChangeBuilder.printable(path),
+                        "these edits conflict with those made on " + target.branch() + " since the branch left it.",
+                        "Merge " + target.branch()
+                                + " into the branch or rebase it, resolve the conflict, and push again."))
+                .toList();
+        return new Reading(
+                Optional.of(merge),
+                repository.emails(fork, source, new PullRequestCommits(repository, target.base())::isNeutral),
+                findings);
     }
 }

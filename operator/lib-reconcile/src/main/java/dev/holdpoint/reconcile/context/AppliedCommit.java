@@ -3,6 +3,7 @@ package dev.holdpoint.reconcile.context;
 import dev.holdpoint.core.ledger.ChangeEnded;
 import dev.holdpoint.core.ledger.History;
 import dev.holdpoint.core.ledger.Proven;
+import dev.holdpoint.ports.Refs;
 import dev.holdpoint.ports.Repository;
 import java.util.HashMap;
 import java.util.List;
@@ -10,15 +11,25 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The commit last applied to a stack, as the ledger records it. A state import counts as an apply; a restore and a failed apply do not. */
-public record AppliedCommit(String changeCommit, Optional<String> mergeCommit) {
-    /** By stack name. A stack that was never applied is absent. */
-    public static Map<String, AppliedCommit> byStack(History history) {
-        return byStack(history, history.proven());
+/**
+ * The commit last applied to a stack, as the ledger records it. A state import counts as an apply; a restore and a failed apply do not.
+ *
+ * @param archive the head of {@link Repository#APPLIED}, which keeps the change commit after a squash or a rebase
+ */
+public record AppliedCommit(String changeCommit, Optional<String> mergeCommit, Optional<String> archive) {
+
+    /** Empty if the stack was never applied. */
+    public static Optional<AppliedCommit> of(ChangeContext context, String stack) {
+        return Optional.ofNullable(byStack(context.history(), context.history().proven(), context.refs())
+                .get(stack));
     }
 
-    /** The same as of an earlier part of the ledger. */
-    public static Map<String, AppliedCommit> byStack(History history, List<Proven> entries) {
+    /**
+     * By stack name. A stack that was never applied is absent.
+     *
+     * @param entries the part of the ledger that counts
+     */
+    public static Map<String, AppliedCommit> byStack(History history, List<Proven> entries, Refs refs) {
         Map<String, AppliedCommit> last = new HashMap<>();
         for (Proven entry : entries) {
             if (entry.fact() instanceof ChangeEnded ended
@@ -28,16 +39,37 @@ public record AppliedCommit(String changeCommit, Optional<String> mergeCommit) {
                         .flatMap(order -> history.approval(order.place()))
                         .ifPresent(approved -> last.put(
                                 approved.place().stack(),
-                                new AppliedCommit(approved.template().subject().changeCommit(), ended.mergeCommit())));
+                                new AppliedCommit(
+                                        approved.template().subject().changeCommit(),
+                                        ended.mergeCommit(),
+                                        refs.at(Repository.APPLIED))));
             }
         }
         return last;
     }
 
-    /** The change commit if it is in the history of {@code commit}; else the merge commit, as after a squash by hand; else empty. */
+    /** Whether every role can read an applied commit. Any other commit may be in one role's cache only. */
+    public static boolean isKept(ChangeContext context, String changeCommit) {
+        return Stream.of(context.baseRef(), Repository.APPLIED)
+                .flatMap(ref -> context.refs().at(ref).stream())
+                .anyMatch(head -> context.repository().contains(head, changeCommit));
+    }
+
+    /** The change commit, if its edits were merged into {@code commit} and it is kept. Only that commit was reviewed. */
+    public Optional<String> reviewedIn(Repository repository, String commit) {
+        return Optional.of(changeCommit)
+                .filter(any -> repository.contains(commit, changeCommit)
+                        || (mergeIn(repository, commit).isPresent()
+                                && archive.filter(head -> repository.contains(head, changeCommit))
+                                        .isPresent()));
+    }
+
+    /** The same, or else the merge commit, as after a squash by hand. That may contain more than was reviewed. */
     public Optional<String> in(Repository repository, String commit) {
-        return Stream.concat(Stream.of(changeCommit), mergeCommit.stream())
-                .filter(candidate -> repository.contains(commit, candidate))
-                .findFirst();
+        return reviewedIn(repository, commit).or(() -> mergeIn(repository, commit));
+    }
+
+    private Optional<String> mergeIn(Repository repository, String commit) {
+        return mergeCommit.filter(merge -> repository.contains(commit, merge));
     }
 }

@@ -5,8 +5,11 @@ import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.InfrastructurePlan;
 import dev.holdpoint.api.StackState;
 import dev.holdpoint.core.approval.ApprovalStatement;
+import dev.holdpoint.core.approval.Parsed;
 import dev.holdpoint.core.approval.Roster;
 import dev.holdpoint.core.approval.SignedAutoApprovalRule;
+import dev.holdpoint.core.approval.SignedCommit;
+import dev.holdpoint.core.approval.SshPublicKey;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.ledger.History;
 import dev.holdpoint.core.ledger.PlanApproved;
@@ -15,6 +18,8 @@ import dev.holdpoint.ports.ChangeOrigin;
 import dev.holdpoint.ports.LedgerReader;
 import dev.holdpoint.ports.Refs;
 import dev.holdpoint.ports.Repository;
+import dev.holdpoint.ports.Stalled;
+import dev.holdpoint.reconcile.commits.PullRequestCommits;
 import dev.holdpoint.review.derive.GuardLifts;
 import dev.holdpoint.review.derive.SettingsInForce;
 import dev.holdpoint.review.text.Remarks;
@@ -63,6 +68,11 @@ public record ChangeContext(
         return ref;
     }
 
+    /** The same with the refs as they are now. */
+    public ChangeContext refetched() {
+        return new ChangeContext(change, settings, repository, repository.fetch(), ledger, history, state, modules);
+    }
+
     /** The same place, for another change. */
     public ChangeContext with(InfrastructureChange other) {
         return new ChangeContext(
@@ -96,6 +106,36 @@ public record ChangeContext(
     public String branchRef() {
         return "refs/heads/holdpoint/" + change.getMetadata().getNamespace() + "/"
                 + change.getMetadata().getName();
+    }
+
+    /** Has the change commit while it may be on no branch. */
+    public String heldRef() {
+        return Repository.HELD + change.getMetadata().getNamespace() + "/"
+                + change.getMetadata().getName();
+    }
+
+    /** The ref that has the change commit now; its branch if there is none. */
+    public String changeRefName() {
+        return refs.at(branchRef()).isEmpty() && refs.at(heldRef()).isPresent() ? heldRef() : branchRef();
+    }
+
+    /** @throws Stalled if the base branch does not exist */
+    public String baseHead() {
+        return refs.at(baseRef())
+                .orElseThrow(() ->
+                        new Stalled("the repository " + settings.repository().getSpec().url + " has no branch "
+                                + baseRef() + "; create it, or name the right one in the ChangeRepository"));
+    }
+
+    /** Reads pull requests against the head of the base branch. */
+    public PullRequestCommits pullRequestCommits() {
+        return new PullRequestCommits(repository, baseHead());
+    }
+
+    public boolean isSignedByOperator(String commit) {
+        return SshPublicKey.parseLine(settings.repository().getSpec().operatorKey)
+                        instanceof Parsed.Ok<SshPublicKey>(var key)
+                && SignedCommit.isSignedBy(repository.commit(commit), key);
     }
 
     /** Below this stand all votes on the change, of every round. */

@@ -2,12 +2,14 @@ package dev.holdpoint.reconcile.edits;
 
 import dev.holdpoint.core.change.EditScope;
 import dev.holdpoint.ports.ChangeOrigin;
+import dev.holdpoint.ports.CommitDraft;
 import dev.holdpoint.reconcile.commits.BaseBranch;
 import dev.holdpoint.reconcile.commits.BuildResult;
 import dev.holdpoint.reconcile.commits.ChangeBuilder;
 import dev.holdpoint.reconcile.commits.PreviewCommit;
 import dev.holdpoint.reconcile.context.ChangeContext;
 import dev.holdpoint.review.scan.StackScope;
+import dev.holdpoint.review.text.RosterNames;
 import java.util.HashSet;
 import java.util.Set;
 
@@ -27,19 +29,35 @@ public final class IntakeEdits implements EditsOfChange {
         return switch (built) {
             case BuildResult.Refused refused -> new Building.Refused(refused.findings());
             case BuildResult.Ready ready -> {
-                Building.Ready edits =
-                        new Building.Ready(ready.draft(), ready.source(), authors(context, ready.emails()));
+                Building.Ready edits = new Building.Ready(
+                        named(context, ready.draft()), ready.source(), authors(context, base, ready.emails()));
                 yield downloads ? modules.pin(context, edits) : edits;
             }
         };
     }
 
-    private static Set<String> authors(ChangeContext context, Set<String> emails) {
+    /** The author's address identifies the requester, and the name is the one that people know. */
+    private static CommitDraft named(ChangeContext context, CommitDraft draft) {
+        String name = RosterNames.of(
+                        context.settings().roster(), context.change().getSpec().askedBy())
+                .replaceAll("[^ -~]|[<>]", "?");
+        return new CommitDraft(
+                draft.parents(),
+                draft.tree(),
+                draft.writes(),
+                new CommitDraft.Ident(name, draft.author().email()),
+                draft.committer(),
+                draft.when(),
+                draft.message(),
+                draft.signer());
+    }
+
+    private static Set<String> authors(ChangeContext context, String base, Set<String> emails) {
         if (!(ChangeOrigin.of(context.change()) instanceof ChangeOrigin.PullRequest)) {
             return emails;
         }
         Set<String> authors = new HashSet<>(emails);
-        authors.addAll(PullRequestAuthors.inherited(context));
+        authors.addAll(PullRequestAuthors.inherited(context, base));
 
         return authors;
     }

@@ -73,8 +73,8 @@ final class ModulePinning {
 
     private static Optional<Recorded> recorded(ChangeContext context) {
         Repository repository = context.repository();
-        return context.refs().at(context.branchRef()).stream()
-                .filter(head -> !context.refs().unread().containsKey(context.branchRef())
+        return context.refs().at(context.changeRefName()).stream()
+                .filter(head -> !context.refs().unread().containsKey(context.changeRefName())
                         && !PlaceholderCommit.is(context, head))
                 .flatMap(head -> Stream.concat(
                         Stream.of(head),
@@ -128,7 +128,7 @@ final class ModulePinning {
         }
 
         EditsOfChange.Building building(String unpinned) {
-            AppliedCommit applied = AppliedCommit.byStack(context.history()).get(context.stack());
+            AppliedCommit applied = AppliedCommit.of(context, context.stack()).orElse(null);
             Key key = new Key(
                     context.settings().digest().hex(),
                     unpinned,
@@ -182,12 +182,12 @@ final class ModulePinning {
                             last,
                             Optional.ofNullable(stack.capabilities)
                                     .map(it -> it.baseline)
-                                    .filter(signed -> last.filter(
-                                                    it -> context.repository().contains(it, signed))
-                                            .isEmpty()))
+                                    .filter(signed -> context.repository().contains(base, signed)
+                                            && last.filter(it ->
+                                                            context.repository().contains(it, signed))
+                                                    .isEmpty()))
                     .flatMap(Optional::stream)
-                    .distinct()
-                    .filter(commit -> context.repository().contains(base, commit));
+                    .distinct();
         }
 
         private Optional<ModulePackage> ofChange(ModuleRequest request) {

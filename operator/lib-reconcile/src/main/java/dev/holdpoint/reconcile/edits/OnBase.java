@@ -4,18 +4,23 @@ import dev.holdpoint.core.ledger.ChangeEnded;
 import dev.holdpoint.core.ledger.PlanApproved;
 import dev.holdpoint.core.ledger.Proven;
 import dev.holdpoint.ports.Repository;
+import dev.holdpoint.reconcile.commits.ChangeMessage;
 import dev.holdpoint.reconcile.commits.CommitText;
+import dev.holdpoint.reconcile.commits.ThreeWayMerge;
 import dev.holdpoint.reconcile.context.ChangeContext;
+import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
  * Whether the edits of a change commit are on the base branch: by history, or by content when a person merged them by
- * hand in a way that leaves the commit itself out (squash, rebase).
+ * hand or the forge did, in a way that leaves the commit itself out (squash, rebase).
  */
 public final class OnBase {
+    /** How far back a squash is searched for by its trailer. */
+    private static final int MAX_SEARCHED = 200;
+
     private OnBase() {}
 
     /** @param changeCommit that is in no fetched history is on no branch */
@@ -58,6 +63,9 @@ public final class OnBase {
                         ? commit -> repository.contains(commit, changeCommit)
                         : commit -> sameContent(repository, commit, changeCommit);
         Optional<String> found = head.filter(holds);
+        if (found.isEmpty()) {
+            return head.flatMap(it -> named(repository, it, changeCommit));
+        }
         Optional<String> before = found.filter(it -> toTheFirst);
         while (before.isPresent()) {
             found = before;
@@ -70,20 +78,37 @@ public final class OnBase {
         return CommitText.parents(repository.commit(commit)).stream().findFirst();
     }
 
-    private static boolean sameContent(Repository repository, String base, String changeCommit) {
+    /** Finds a squash that has no edits, or whose files were edited again since, by the change's UID in its message. */
+    private static Optional<String> named(Repository repository, String head, String changeCommit) {
         if (!repository.contains(changeCommit, changeCommit)) {
-            return false;
+            return Optional.empty();
         }
-        Optional<String> parent = firstParent(repository, changeCommit);
-        if (parent.isEmpty()) {
-            return false;
-        }
-        Set<String> edited = repository.touched(parent.get(), changeCommit).keySet();
-        Set<String> apart = repository.touched(base, changeCommit).keySet();
-        // Of more than that some are missing, and what is not told may differ.
-        return !edited.isEmpty()
-                && edited.size() <= Repository.MAX_TOUCHED
-                && apart.size() <= Repository.MAX_TOUCHED
-                && edited.stream().noneMatch(apart::contains);
+        List<String> uid = CommitText.trailers(repository.commit(changeCommit), ChangeMessage.UID);
+        String base = firstParent(repository, changeCommit).orElse("");
+        return Stream.iterate(
+                        Optional.of(head),
+                        at -> at.filter(it -> !it.equals(base)).isPresent(),
+                        at -> firstParent(repository, at.orElseThrow()))
+                .limit(uid.isEmpty() ? 0 : MAX_SEARCHED)
+                .map(Optional::orElseThrow)
+                .filter(commit -> CommitText.trailers(repository.commit(commit), ChangeMessage.UID)
+                                .containsAll(uid)
+                        && lacksNothing(repository, commit, changeCommit))
+                .findFirst();
+    }
+
+    private static boolean sameContent(Repository repository, String base, String changeCommit) {
+        return repository.contains(changeCommit, changeCommit)
+                && firstParent(repository, changeCommit)
+                        .filter(parent ->
+                                !repository.touched(parent, changeCommit).isEmpty())
+                        .isPresent()
+                && lacksNothing(repository, base, changeCommit);
+    }
+
+    private static boolean lacksNothing(Repository repository, String commit, String changeCommit) {
+        return firstParent(repository, changeCommit)
+                .filter(parent -> ThreeWayMerge.isContained(repository, parent, changeCommit, commit))
+                .isPresent();
     }
 }

@@ -18,7 +18,6 @@ import dev.holdpoint.reconcile.commits.CommitText;
 import dev.holdpoint.reconcile.commits.PreviewCommit;
 import dev.holdpoint.reconcile.context.ChangeContext;
 import dev.holdpoint.reconcile.context.ChangeGroup;
-import dev.holdpoint.review.derive.RoundDerivation;
 import dev.holdpoint.review.scan.StackScope;
 import dev.holdpoint.settings.RecordedStack;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
@@ -103,7 +102,8 @@ public final class ParentChanges {
                 .filter(it -> it.getMetadata().getUid().equals(claimed.uid))
                 .filter(it -> ChangeGroup.phase(it) == Phase.Planning
                         && Withdrawals.reason(it).isEmpty())
-                .filter(it -> RoundDerivation.branch(it).equals(source.branch));
+                .filter(it ->
+                        it.getStatus().pullRequest != null && source.number.equals(it.getStatus().pullRequest.number));
         if (parent.isEmpty()) {
             return Optional.of(name + " has ended, was refused or was deleted");
         }

@@ -10,6 +10,9 @@ import dev.holdpoint.core.approval.VoteContext;
 import dev.holdpoint.core.ledger.Proven;
 import dev.holdpoint.core.ledger.ReviewWitnessed;
 import dev.holdpoint.core.ledger.VoteRecorded;
+import dev.holdpoint.reconcile.commits.ChangeMessage;
+import dev.holdpoint.reconcile.commits.CommitText;
+import dev.holdpoint.reconcile.commits.PullRequestCommits;
 import dev.holdpoint.reconcile.context.ChangeContext;
 import java.util.HashSet;
 import java.util.Optional;
@@ -46,20 +49,26 @@ public final class PullRequestAuthors {
     }
 
     /** The requester and authors of the split change or, from the ledger, the failed change whose branch a pull request has. */
-    static Set<String> inherited(ChangeContext context) {
+    static Set<String> inherited(ChangeContext context, String base) {
         PullRequestSource pull = context.change().getSpec().source.pullRequest;
         Set<String> authors = new HashSet<>();
         ParentChanges.of(context.change()).map(ParentChanges::authors).ifPresent(authors::addAll);
-        if (pull == null || pull.branch == null || !pull.branch.startsWith("holdpoint/")) {
+        if (pull == null || pull.branch == null || pull.parent != null || !pull.branch.startsWith("holdpoint/")) {
             return authors;
         }
+        // The branch has the name of its first change, and the commits name the revisions.
+        Set<String> changes = new HashSet<>(
+                Set.of(pull.branch.replaceFirst("^holdpoint/(_pr/)?", "").replaceFirst("_.*", "")));
+        new PullRequestCommits(context.repository(), base)
+                .own(pull.commit)
+                .forEach(commit ->
+                        changes.addAll(CommitText.trailers(context.repository().commit(commit), ChangeMessage.CHANGE)));
         for (Proven entry : context.history().proven()) {
             Optional<VoteContext> round = entry.fact() instanceof VoteRecorded vote
                     ? Optional.of(vote.poll())
                     : entry.fact() instanceof ReviewWitnessed review ? Optional.of(review.poll()) : Optional.empty();
-            round.filter(it -> pull.branch.equals(
-                            "holdpoint/" + it.template().subject().namespace() + "/"
-                                    + it.template().subject().name()))
+            round.filter(it -> changes.contains(it.template().subject().namespace() + "/"
+                            + it.template().subject().name()))
                     .map(VoteContext::origin)
                     .ifPresent(origin -> {
                         authors.add(origin.requester());

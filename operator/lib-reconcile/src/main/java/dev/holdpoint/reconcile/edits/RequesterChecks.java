@@ -37,6 +37,15 @@ public final class RequesterChecks {
                     spec.askedBy() + " may not ask for changes of the stack " + context.stack() + ".",
                     "Ask the platform team to list it in the InfrastructureStack."));
         }
+        // The CLI finds a pull request's changes in Git by these names.
+        if (context.change().getMetadata().getName().matches("pr-[0-9]+-[0-9]+-.*")
+                && !(ChangeOrigin.of(context.change()) instanceof ChangeOrigin.PullRequest)) {
+            findings.add(new Objection(
+                    "requester-not-allowed",
+                    "metadata.name",
+                    "names of the form pr-NUMBER-NUMBER-… are reserved for the changes of pull requests.",
+                    "Create the change under another name."));
+        }
         if (spec.baseBranch != null
                 && !spec.baseBranch.equals(context.settings().repository().getSpec().baseBranch)) {
             findings.add(new Objection(

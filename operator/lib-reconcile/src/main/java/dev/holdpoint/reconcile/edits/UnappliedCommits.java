@@ -7,7 +7,7 @@ import dev.holdpoint.core.approval.Roster;
 import dev.holdpoint.core.change.EditRules;
 import dev.holdpoint.core.scan.ScanFinding;
 import dev.holdpoint.core.text.Excerpt;
-import dev.holdpoint.reconcile.commits.PreviewCommit;
+import dev.holdpoint.ports.CommitStyle;
 import dev.holdpoint.reconcile.context.ChangeContext;
 import dev.holdpoint.settings.RosterHistory;
 import java.util.List;
@@ -107,9 +107,9 @@ public record UnappliedCommits(Optional<String> applied, List<Commit> commits, S
         // The roster at the time of the plan, so that a later one does not change a published review.
         Roster roster = RosterHistory.at(context.history(), plan.getSpec().ledger)
                 .orElse(context.settings().roster());
+        CommitStyle style = CommitStyle.of(context.settings().repository().getSpec());
         List<ScanFinding> ofAuthors = commits.stream()
-                .filter(commit ->
-                        !roster.answersFor(commit.author()) && !commit.author().equals(PreviewCommit.OPERATOR.email()))
+                .filter(commit -> !roster.answersFor(commit.author()) && !style.isOperator(commit.author()))
                 .limit(1)
                 .map(
                         commit -> unknownAuthor(
@@ -118,16 +118,16 @@ public record UnappliedCommits(Optional<String> applied, List<Commit> commits, S
                                         + "`, so an approver may have written it.",
                                 "Check who wrote the commit. If that person is on the roster, add the address to their `emails`."))
                 .toList();
-        return ofAuthors.isEmpty() ? unknownCoAuthor(roster) : ofAuthors;
+        return ofAuthors.isEmpty() ? unknownCoAuthor(roster, style) : ofAuthors;
     }
 
     /** An address whose local part is {@code noreply} belongs to a forge or a tool, not to a person. */
-    private List<ScanFinding> unknownCoAuthor(Roster roster) {
+    private List<ScanFinding> unknownCoAuthor(Roster roster, CommitStyle style) {
         return emails.stream()
                 .sorted()
                 .filter(email -> email.contains("@")
                         && !email.startsWith("noreply@")
-                        && !email.equals(PreviewCommit.OPERATOR.email())
+                        && !style.isOperator(email)
                         && !roster.answersFor(email))
                 .limit(1)
                 .map(email -> unknownAuthor(

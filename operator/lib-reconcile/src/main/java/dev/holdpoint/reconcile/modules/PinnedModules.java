@@ -29,17 +29,13 @@ public final class PinnedModules {
     public PinnedModules(ChangeContext context, String stack, ModulePins change) {
         this.context = context;
         this.change = change;
-        Optional<String> last = Optional.ofNullable(
-                        AppliedCommit.byStack(context.history()).get(stack))
-                .map(AppliedCommit::changeCommit);
-        Optional<String> merged = last.filter(commit -> context.refs()
-                .at(context.baseRef())
-                .filter(head -> context.repository().contains(head, commit))
-                .isPresent());
+        Optional<AppliedCommit> last = AppliedCommit.of(context, stack);
+        Optional<String> merged = last.flatMap(
+                it -> context.refs().at(context.baseRef()).flatMap(head -> it.reviewedIn(context.repository(), head)));
         this.applied = merged.map(
                         commit -> ModulePins.of(context.repository(), commit).own())
                 .orElse(Map.of());
-        this.firstUse = last.equals(merged);
+        this.firstUse = last.isPresent() == merged.isPresent();
     }
 
     /** For any commit, by the pins of the context's change commit. */

@@ -8,6 +8,7 @@ import dev.holdpoint.core.approval.Roster;
 import dev.holdpoint.core.approval.Standing;
 import dev.holdpoint.core.ledger.History;
 import dev.holdpoint.core.text.Excerpt;
+import dev.holdpoint.ports.CommitStyle;
 import dev.holdpoint.ports.ForgeAudit;
 import dev.holdpoint.ports.ForgeAudit.Account;
 import dev.holdpoint.ports.ForgeAudit.Problem;
@@ -189,7 +190,11 @@ public final class ForgeAuditor implements Runnable {
     private List<Problem> problems(ChangeRepository repository, Account account) {
         try {
             return audits.apply(repository, account)
-                    .audit(account, repository.getSpec().baseBranch, repository.getSpec().forge);
+                    .audit(
+                            account,
+                            repository.getSpec().baseBranch,
+                            repository.getSpec().forge,
+                            CommitStyle.of(repository.getSpec()));
         } catch (Unavailable e) {
             return List.of(new Problem(true, "not checked: " + e.getMessage(), "wait until the forge answers again"));
         } catch (Stalled e) {

@@ -28,6 +28,8 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -38,8 +40,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class ChangePoller implements Runnable {
     private static final Logger LOG = LoggerFactory.getLogger(ChangePoller.class);
-    private static final String OWN_HEADS = "refs/heads/holdpoint/";
-    private static final String OWN_TAGS = "refs/tags/holdpoint/";
+    private static final Pattern OWN = Pattern.compile("refs/(?:heads/|tags/)?holdpoint/(?:_pr/)?([^/]+/[^/_]+).*");
 
     /** Limits the load that requested polls cause, and outlasts the operator's cache of refs. */
     private static final Duration SHORTEST_PAUSE = Duration.ofSeconds(1);
@@ -209,6 +210,9 @@ public final class ChangePoller implements Runnable {
     }
 
     private static Optional<Set<String>> concerned(String ref, Repository git, Refs before, Refs fresh) {
+        if (ref.equals(Repository.APPLIED)) {
+            return Optional.of(Set.of());
+        }
         return ref.equals(LedgerFolder.BRANCH) ? ledger(git, before, fresh) : own(ref).map(Set::of);
     }
 
@@ -231,10 +235,6 @@ public final class ChangePoller implements Runnable {
 
     /** The change whose branch or tag this is. */
     private static Optional<String> own(String ref) {
-        String rest = ref.startsWith(OWN_HEADS)
-                ? ref.substring(OWN_HEADS.length())
-                : ref.startsWith(OWN_TAGS) ? ref.substring(OWN_TAGS.length()) : "";
-        String[] parts = rest.split("/", -1);
-        return parts.length < 2 ? Optional.empty() : Optional.of(parts[0] + "/" + parts[1]);
+        return Optional.of(OWN.matcher(ref)).filter(Matcher::matches).map(name -> name.group(1));
     }
 }

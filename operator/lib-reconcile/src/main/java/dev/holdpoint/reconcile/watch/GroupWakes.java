@@ -47,7 +47,9 @@ public final class GroupWakes implements Role {
             ChangeGroup.of(change, changes).changes().stream()
                     .filter(other -> !other.getMetadata().getUid().equals(uid))
                     .filter(other -> ChangeGroup.phase(other) == Phase.AwaitingApproval
-                            || ChangeGroup.phase(other) == Phase.Applied)
+                            || ChangeGroup.phase(other) == Phase.Applied
+                            || (ChangeGroup.phase(other) == Phase.Planning
+                                    && ParentChanges.of(other).isPresent()))
                     .forEach(wake);
             told.put(uid, ChangeGroup.progress(change));
         }

@@ -1,6 +1,8 @@
 package dev.holdpoint.runner.gate;
 
 import dev.holdpoint.api.ChangePolicy;
+import dev.holdpoint.api.InfrastructureChange;
+import dev.holdpoint.api.Phase;
 import dev.holdpoint.core.apply.ApplyOrder;
 import dev.holdpoint.core.approval.Approval;
 import dev.holdpoint.ports.AdmissionHealth;
@@ -108,8 +110,7 @@ final class GateWaits {
                                     subject.podUid())
                             .orElse(null);
                 }
-                if (readsForge && Withdrawals.reason(observation.change()).isPresent()) {
-                    // The attestor names no pod once the pull request is closed.
+                if (readsForge && hasEnded(observation.change())) {
                     return null;
                 }
             } catch (Unavailable e) {
@@ -123,6 +124,11 @@ final class GateWaits {
             throw refused;
         }
         return null;
+    }
+
+    /** The attestor names no pod once the pull request is closed, or the order has given way to another. */
+    private static boolean hasEnded(InfrastructureChange change) {
+        return Withdrawals.reason(change).isPresent() || change.getStatus().phase != Phase.Approved;
     }
 
     /** What the ledger says of this approval: the number of its order, and the pod that may claim it. */

@@ -106,7 +106,8 @@ final class OrderGate implements ApplyGate {
         if (before.problem().isPresent()) {
             return before.problem();
         }
-        ApplyOrder order = waits.awaitIntent(before.approval(), before.context().dependsOnForge());
+        ApplyOrder order =
+                waits.awaitIntent(before.approval(), before.context().settings().hasForge());
         if (order == null) {
             return Optional.of("the ledger names no order, or another pod for it");
         }

@@ -10,8 +10,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Builds the list of {@link Forge#remarks}. */
-final class Remarks {
-    private Remarks() {}
+final class RemarkList {
+    private RemarkList() {}
 
     /** @param self the id of our own account */
     static List<Remark> of(List<Forge.UserComment> comments, List<Remark> inReviews, long self) {

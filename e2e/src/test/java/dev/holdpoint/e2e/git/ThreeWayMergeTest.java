@@ -1,0 +1,134 @@
+package dev.holdpoint.e2e.git;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.holdpoint.git.JGitRepository;
+import dev.holdpoint.ports.CommitDraft;
+import dev.holdpoint.reconcile.commits.PreviewCommit;
+import dev.holdpoint.reconcile.commits.PullRequestCommits;
+import dev.holdpoint.reconcile.commits.ThreeWayMerge;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Compares Holdpoint's merges with those of plain Git. */
+class ThreeWayMergeTest {
+    private static final String FILE = "sizes.tf";
+
+    private GitScene scene;
+    private JGitRepository repository;
+
+    @BeforeEach
+    void start(@TempDir Path folder) {
+        scene = new GitScene(folder);
+        repository = scene.repository(GitRole.OPERATOR);
+        edit(1, 1);
+        scene.git("branch", "side");
+    }
+
+    @AfterEach
+    void end() {
+        repository.close();
+        scene.close();
+    }
+
+    private String edit(int first, int last) {
+        scene.put(FILE, "first = " + first + "\n\n\n\n\nlast = " + last + "\n");
+        scene.commit("Set " + first + " and " + last);
+        return scene.git("rev-parse", "HEAD");
+    }
+
+    private String on(String branch) {
+        scene.git("checkout", "-q", branch);
+        return scene.git("rev-parse", "HEAD");
+    }
+
+    /** Makes the side branch's commits known to the repository. */
+    private PullRequestCommits fetched() {
+        scene.git("push", "-q", "-f", "origin", "main", "side:holdpoint/side");
+        return new PullRequestCommits(
+                repository, repository.fetch().at("refs/heads/main").orElseThrow());
+    }
+
+    private void assertMergesLikeGit(String side) {
+        String base = fetched().base();
+        String merged = repository.write(new CommitDraft(
+                List.of(base),
+                Optional.of(base),
+                ThreeWayMerge.of(repository, base, side).orElseThrow().writes(),
+                PreviewCommit.OPERATOR,
+                PreviewCommit.OPERATOR,
+                Drafts.WHEN,
+                "Merge\n",
+                Optional.empty()));
+        assertThat(new String(repository.commit(merged), StandardCharsets.UTF_8))
+                .startsWith("tree " + scene.git("merge-tree", "--write-tree", "main", "side"));
+    }
+
+    @Test
+    void edits_of_other_lines_merge_and_rebase_but_edits_of_one_line_conflict() {
+        edit(2, 1);
+        on("side");
+        String side = edit(1, 2);
+        assertMergesLikeGit(side);
+        assertThat(fetched().rebasesLikeMerge(side)).isTrue();
+
+        String conflicting = edit(3, 2);
+        assertThat(ThreeWayMerge.of(repository, fetched().base(), conflicting)
+                        .orElseThrow()
+                        .conflicts())
+                .containsExactly(FILE);
+    }
+
+    @Test
+    void a_rebase_would_undo_the_base_branchs_edit_if_the_branch_made_it_and_took_it_back() {
+        edit(2, 1);
+        on("side");
+        edit(2, 1);
+        String side = edit(1, 2);
+
+        assertMergesLikeGit(side);
+        assertThat(fetched().rebasesLikeMerge(side)).isFalse();
+    }
+
+    @Test
+    void a_rebase_would_drop_the_edits_in_a_merge_commit_but_a_clean_one_is_neutral() {
+        edit(2, 1);
+        on("side");
+        String source = edit(1, 2);
+        scene.git("merge", "-q", "--no-edit", "main");
+        String clean = on("side");
+        assertThat(fetched().source(clean)).isEqualTo(source);
+        assertThat(fetched().rebasesLikeMerge(clean)).isTrue();
+
+        scene.put("README.md", "edited in the merge\n");
+        scene.git("commit", "-q", "-a", "--amend", "--no-edit");
+        String edited = on("side");
+        assertThat(fetched().source(edited)).isEqualTo(edited);
+        assertThat(fetched().rebasesLikeMerge(edited)).isFalse();
+    }
+
+    @Test
+    void several_merge_bases_count_only_if_they_agree() {
+        String ours = edit(2, 1);
+        on("side");
+        String theirs = edit(1, 2);
+        scene.git("merge", "-q", "--no-edit", ours);
+        on("main");
+        scene.git("merge", "-q", "--no-edit", theirs);
+        on("side");
+        scene.put("README.md", "more\n");
+        scene.commit("More");
+        String agreeing = on("side");
+        assertMergesLikeGit(agreeing);
+        assertThat(repository.mergeBases(agreeing, fetched().base())).hasSize(2);
+
+        String revert = edit(1, 2);
+        assertThat(ThreeWayMerge.of(repository, fetched().base(), revert)).isEmpty();
+    }
+}

@@ -1,0 +1,75 @@
+package dev.holdpoint.controller;
+
+import dev.holdpoint.controller.pullrequest.PullRequestBranch;
+import dev.holdpoint.core.approval.SshSigner;
+import dev.holdpoint.core.flow.Actor;
+import dev.holdpoint.ports.PushResult;
+import dev.holdpoint.ports.RefMove;
+import dev.holdpoint.reconcile.Outcome;
+import dev.holdpoint.reconcile.context.ChangeContext;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Moves and deletes the refs of a change. */
+final class ChangeRefs {
+    private static final Duration AFTER_REFUSAL = Duration.ofMinutes(10);
+
+    private ChangeRefs() {}
+
+    /**
+     * The moves that leave the commit on exactly one of the change's two refs, or on neither.
+     *
+     * @param held whether it must stay off the branch
+     */
+    static List<RefMove> moveTo(ChangeContext context, Optional<String> commit, boolean held) {
+        return Stream.of(
+                        new RefMove(
+                                context.branchRef(),
+                                context.refs().at(context.branchRef()),
+                                commit.filter(any -> !held)),
+                        new RefMove(
+                                context.heldRef(), context.refs().at(context.heldRef()), commit.filter(any -> held)))
+                .filter(move -> !move.seen().equals(move.to()))
+                .toList();
+    }
+
+    /** The refs, apart from tags, that are deleted once the change has ended. */
+    static List<String> branches(ChangeContext context, SshSigner operator) {
+        return Stream.concat(
+                        Stream.of(context.branchRef(), context.heldRef()),
+                        PullRequestBranch.leftOver(context, operator).stream())
+                .filter(ref -> context.refs().at(ref).isPresent())
+                .toList();
+    }
+
+    /** Branches and tags are deleted apart, because a forge may protect all tags. */
+    static Outcome delete(ChangeContext context, SshSigner operator, Instant now) {
+        List<String> branches = branches(context, operator);
+        Outcome outcome = push(
+                context,
+                (branches.isEmpty() ? context.refs().below(context.tagPrefix()) : branches)
+                        .stream()
+                                .map(ref -> new RefMove(ref, context.refs().at(ref), Optional.empty()))
+                                .toList());
+        return outcome.trouble()
+                .map(why -> Outcome.awaits(Actor.PLATFORM, why, now.plus(AFTER_REFUSAL)))
+                .orElse(outcome);
+    }
+
+    static Outcome push(ChangeContext context, List<RefMove> moves) {
+        if (moves.isEmpty()) {
+            return Outcome.DONE;
+        }
+        return switch (context.repository().push(moves)) {
+            case PushResult.Done done -> Outcome.DONE;
+            // Another push won; the next reconcile sees its result.
+            case PushResult.LeaseLost lost -> Outcome.DONE;
+            case PushResult.Denied denied ->
+                Outcome.stalled("the Git server does not let the operator move " + denied.ref() + ": " + denied.why()
+                        + "; give its account that right");
+        };
+    }
+}

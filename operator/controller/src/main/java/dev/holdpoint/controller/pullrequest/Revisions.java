@@ -1,0 +1,59 @@
+package dev.holdpoint.controller.pullrequest;
+
+import dev.holdpoint.api.InfrastructureChange;
+import dev.holdpoint.api.Phase;
+import dev.holdpoint.api.PullRequestState;
+import dev.holdpoint.ports.ChangeOrigin;
+import dev.holdpoint.reconcile.ChangeConditions;
+import dev.holdpoint.reconcile.Phases;
+import dev.holdpoint.reconcile.context.ChangeGroup;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** Hands the pull request of a superseded change over to its revision, so that the conversation stays in one place. */
+public record Revisions(
+        Function<InfrastructureChange, Optional<InfrastructureChange>> predecessor,
+        Function<InfrastructureChange, Optional<InfrastructureChange>> successor) {
+    /** The open pull request of the change that this one supersedes, unless that change is being applied or has ended otherwise. */
+    Optional<InfrastructureChange> toContinue(InfrastructureChange change) {
+        return predecessor
+                .apply(change)
+                .filter(older -> !(ChangeOrigin.of(change) instanceof ChangeOrigin.PullRequest) && hasOwnOpen(older))
+                .filter(older -> ChangeGroup.phase(older) == Phase.Superseded
+                        ? successor
+                                .apply(older)
+                                .filter(newer -> newer.getMetadata()
+                                        .getUid()
+                                        .equals(change.getMetadata().getUid()))
+                                .isPresent()
+                        : ChangeGroup.phase(older) != Phase.Applying
+                                && !Phases.stage(ChangeGroup.phase(older)).isEnd());
+    }
+
+    private static boolean hasOwnOpen(InfrastructureChange change) {
+        return Optional.ofNullable(change.getStatus())
+                        .map(status -> status.pullRequest)
+                        .filter(pull -> pull.branch != null && pull.state == PullRequestState.Open)
+                        .isPresent()
+                && !ChangeConditions.isMergedByMembers(change.getStatus());
+    }
+
+    /** The revision that has taken this change's pull request over, or will. */
+    Optional<InfrastructureChange> heir(InfrastructureChange change) {
+        return Optional.of(change)
+                .filter(it -> ChangeGroup.phase(it) == Phase.Superseded
+                        && hasOwnOpen(it)
+                        && !(ChangeOrigin.of(it) instanceof ChangeOrigin.PullRequest))
+                .flatMap(successor)
+                .filter(newer -> number(newer)
+                        .map(change.getStatus().pullRequest.number::equals)
+                        .orElseGet(() -> !Phases.stage(ChangeGroup.phase(newer)).isEnd()
+                                && !PullRequestRole.isUninvited(newer)));
+    }
+
+    static Optional<Long> number(InfrastructureChange change) {
+        return Optional.ofNullable(change.getStatus())
+                .map(status -> status.pullRequest)
+                .map(pull -> pull.number);
+    }
+}

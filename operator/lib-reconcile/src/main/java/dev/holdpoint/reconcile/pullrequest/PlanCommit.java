@@ -1,0 +1,65 @@
+package dev.holdpoint.reconcile.pullrequest;
+
+import dev.holdpoint.api.ChangeStatus;
+import dev.holdpoint.api.InfrastructureChange;
+import dev.holdpoint.ports.Repository;
+import dev.holdpoint.reconcile.commits.ChangeMessage;
+import dev.holdpoint.reconcile.commits.CommitText;
+import dev.holdpoint.reconcile.context.ChangeGroup;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/** The message of the commit that shows plans on a pull request's branch. That commit changes no file. */
+public final class PlanCommit {
+    private static final String SHOWS = "Holdpoint-Shows";
+    private static final int MAX_LINES = 100;
+
+    private PlanCommit() {}
+
+    /**
+     * @param changes each awaits approval of its current round
+     * @param forBot whether Dependabot must be told to go on rebasing the branch
+     */
+    public static String message(
+            Repository repository, List<InfrastructureChange> changes, String branch, boolean forBot) {
+        StringBuilder plans = new StringBuilder();
+        StringBuilder trailers = new StringBuilder();
+        for (InfrastructureChange change : changes) {
+            ChangeStatus status = change.getStatus();
+            List<String> diff = ShownPlan.of(repository, change).stream()
+                    .flatMap(shown -> shown.diff().lines())
+                    .toList();
+            if (changes.size() > 1) {
+                plans.append(summary(change)).append("\n\n");
+            }
+            diff.stream()
+                    .limit(MAX_LINES)
+                    .forEach(line -> plans.append(ChangeMessage.quoted(line)).append('\n'));
+            plans.append(
+                    diff.size() > MAX_LINES
+                            ? "> (" + (diff.size() - MAX_LINES) + " more lines)\n\n"
+                            : diff.isEmpty() ? "" : "\n");
+            trailers.append(ChangeMessage.CHANGE + ": " + ChangeMessage.place(change) + "\n")
+                    .append(SHOWS + ": " + change.getMetadata().getUid() + " " + status.round + "\n")
+                    .append("Holdpoint-Plan-SHA256: " + status.plan.digest + "\n");
+        }
+        return (changes.size() > 1
+                        ? "Plans for " + changes.size() + " stacks"
+                        : "Plan for " + summary(changes.getFirst()))
+                + "\n\n" + plans + (forBot ? "[dependabot skip]\n\n" : "")
+                + trailers + ChangeMessage.BRANCH + ": " + branch + "\n";
+    }
+
+    private static String summary(InfrastructureChange change) {
+        return ChangeGroup.stack(change) + ": " + change.getStatus().summary;
+    }
+
+    /** The round of this change that a raw commit claims to show. The caller verifies the signature. */
+    static Optional<Integer> round(byte[] commit, String uid) {
+        return CommitText.trailers(commit, SHOWS).stream()
+                .filter(value -> value.matches(Pattern.quote(uid) + " [0-9]{1,9}"))
+                .map(value -> Integer.valueOf(value.substring(uid.length() + 1)))
+                .findFirst();
+    }
+}

@@ -1,0 +1,161 @@
+package dev.holdpoint.reconcile.pullrequest;
+
+import dev.holdpoint.api.InfrastructureChange;
+import dev.holdpoint.api.PlanStatus;
+import dev.holdpoint.api.PullRequestSource;
+import dev.holdpoint.api.PullRequestStatus;
+import dev.holdpoint.core.ledger.ChangeEnded;
+import dev.holdpoint.ports.Repository;
+import dev.holdpoint.reconcile.Changes;
+import dev.holdpoint.reconcile.commits.PullRequestCommits;
+import dev.holdpoint.reconcile.commits.ThreeWayMerge;
+import dev.holdpoint.reconcile.context.ChangeContext;
+import dev.holdpoint.reconcile.context.ChangeGroup;
+import dev.holdpoint.reconcile.edits.ParentChanges;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/**
+ * Decides which commits of a pull request show a change's current plan. A review names a commit and not a plan, so it counts only
+ * if its commit has shown no other effects. That is true at or above the operator's plan commit for these effects, and for an
+ * author's own commit as long as all its plans had the same effects.
+ */
+public final class PlanHeads {
+    private final ChangeContext context;
+    private final InfrastructureChange change;
+    private final Repository repository;
+    private final PullRequestCommits commits;
+    private final Changes changes;
+
+    public PlanHeads(ChangeContext context, Changes changes) {
+        this.context = context;
+        this.change = context.change();
+        this.repository = context.repository();
+        this.commits = context.pullRequestCommits();
+        this.changes = changes;
+    }
+
+    /** Whether the plan is shown on the pull request that the change came from, and not on one opened for it. */
+    public static boolean isOnSource(InfrastructureChange change) {
+        PullRequestSource source = change.getSpec().source.pullRequest;
+        PullRequestStatus status = change.getStatus().pullRequest;
+        return source != null && source.branch != null && (status == null || !Objects.equals(status.linked, true));
+    }
+
+    /** Whether Holdpoint alone writes the pull request's branch. */
+    public static boolean isMaintained(InfrastructureChange change) {
+        return !isOnSource(change) || ParentChanges.of(change).isPresent();
+    }
+
+    /** The commit whose edits the pull request must have. */
+    public Optional<String> edits() {
+        return isOnSource(change)
+                ? Optional.of(change.getSpec().source.pullRequest.commit)
+                : Optional.ofNullable(change.getStatus().branch).map(branch -> branch.changeCommit);
+    }
+
+    /** Whether a commit has exactly those edits. False if the commit was not fetched. */
+    public boolean hasEdits(String commit) {
+        if (!isHere(commit)) {
+            return false;
+        }
+        String source = commits.source(commit);
+        return edits().filter(edits -> source.equals(edits)
+                        || (isMaintained(change)
+                                && isHere(edits)
+                                && context.isSignedByOperator(source)
+                                && ThreeWayMerge.giveTheSame(repository, commits.base(), source, edits)))
+                .isPresent();
+    }
+
+    private boolean isHere(String commit) {
+        return commit.matches("[0-9a-f]{40}") && repository.contains(commit, commit);
+    }
+
+    /** Whether an approval of this commit, given at that time, is an approval of the current plan. */
+    public boolean showedPlan(String commit, Instant time) {
+        // An author's commit could be approved before any comment showed a plan.
+        return showsPlan(
+                commit,
+                Optional.ofNullable(change.getStatus().pullRequest)
+                        .map(pull -> pull.planShownAt)
+                        .filter(shown -> !time.isBefore(Instant.parse(shown)))
+                        .isPresent());
+    }
+
+    private boolean showsPlan(String commit, boolean commented) {
+        PlanStatus plan = change.getStatus().plan;
+        if (plan == null || !plan.round.equals(change.getStatus().round)) {
+            return false;
+        }
+        // A pull request of an earlier release has the preview itself as its head.
+        return commit.equals(plan.head)
+                || (hasEdits(commit)
+                        && ShownPlan.of(repository, change)
+                                .filter(shown -> shown.digest().equals(plan.effects))
+                                .isPresent()
+                        && (hasPlanCommit(commit, plan) || (commented && hasShownNothingElse(plan))));
+    }
+
+    /** Whether the operator must push a plan commit on top of this head. */
+    public boolean lacksPlanCommit(String head) {
+        return (isMaintained(change) || context.settings().countsReviews()) && !showsPlan(head, true);
+    }
+
+    private boolean hasPlanCommit(String head, PlanStatus plan) {
+        int since = Objects.requireNonNullElse(plan.effectsSince, 1);
+        return commits.downToSource(head).stream()
+                .anyMatch(commit -> PlanCommit.round(repository.commit(commit), context.uid())
+                                .filter(round -> round >= since && round <= plan.round)
+                                .isPresent()
+                        && context.isSignedByOperator(commit));
+    }
+
+    /** An earlier change that was deleted may have shown anything. */
+    private boolean hasShownNothingElse(PlanStatus plan) {
+        PullRequestSource source = change.getSpec().source.pullRequest;
+        if (isMaintained(change) || source.branch.startsWith("holdpoint/") || plan.effectsSince != null) {
+            return false;
+        }
+        List<InfrastructureChange> all = changes.withSameLabel(change, ChangeGroup.LABEL).stream()
+                .filter(other -> other.getSpec().source.pullRequest != null)
+                .toList();
+        Map<Integer, List<InfrastructureChange>> bySequence =
+                all.stream().collect(Collectors.groupingBy(other -> other.getSpec().source.pullRequest.sequence));
+        return !hasDeletedChange(source, all)
+                && IntStream.range(1, source.sequence)
+                        .mapToObj(bySequence::get)
+                        .allMatch(
+                                earlier -> earlier != null && showedNothingElse(earlier, source.commit, plan.effects));
+    }
+
+    private boolean hasDeletedChange(PullRequestSource source, List<InfrastructureChange> present) {
+        String prefix = change.getMetadata().getNamespace() + "/pr-" + source.number + "-";
+        Set<String> uids =
+                present.stream().map(other -> other.getMetadata().getUid()).collect(Collectors.toSet());
+        return context.history().proven().stream()
+                .anyMatch(entry -> entry.fact() instanceof ChangeEnded ended
+                        && ended.subject().change().startsWith(prefix)
+                        && !uids.contains(ended.subject().uid()));
+    }
+
+    /** A page with the plans of other stacks alone must not approve this stack's. */
+    private boolean showedNothingElse(List<InfrastructureChange> group, String commit, String effects) {
+        List<InfrastructureChange> shown = group.stream()
+                .filter(other -> other.getSpec().source.pullRequest.commit.equals(commit)
+                        && other.getStatus() != null
+                        && other.getStatus().plan != null)
+                .toList();
+        return shown.isEmpty()
+                || shown.stream()
+                        .anyMatch(other -> ChangeGroup.stack(other).equals(context.stack())
+                                && effects.equals(other.getStatus().plan.effects)
+                                && other.getStatus().plan.effectsSince == null);
+    }
+}

@@ -1,0 +1,47 @@
+package dev.holdpoint.reconcile.pullrequest;
+
+import dev.holdpoint.api.ChangeStatus;
+import dev.holdpoint.api.InfrastructureChange;
+import dev.holdpoint.core.digest.Sha256;
+import dev.holdpoint.ports.Repository;
+import dev.holdpoint.review.derive.RoundDerivation;
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/**
+ * The effects of a plan as reviewers see them: redacted, and without the round, the state's serial or any digest.
+ *
+ * @param json the preview's {@code plan.json}
+ * @param diff the diff blocks of its review
+ */
+public record ShownPlan(String json, String diff) {
+    private static final Pattern DIFF = Pattern.compile("(?ms)^```diff\n(.*?)^```$");
+
+    public static ShownPlan of(byte[] planJson, byte[] review) {
+        return new ShownPlan(
+                new String(planJson, StandardCharsets.UTF_8),
+                DIFF.matcher(new String(review, StandardCharsets.UTF_8))
+                        .results()
+                        .map(block -> block.group(1))
+                        .collect(Collectors.joining()));
+    }
+
+    /** Reads the current round's preview commit; empty if there is none. */
+    public static Optional<ShownPlan> of(Repository repository, InfrastructureChange change) {
+        ChangeStatus status = change.getStatus();
+        String folder = RoundDerivation.folder(change);
+        return Optional.ofNullable(status.plan)
+                .filter(plan -> plan.round.equals(status.round) && repository.contains(plan.head, plan.head))
+                .flatMap(plan -> repository
+                        .file(plan.head, folder + "plan.json")
+                        .flatMap(json ->
+                                repository.file(plan.head, folder + "REVIEW.md").map(review -> of(json, review))));
+    }
+
+    /** The value of {@code status.plan.effects}. */
+    public String digest() {
+        return Sha256.of((json + "\0" + diff).getBytes(StandardCharsets.UTF_8)).hex();
+    }
+}
