@@ -53,7 +53,7 @@ final class WorkingCopy {
 
     /** Replaces the last commit by one with the same files and another id. */
     WorkingCopy reword() {
-        git("commit", "-q", "--amend", "-m", "Instead of " + head());
+        git("commit", "-q", "--amend", "--allow-empty", "-m", "Instead of " + head());
         return this;
     }
 

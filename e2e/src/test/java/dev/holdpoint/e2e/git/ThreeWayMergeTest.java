@@ -90,6 +90,7 @@ class ThreeWayMergeTest {
         edit(2, 1);
         on("side");
         edit(2, 1);
+        scene.git("commit", "-q", "--amend", "-m", "The same edit in another commit");
         String side = edit(1, 2);
 
         assertMergesLikeGit(side);
