@@ -53,7 +53,7 @@ class TeamWeekTest extends OnEmptyCluster {
             assertThat(ada.type("git fetch -q && git log --reverse --format='%s' " + start + "..origin/main")
                             .lines())
                     .containsExactly(
-                            "dev: Scale the API (#" + first + ")",
+                            "live-dev: Scale the API (#" + first + ")",
                             "More cache (#" + others.get(0) + ")",
                             "More threads (#" + others.get(1) + ")");
             assertThat(ada.type("git log --merges " + start + "..origin/main")).isBlank();

@@ -216,7 +216,7 @@ public final class InitCommand implements Callable<Integer> {
             context.say("");
             context.say("Signatures are missing:");
             missing.forEach(line -> context.say("  " + line));
-            steps.add("Each of them reads the settings and signs, one after the other: " + signCommand(folder));
+            steps.add("Each signer reads the settings and signs, one after the other: " + signCommand(folder));
         }
         steps.add("holdpoint install " + ShellWord.of(folder.root())
                 + (options.secrets == null ? "" : " --secrets " + ShellWord.of(options.secrets))
