@@ -239,10 +239,7 @@ class GiteaSeveralStacksTest extends SeveralStacksContract {
         awaitReviews(BRANCH, 2, STACKS);
         stacks.work();
         assertThat(phases(1).values()).containsOnly(Phase.Superseded);
-        assertThat(git("ls-tree", "--name-only", BRANCH, ".holdpoint/changes/holdpoint-agents/")
-                        .lines())
-                .hasSize(3)
-                .allMatch(path -> path.contains("/pr-" + number + "-2-"));
+        assertThat(git("diff", "--name-only", "main", BRANCH)).isEqualTo(MODULE);
         assertThat(hosted.comments(number)).singleElement().asString().contains("payments");
 
         hosted.comment("dora", number, "/holdpoint plan -replace=module.tags.terraform_data.tags");

@@ -18,7 +18,7 @@ import dev.holdpoint.api.UpstreamSpec;
 import dev.holdpoint.cli.ledger.VerifyCommand;
 import dev.holdpoint.e2e.runner.EnginePods;
 import dev.holdpoint.reconcile.context.ChangeGroup;
-import dev.holdpoint.review.derive.RoundDerivation;
+import dev.holdpoint.reconcile.pullrequest.PlanHeads;
 import dev.holdpoint.testing.Shop;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.io.IOException;
@@ -26,6 +26,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -126,7 +127,7 @@ abstract class OnSeveralStacks extends OnForge {
         number = hosted.open("dora", branch, "Tag everything", "For the cost report.");
     }
 
-    /** Waits until the pull request's head has the review of each of these stacks, and the comment asks for approval. */
+    /** Waits until the pull request's head shows the plan of each of these stacks, and the comment asks for approval. */
     void awaitReviews(String branch, int sequence, List<String> names) throws IOException, InterruptedException {
         stacks.workUntil("the reviews", () -> {
             Map<String, InfrastructureChange> changes = stacks.changes(number, sequence);
@@ -139,9 +140,10 @@ abstract class OnSeveralStacks extends OnForge {
     }
 
     private boolean isShown(String branch, InfrastructureChange change) {
-        String folder = RoundDerivation.folder(change);
         return ChangeGroup.phase(change) == Phase.AwaitingApproval
-                && git("ls-tree", branch, folder).equals(git("ls-tree", change.getStatus().plan.head, folder));
+                && change.getStatus().pullRequest.planShownAt != null
+                && new PlanHeads(shop.world.context(change), shop.world.changes())
+                        .showedPlan(git("rev-parse", branch), Instant.MAX);
     }
 
     void approve(String person) {
@@ -225,7 +227,7 @@ abstract class OnSeveralStacks extends OnForge {
     }
 
     String branch() {
-        return "holdpoint/agents/" + name;
+        return "holdpoint/_pr/agents/" + name;
     }
 
     void awaitEnd(Phase phase) throws Exception {

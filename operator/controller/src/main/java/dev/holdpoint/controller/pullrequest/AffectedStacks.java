@@ -87,7 +87,7 @@ final class AffectedStacks {
         StateStore states = parts.ports().stateStore();
         PullRequestCommits commits = context.pullRequestCommits();
         return commits.pending(commit)
-                .filter(any -> !commits.addsPreviewFiles(commit) && !hidesChange(context, parts.changes(), commit))
+                .filter(any -> commits.previewFiles(commit).isEmpty() && !hidesChange(context, parts.changes(), commit))
                 .map(edited -> of(context, commits.base(), commit, edited).stream()
                         .filter(stack -> states.find(stack.stack().name())
                                 .flatMap(state -> new StateView(state).unmerged())

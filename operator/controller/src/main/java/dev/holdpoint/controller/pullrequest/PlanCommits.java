@@ -4,6 +4,7 @@ import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.core.approval.SshSigner;
 import dev.holdpoint.ports.CommitDraft;
+import dev.holdpoint.ports.CommitDraft.FileWrite;
 import dev.holdpoint.ports.Forge;
 import dev.holdpoint.ports.PushResult;
 import dev.holdpoint.ports.RefMove;
@@ -21,6 +22,7 @@ import java.time.Clock;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
@@ -61,7 +63,7 @@ record PlanCommits(Changes changes, SshSigner operator, Clock clock) {
         if (context.pullRequestCommits().downToSource(head).size() > PullRequestCommits.MAX_NEUTRAL) {
             return new Result.Denied("it has too many commits that change no file");
         }
-        String written = write(context.repository(), open, pull, head);
+        String written = write(context, open, pull, head);
         RefMove move = new RefMove("refs/heads/" + pull.head(), Optional.of(head), Optional.of(written));
         return switch (context.repository().push(List.of(move))) {
             case PushResult.Done done -> new Result.At(written);
@@ -71,12 +73,15 @@ record PlanCommits(Changes changes, SshSigner operator, Clock clock) {
     }
 
     /** Renovate stops updating a branch that has a commit by another author, so its own stays the author. */
-    private String write(Repository repository, List<InfrastructureChange> open, Forge.PullRequest pull, String head) {
+    private String write(ChangeContext context, List<InfrastructureChange> open, Forge.PullRequest pull, String head) {
+        Repository repository = context.repository();
+        SortedMap<String, FileWrite> removals = new TreeMap<>();
+        context.pullRequestCommits().previewFiles(head).forEach(path -> removals.put(path, new FileWrite.Remove()));
         boolean bot = !pull.own() && (pull.authorIsBot() || pull.head().matches("(renovate|dependabot)\\b.*"));
         return repository.write(new CommitDraft(
                 List.of(head),
                 Optional.of(head),
-                new TreeMap<>(),
+                removals,
                 bot ? CommitText.author(repository.commit(head)) : PreviewCommit.OPERATOR,
                 PreviewCommit.OPERATOR,
                 clock.instant().truncatedTo(ChronoUnit.SECONDS),

@@ -240,7 +240,7 @@ final class PullRequestIntake {
         PullRequestCommits commits = subject.context().pullRequestCommits();
         if (commits.hasChangeCommit(subject.source())) {
             subject.status(State.FAILURE, "Has a commit of a Holdpoint change; squash or close this branch");
-        } else if (!commits.addsPreviewFiles(subject.pull().headCommit())) {
+        } else if (commits.previewFiles(subject.pull().headCommit()).isEmpty()) {
             subject.status(State.SUCCESS, subject.last().isPresent() ? "Nothing is left to apply" : NO_STACK);
         } else {
             subject.status(State.FAILURE, "Delete the folder .holdpoint from this branch");

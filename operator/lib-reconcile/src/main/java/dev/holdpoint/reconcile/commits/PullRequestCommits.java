@@ -8,6 +8,7 @@ import dev.holdpoint.ports.Repository;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
@@ -90,11 +91,13 @@ public record PullRequestCommits(Repository repository, String base) {
         return authors.size() >= MAX_AUTHORS || authors.stream().anyMatch(email -> email.endsWith(Requester.DOMAIN));
     }
 
-    /** Whether a merge would add or change review files, which only an earlier release put on a pull request's branch. */
-    public boolean addsPreviewFiles(String head) {
+    /** The review files that a merge would add or change. They are forged, or left over from an earlier release. */
+    public List<String> previewFiles(String head) {
         return ThreeWayMerge.of(repository, base, head).stream()
                 .flatMap(merge -> merge.edits().entrySet().stream())
-                .anyMatch(file -> file.getValue() != 0 && isPreviewFile(file.getKey()));
+                .filter(file -> file.getValue() != 0 && isPreviewFile(file.getKey()))
+                .map(Map.Entry::getKey)
+                .toList();
     }
 
     /**

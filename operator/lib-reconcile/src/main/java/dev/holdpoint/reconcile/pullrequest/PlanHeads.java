@@ -97,6 +97,7 @@ public final class PlanHeads {
         // A pull request of an earlier release has the preview itself as its head.
         return commit.equals(plan.head)
                 || (hasEdits(commit)
+                        && commits.previewFiles(commit).isEmpty()
                         && ShownPlan.of(repository, change)
                                 .filter(shown -> shown.digest().equals(plan.effects))
                                 .isPresent()
