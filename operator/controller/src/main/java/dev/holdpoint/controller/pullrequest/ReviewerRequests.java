@@ -2,6 +2,7 @@ package dev.holdpoint.controller.pullrequest;
 
 import dev.holdpoint.api.ChangeStatus;
 import dev.holdpoint.api.Phase;
+import dev.holdpoint.core.approval.Decision;
 import dev.holdpoint.core.approval.ForgeAccount;
 import dev.holdpoint.core.approval.ForgeReview;
 import dev.holdpoint.core.approval.Person;
@@ -12,10 +13,10 @@ import dev.holdpoint.review.derive.KeptTiers;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Requests reviews from the people who may approve a round, once in each round. */
 final class ReviewerRequests {
@@ -34,6 +35,17 @@ final class ReviewerRequests {
         if (status.phase != Phase.AwaitingApproval || status.round.equals(status.pullRequest.reviewersRound)) {
             return Optional.empty();
         }
+        Set<String> kept = Stream.ofNullable(status.votes)
+                .flatMap(List::stream)
+                .filter(vote -> Decision.APPROVE.word().equals(vote.decision)
+                        && KeptTiers.of(context.settings().policySpecs()).contains(tier(status)))
+                .map(vote -> vote.person)
+                .collect(Collectors.toSet());
+        // These are the last round's votes until the attestor has counted. On Gitea, a request voids that person's
+        // approval.
+        if (!kept.isEmpty() && status.approvals.startsWith("0/")) {
+            return Optional.empty();
+        }
         // A new request would turn the approval of somebody who was quicker than we are back into "review requested".
         Set<ForgeAccount> done = forge.reviews(number).stream()
                 .filter(review -> review.commit().equals(shown)
@@ -41,6 +53,7 @@ final class ReviewerRequests {
                 .map(ForgeReview::account)
                 .collect(Collectors.toSet());
         List<Long> accounts = eligible(context).stream()
+                .filter(person -> !kept.contains(person.name()))
                 .map(Person::forgeAccounts)
                 .flatMap(Set::stream)
                 .filter(account -> account.forge().equals(forge.address()) && !done.contains(account))
@@ -48,13 +61,10 @@ final class ReviewerRequests {
                 .limit(MAX_REVIEWERS)
                 .toList();
         if (!accounts.isEmpty()) {
-            // Earlier approvals of the same effects may still count.
-            boolean mayKeep = KeptTiers.of(context.settings().policySpecs()).contains(tier(status))
-                    && Objects.requireNonNullElse(status.plan.effectsSince, 1) < status.round;
             forge.requestReviews(
                     number,
                     accounts,
-                    Optional.of(Instant.parse(status.plan.publishedAt)).filter(any -> !mayKeep));
+                    Optional.of(Instant.parse(status.plan.publishedAt)).filter(any -> kept.isEmpty()));
         }
         return Optional.of(status.round);
     }
