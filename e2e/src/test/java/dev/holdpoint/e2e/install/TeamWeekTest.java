@@ -62,7 +62,10 @@ class TeamWeekTest extends OnEmptyCluster {
                     .isEqualTo(FILE);
             assertThat(ada.type("git show origin/main:" + FILE))
                     .contains("replicas = 2", "memory = 1024", "threads = 8");
-            assertThat(ada.type("holdpoint verify")).contains("kept");
+            String root = found(
+                    "rosterPin: \"?([0-9a-f]{64})", Files.readString(ada.home().resolve("holdpoint/values.yaml")));
+            assertThat(ada.type("holdpoint verify --root " + root))
+                    .contains("Approvals kept from an earlier round: 2", "SOUND");
         });
     }
 
