@@ -27,7 +27,11 @@ class PodDependenciesTest {
         RefScope scope = git.scope().apply(repository);
 
         assertThat(scope.names())
-                .containsExactly("refs/heads/main", "refs/heads/holdpoint-ledger", "refs/heads/holdpoint/payments/chg");
+                .containsExactly(
+                        "refs/heads/main",
+                        "refs/heads/holdpoint-ledger",
+                        "refs/heads/holdpoint/payments/chg",
+                        "refs/heads/holdpoint/_applied");
         assertThat(scope.prefixes()).containsExactly("refs/heads/modules/", "refs/tags/holdpoint/payments/chg/");
     }
 

@@ -207,7 +207,7 @@ final class FirstRun {
         reviewsUnsafe.ifPresent(
                 why -> warnings.add("Pull request reviews will not count, and ordinary pull requests are not planned: "
                         + why
-                        + ". The status holdpoint stays pending on a pull request that edits a stack, so use `holdpoint propose`."
+                        + ". Holdpoint's status stays pending on a pull request that edits a stack, so use `holdpoint propose`."
                         + " A bot account's token enables both."));
         if (values.path("hardening").asText().equals("Audit")) {
             warnings.add(
@@ -223,7 +223,7 @@ final class FirstRun {
     /** The step that follows the installation, because a forge may offer a status only after it was first set. */
     String protectionStep() {
         return "Keep the rules of " + repository.baseBranch
-                + ", and require the status holdpoint there. The operator must be allowed to merge pull"
+                + ", and require the status 'holdpoint' there. The operator must be allowed to merge pull"
                 + " requests, and needs no bypass. Protect Holdpoint's own branches too (docs/install/forges.md).";
     }
 
