@@ -136,10 +136,12 @@ class GiteaSeveralStacksTest extends SeveralStacksContract {
     private void signAll(String person) throws IOException {
         CombinedStatement all = new CombinedStatement(stacks.changes(number, 1).values().stream()
                 .map(change -> new CombinedStatement.Section(
-                        ApprovalStatement.parse(
-                                        (git("show", BRANCH + ":" + RoundDerivation.folder(change) + "APPROVE.txt")
-                                                        + "\n")
-                                                .getBytes(StandardCharsets.US_ASCII))
+                        ApprovalStatement.parse((git(
+                                                        "show",
+                                                        change.getStatus().plan.head + ":"
+                                                                + RoundDerivation.folder(change) + "APPROVE.txt")
+                                                + "\n")
+                                        .getBytes(StandardCharsets.US_ASCII))
                                 .orThrow(),
                         change.getStatus().plan.head))
                 .toList());
