@@ -103,7 +103,7 @@ abstract class BranchRulesContract extends OnTriggeredStack {
         install();
         hosted.protect(new Protection(List.of(CI), 0, false, false, true));
         shop.published().approve("carl");
-        assumeFalse(hosted instanceof GitLabRepository, "a pipeline belongs to the head there");
+        assumeFalse(hosted instanceof GitLabRepository, "not applicable: on GitLab, only the head's pipeline counts");
 
         hosted.check(git("rev-parse", shop.page().headCommit() + "~1"), CI, State.FAILURE);
         assertHeld(CI);
