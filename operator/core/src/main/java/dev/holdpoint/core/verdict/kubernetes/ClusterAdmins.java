@@ -16,8 +16,8 @@ import java.util.regex.Pattern;
  */
 public final class ClusterAdmins {
     /** The group that no rule of a cluster holds back, kubeadm's own, and a user who reads each secret. */
-    private static final Pattern GROUP =
-            Pattern.compile("system:masters|kubeadm:cluster-admins|system:kube-controller-manager");
+    private static final Set<String> GROUPS =
+            Set.of("system:masters", "kubeadm:cluster-admins", "system:kube-controller-manager");
 
     /** In YAML it stands for what was written elsewhere, and is not followed here. */
     private static final Pattern ALIAS = Pattern.compile("[\\s\\[,]\\*\\w");
@@ -69,8 +69,8 @@ public final class ClusterAdmins {
     }
 
     private void read(String text, Value block) {
-        boolean named = GROUP.matcher(text).find();
-        if (GROUP.matcher(text).matches()) {
+        boolean named = GROUPS.stream().anyMatch(text::contains);
+        if (named && GROUPS.contains(text)) {
             if (blocks.add(block)) {
                 found.add(block);
             }
