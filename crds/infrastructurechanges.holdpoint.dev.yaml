@@ -1093,6 +1093,25 @@ spec:
                     maxLength: 1024
                     type: string
                 type: object
+              queue:
+                description: Set while the change waits in the plan queue or is being planned.
+                properties:
+                  approvedBefore:
+                    description: True if the round before had an approval. Such a change is planned before the others.
+                    type: boolean
+                  position:
+                    description: "Position among the waiting changes, where 1 is next. Absent unless the change waits for its turn."
+                    minimum: 1.0
+                    type: integer
+                  since:
+                    description: "When the change joined the queue, in RFC 3339."
+                    maxLength: 40
+                    type: string
+                  startedAt:
+                    description: "When the change's turn began, in RFC 3339. Absent unless it has its turn."
+                    maxLength: 40
+                    type: string
+                type: object
               recoveryPoints:
                 description: "Recovery points of the databases, tables and buckets that the plan destroys. Set by the attestor."
                 items:
@@ -1253,6 +1272,25 @@ spec:
                 - None
                 - Normal
                 type: string
+              timings:
+                description: When each step of the current round was completed. Set by the operator and the attestor.
+                items:
+                  properties:
+                    at:
+                      description: "When the step was completed, in RFC 3339 with milliseconds."
+                      maxLength: 40
+                      type: string
+                    step:
+                      description: Name of the step.
+                      maxLength: 32
+                      type: string
+                  required:
+                  - at
+                  - step
+                  type: object
+                maxItems: 16
+                type: array
+                x-kubernetes-list-type: atomic
               votes:
                 description: "Approvals and rejections in this round, including those that do not count."
                 items:

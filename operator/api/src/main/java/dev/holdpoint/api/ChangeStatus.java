@@ -95,6 +95,13 @@ public final class ChangeStatus {
     @JsonPropertyDescription("Reserved. Holdpoint does not set this field.")
     public RunStatus run;
 
+    @JsonPropertyDescription("Set while the change waits in the plan queue or is being planned.")
+    public QueueStatus queue;
+
+    @Size(max = 16)
+    @JsonPropertyDescription("When each step of the current round was completed. Set by the operator and the attestor.")
+    public List<StepTiming> timings;
+
     @Size(max = 50)
     @JsonPropertyDescription("Findings of the rules, most severe first.")
     public List<FindingStatus> findings;
