@@ -15,6 +15,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Compares Holdpoint's merges with those of plain Git. */
 class ThreeWayMergeTest {
@@ -83,6 +85,65 @@ class ThreeWayMergeTest {
                         .orElseThrow()
                         .conflicts())
                 .containsExactly(FILE);
+    }
+
+    @Test
+    void an_edit_follows_a_file_that_the_base_branch_renamed_and_edited() {
+        longer();
+        edit(2, 1, FILE);
+        scene.git("mv", FILE, "limits.tf");
+        scene.commit("Rename");
+        on("side");
+        String side = edit(1, 2, FILE);
+        assertMergesLikeGit(side);
+        assertThat(fetched().pending(side).orElseThrow()).containsExactly("limits.tf");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"a.tf", "z.tf"})
+    void a_rename_takes_the_base_branchs_edit_along(String name) {
+        longer();
+        edit(2, 1, FILE);
+        on("side");
+        scene.git("mv", FILE, name);
+        String side = edit(1, 2, name);
+        assertMergesLikeGit(side);
+        assertThat(fetched().pending(side).orElseThrow()).containsExactlyInAnyOrder(FILE, name);
+    }
+
+    @Test
+    void an_edit_of_a_deleted_file_conflicts_although_another_file_is_new() {
+        scene.git("rm", "-q", FILE);
+        scene.put("other.tf", "something = \"else\"\n");
+        scene.commit("Replace");
+        on("side");
+        String side = edit(1, 2);
+        assertThat(ThreeWayMerge.of(repository, fetched().base(), side)
+                        .orElseThrow()
+                        .conflicts())
+                .containsExactly(FILE);
+    }
+
+    @Test
+    void an_edit_keeps_the_mode_that_the_base_branch_gave_the_file() {
+        scene.git("config", "core.fileMode", "false");
+        scene.git("update-index", "--chmod=+x", FILE);
+        scene.git("commit", "-q", "-m", "Make it executable");
+        on("side");
+        assertMergesLikeGit(edit(1, 2));
+    }
+
+    /** Gives the file enough unchanged lines to be recognized under another name. */
+    private void longer() {
+        edit(1, 1, FILE);
+        scene.git("branch", "-f", "side");
+    }
+
+    private String edit(int first, int last, String file) {
+        scene.put(
+                file, "first = " + first + "\n" + "# A line that nobody edits.\n".repeat(5) + "last = " + last + "\n");
+        scene.commit("Set " + first + " and " + last);
+        return scene.git("rev-parse", "HEAD");
     }
 
     @Test

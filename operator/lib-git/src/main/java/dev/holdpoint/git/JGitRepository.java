@@ -16,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -23,7 +24,6 @@ import java.util.function.BiPredicate;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.eclipse.jgit.errors.TransportException;
 import org.eclipse.jgit.lib.Constants;
 import org.eclipse.jgit.lib.ObjectId;
@@ -260,14 +260,16 @@ public final class JGitRepository implements Repository, AutoCloseable {
     }
 
     @Override
-    public Optional<byte[]> mergeFile(String path, String ancestor, String ours, String theirs) {
-        List<byte[]> versions = Stream.of(ancestor, ours, theirs)
-                .flatMap(commit -> file(commit, path).stream())
-                .toList();
-        return versions.size() < 3
-                ? Optional.empty()
-                : locally(() -> TextFiles.merge(versions.get(0), versions.get(1), versions.get(2)))
-                        .filter(merged -> merged.length <= Tree.MAX_FILE);
+    public Optional<byte[]> mergeText(byte[] ancestor, byte[] ours, byte[] theirs) {
+        return locally(() -> TextFiles.merge(ancestor, ours, theirs)).filter(merged -> merged.length <= Tree.MAX_FILE);
+    }
+
+    @Override
+    public Map<String, String> renames(String from, String to) {
+        try (ObjectReader reader = local.current().newObjectReader()) {
+            return locally(() ->
+                    RenameSearch.between(reader, from, to, touched(from, to).keySet()));
+        }
     }
 
     @Override

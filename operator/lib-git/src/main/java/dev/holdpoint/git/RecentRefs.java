@@ -12,6 +12,7 @@ import dev.holdpoint.ports.UntrustedRef;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -150,8 +151,13 @@ public final class RecentRefs implements Repository {
     }
 
     @Override
-    public Optional<byte[]> mergeFile(String path, String ancestor, String ours, String theirs) {
-        return source.mergeFile(path, ancestor, ours, theirs);
+    public Optional<byte[]> mergeText(byte[] ancestor, byte[] ours, byte[] theirs) {
+        return source.mergeText(ancestor, ours, theirs);
+    }
+
+    @Override
+    public Map<String, String> renames(String from, String to) {
+        return source.renames(from, to);
     }
 
     @Override

@@ -4,6 +4,7 @@ import dev.holdpoint.core.approval.SignedTag;
 import dev.holdpoint.core.change.TreeEntry;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -105,9 +106,12 @@ public interface Repository {
     /**
      * Merges two versions of a text file line by line.
      *
-     * @return empty if their edits overlap, or if one of the three commits does not have it as a text {@link #file}
+     * @return empty if their edits overlap, if a version is not text, or if the result is larger than a {@link #file} may be
      */
-    Optional<byte[]> mergeFile(String path, String ancestor, String ours, String theirs);
+    Optional<byte[]> mergeText(byte[] ancestor, byte[] ours, byte[] theirs);
+
+    /** The new path of each file that was renamed between two commits, by its old path. Empty if over 400 files differ. */
+    Map<String, String> renames(String from, String to);
 
     /** The hunks of a {@link #file}'s unified diff. A file that cannot be read counts as empty. */
     String diffFile(String path, String from, String to);

@@ -141,7 +141,12 @@ final class MemoryRemote {
         }
 
         @Override
-        public Optional<byte[]> mergeFile(String path, String ancestor, String ours, String theirs) {
+        public Map<String, String> renames(String from, String to) {
+            throw new UnsupportedOperationException("a ledger renames nothing");
+        }
+
+        @Override
+        public Optional<byte[]> mergeText(byte[] ancestor, byte[] ours, byte[] theirs) {
             throw new UnsupportedOperationException("a ledger never merges");
         }
 

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.SortedMap;
 import java.util.SortedSet;
+import java.util.TreeSet;
 
 /** Builds the commit that brings a change's edits, and nothing else, to the current head of the base branch. */
 public final class MergeBuilder {
@@ -58,9 +59,15 @@ public final class MergeBuilder {
             return new Merge.BaseRewritten(base);
         }
         SortedMap<String, Integer> touched = repository.touched(base, changeCommit);
-        ThreeWayMerge merge = ThreeWayMerge.of(repository, base, baseHead, changeCommit, touched);
+        ThreeWayMerge merge = ThreeWayMerge.of(repository, base, baseHead, changeCommit, touched, path -> true);
         if (!merge.conflicts().isEmpty()) {
             return new Merge.Conflict(merge.conflicts());
+        }
+        SortedSet<String> moved = new TreeSet<>(merge.edits().keySet());
+        moved.removeAll(touched.keySet());
+        if (!moved.isEmpty()) {
+            // The plan showed the edits at their old paths. The new ones may belong to another stack.
+            return new Merge.Conflict(moved);
         }
         if (touched.keySet().stream().anyMatch(PullRequestCommits::isPreviewFile)) {
             throw new IllegalArgumentException("a preview is not merged: " + changeCommit);

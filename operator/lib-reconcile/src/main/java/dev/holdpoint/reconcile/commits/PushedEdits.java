@@ -13,7 +13,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -135,18 +134,16 @@ final class PushedEdits {
     }
 
     private Reading compare(String source, String fork, Predicate<String> included) {
-        SortedMap<String, Integer> touched = new TreeMap<>(repository.touched(fork, source));
-        if (touched.size() <= Repository.MAX_TOUCHED) {
-            touched.keySet().removeIf(included.negate());
-        }
-        if (touched.size() > MAX_EDITS) {
+        SortedMap<String, Integer> touched = repository.touched(fork, source);
+        if (touched.size() > Repository.MAX_TOUCHED
+                || touched.keySet().stream().filter(included).count() > MAX_EDITS) {
             return Reading.refused(
                     "edit-too-large",
                     "(all)",
                     "more than " + MAX_EDITS + " files.",
                     "Split it into changes that people can review.");
         }
-        ThreeWayMerge merge = ThreeWayMerge.of(repository, fork, target.base(), source, touched);
+        ThreeWayMerge merge = ThreeWayMerge.of(repository, fork, target.base(), source, touched, included);
         List<EditFinding> findings = merge.conflicts().stream()
                 .map(path -> new EditFinding(
                         "edit-conflict",

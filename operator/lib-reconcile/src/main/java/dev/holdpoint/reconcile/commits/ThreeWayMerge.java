@@ -1,6 +1,5 @@
 package dev.holdpoint.reconcile.commits;
 
-import dev.holdpoint.core.change.Tree;
 import dev.holdpoint.ports.CommitDraft.FileWrite;
 import dev.holdpoint.ports.Repository;
 import java.util.Arrays;
@@ -13,10 +12,11 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 
 /**
- * The result of bringing a commit's edits onto a base commit. It depends on the commits alone, so every role gets the same. Renames
- * are not followed, and nothing is written.
+ * The result of bringing a commit's edits onto a base commit. It depends on the commits alone, so every role gets the same. Nothing
+ * is written.
  *
  * @param edits the paths that differ from the base afterwards, with their modes; 0 for a removed file
  * @param merged the content of those files that both sides edited
@@ -28,8 +28,6 @@ public record ThreeWayMerge(
         SortedMap<String, Integer> edits,
         Map<String, byte[]> merged,
         SortedSet<String> conflicts) {
-    /** Files that both sides edited count as conflicts beyond this many bytes, which bounds time and memory. */
-    private static final int MAX_MERGED = 16 << 20;
 
     private static final int MAX_MERGE_BASES = 4;
 
@@ -54,43 +52,49 @@ public record ThreeWayMerge(
     static Optional<ThreeWayMerge> from(Repository repository, String fork, String base, String source) {
         return Optional.of(repository.touched(fork, source))
                 .filter(touched -> touched.size() <= Repository.MAX_TOUCHED)
-                .map(touched -> of(repository, fork, base, source, touched));
+                .map(touched -> of(repository, fork, base, source, touched, path -> true));
     }
 
-    /** @param touched those of the source's edits since {@code fork} that are wanted */
+    /**
+     * @param touched the source's edits since {@code fork}
+     * @param wanted which of them to bring over; a renamed file counts under both of its paths
+     */
     static ThreeWayMerge of(
-            Repository repository, String fork, String base, String source, SortedMap<String, Integer> touched) {
+            Repository repository,
+            String fork,
+            String base,
+            String source,
+            SortedMap<String, Integer> touched,
+            Predicate<String> wanted) {
         SortedMap<String, Integer> theirs = repository.touched(fork, base);
         SortedMap<String, Integer> apart = repository.touched(base, source);
         boolean unseen = Math.max(theirs.size(), apart.size()) > Repository.MAX_TOUCHED;
-        ThreeWayMerge result =
-                new ThreeWayMerge(repository, source, new TreeMap<>(touched), new HashMap<>(), new TreeSet<>());
-        long bytes = 0;
-        for (Map.Entry<String, Integer> file : touched.entrySet()) {
-            String path = file.getKey();
+        FileMerges files = new FileMerges(repository, fork, base, theirs, source, touched);
+        ThreeWayMerge result = new ThreeWayMerge(repository, source, new TreeMap<>(), new HashMap<>(), new TreeSet<>());
+        touched.forEach((path, mode) -> {
             if (!unseen && !apart.containsKey(path)) {
-                result.edits.remove(path);
-            } else if (unseen || meets(theirs, path)) {
-                boolean mergeable =
-                        !unseen && bytes < MAX_MERGED && file.getValue().equals(theirs.get(path));
-                Optional<byte[]> content =
-                        mergeable ? repository.mergeFile(path, fork, base, source) : Optional.empty();
-                bytes += content.map(it -> it.length).orElse(mergeable ? Tree.MAX_FILE : 0);
-                if (content.isEmpty()) {
+                return;
+            }
+            boolean both = unseen || meets(theirs, path);
+            Optional<FileMerges.Merged> file = both && !unseen ? files.of(path) : Optional.empty();
+            if (wanted.test(path) && (file.isEmpty() || mode == 0)) {
+                result.edits.putIfAbsent(path, mode);
+                if (both && file.isEmpty()) {
                     result.conflicts.add(path);
-                } else if (Arrays.equals(
-                        content.get(), repository.file(base, path).orElseThrow())) {
-                    result.edits.remove(path);
-                } else {
-                    result.merged.put(path, content.get());
                 }
             }
-        }
+            file.filter(it -> wanted.test(it.path()) || (mode != 0 && wanted.test(path)))
+                    .filter(it -> !files.isOnBase(it))
+                    .ifPresent(it -> {
+                        result.edits.put(it.path(), it.mode());
+                        result.merged.put(it.path(), it.content());
+                    });
+        });
         return result;
     }
 
     /** Whether the base changed the path itself, made a file of a folder above it, or wrote into a folder of this name. */
-    private static boolean meets(SortedMap<String, Integer> theirs, String path) {
+    static boolean meets(SortedMap<String, Integer> theirs, String path) {
         if (theirs.containsKey(path)) {
             return true;
         }
