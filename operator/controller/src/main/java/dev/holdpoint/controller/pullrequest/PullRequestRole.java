@@ -21,9 +21,7 @@ import dev.holdpoint.reconcile.RoleDependencies;
 import dev.holdpoint.reconcile.context.ChangeContext;
 import dev.holdpoint.reconcile.context.ChangeContextLoader;
 import dev.holdpoint.reconcile.context.ChangeGroup;
-import dev.holdpoint.reconcile.edits.OnBase;
 import dev.holdpoint.reconcile.edits.ParentChanges;
-import dev.holdpoint.reconcile.edits.PullRequestAuthors;
 import dev.holdpoint.reconcile.pullrequest.PlanHeads;
 import dev.holdpoint.reconcile.watch.ForgePoller;
 import dev.holdpoint.review.text.PullRequestText;
@@ -49,6 +47,8 @@ public final class PullRequestRole implements Role {
     private final SourcePullRequests sources;
     private final SplitPullRequests splits;
     private final Revisions revisions;
+    private final EndedPullRequests endings;
+    private final LinkedSources links;
 
     /** @param ports with the settings as the controller reads them */
     public PullRequestRole(
@@ -67,6 +67,8 @@ public final class PullRequestRole implements Role {
         this.intake = new IntakeQueue(parts);
         this.own = new OwnCommands(parts.commands(), unapplied);
         this.sources = new SourcePullRequests(parts, intake);
+        this.endings = new EndedPullRequests(parts, own, sources);
+        this.links = new LinkedSources(parts, sources);
         this.splits = new SplitPullRequests(parts, new ChangeSplitter(parts));
     }
 
@@ -122,7 +124,7 @@ public final class PullRequestRole implements Role {
         poller.watch(change, forge, known.get().number);
         Optional<Forge.PullRequest> pull = forge.get(known.get().number);
         if (ChangeOrigin.of(change) instanceof ChangeOrigin.PullRequest) {
-            sources.link(context, forge);
+            links.link(context, forge);
         }
         Optional<InfrastructureChange> heir = revisions.heir(change);
         if (heir.isPresent()
@@ -132,10 +134,10 @@ public final class PullRequestRole implements Role {
         if (ParentChanges.isSplit(change)
                 && (!ended || parts.sources().last(context, known.get().number).isPresent())) {
             return ended
-                    ? finished(context, SplitPullRequests.close(forge, pull), Optional.empty())
+                    ? endings.finished(context, SplitPullRequests.close(forge, pull), Optional.empty())
                     : splits.update(context, forge, pull);
         }
-        return ended ? finish(context, forge, pull) : update(context, forge, pull);
+        return ended ? endings.finish(context, forge, pull) : update(context, forge, pull);
     }
 
     /** Spares installations without a forge the fetch of a full reconcile. */
@@ -173,7 +175,7 @@ public final class PullRequestRole implements Role {
         if (!ParentChanges.isSplit(context.change())) {
             PullRequestDisplay.comment(context, forge, context.change().getStatus().pullRequest.number, "");
         }
-        return finished(context, PullRequestState.Detached, Optional.empty());
+        return endings.finished(context, PullRequestState.Detached, Optional.empty());
     }
 
     private Duration open(ChangeContext context, Forge forge) {
@@ -256,88 +258,6 @@ public final class PullRequestRole implements Role {
             requested.ifPresent(round -> it.reviewersRound = round);
         }));
         return head.isPresent() ? RequeueIntervals.IDLE : RequeueIntervals.AGAIN;
-    }
-
-    /** Shows a change that has ended, and returns the id of its comment. Only a head with the applied edits turns green. */
-    private long showEnd(ChangeContext context, Forge forge, Forge.PullRequest pull, String note) {
-        PullRequestDisplay.Shown shown = display.show(context, forge, pull, note);
-        if (context.change().getStatus().phase != Phase.Applied
-                || new PlanHeads(context, parts.changes()).hasEdits(pull.headCommit())) {
-            display.status(forge, pull, pull.headCommit(), shown.status());
-        }
-        return shown.comment();
-    }
-
-    /** The pull request of a failed change stays open. Once a comment has planned it again, the new change updates it. */
-    private Duration awaitRetry(ChangeContext context, Forge forge, Forge.PullRequest pull, boolean retried) {
-        if (pull.state() != PullRequestState.Open) {
-            return finished(context, pull.state(), Optional.empty());
-        }
-        if (!retried) {
-            long comment = showEnd(context, forge, pull, "");
-            writer.resolved(context.change(), it -> it.comment = comment);
-        }
-        return RequeueIntervals.IDLE;
-    }
-
-    private Duration finish(ChangeContext context, Forge forge, Optional<Forge.PullRequest> found) {
-        if (found.isEmpty()) {
-            return finished(context, PullRequestState.Closed, Optional.empty());
-        }
-        Forge.PullRequest pull = found.get();
-        ChangeStatus status = context.change().getStatus();
-        if (FailedChanges.canContinue(context.change())) {
-            boolean retried = parts.sources().last(context, pull.number()).isPresent();
-            if (retried
-                    || (pull.state() == PullRequestState.Open
-                            && PullRequestAuthors.arePlanned(
-                                    context.settings().stack().getSpec()))) {
-                return awaitRetry(context, forge, pull, retried);
-            }
-        }
-        if (status.phase == Phase.Failed
-                && ChangeOrigin.of(context.change()) instanceof ChangeOrigin.Unapplied
-                && pull.state() == PullRequestState.Open
-                && !own.answer(new Discussion(context, forge, pull))) {
-            return awaitRetry(context, forge, pull, false);
-        }
-        parts.handMerges().check(context, pull);
-        if (pull.state() != PullRequestState.Open) {
-            return finished(context, pull.state(), Optional.of(showEnd(context, forge, pull, "")));
-        }
-        String note = "";
-        if (status.phase == Phase.Applied) {
-            Optional<String> merge = OnBase.since(context, status.branch.changeCommit);
-            long comment = showEnd(context, forge, pull, "");
-            if (merge.isEmpty()) {
-                return RequeueIntervals.IDLE;
-            }
-            if (!context.repository().contains(context.baseHead(), pull.headCommit())
-                    && status.outcome.merged == null) {
-                // The forge may be recording its own merge.
-                return RequeueIntervals.AGAIN;
-            }
-            Optional<String> refusal = context.repository().contains(context.baseHead(), pull.headCommit())
-                    ? forge.markMerged(pull.number(), merge.get())
-                    : Optional.of("The base branch does not contain this pull request's commits.");
-            if (refusal.isEmpty()) {
-                return finished(context, PullRequestState.Merged, Optional.of(comment));
-            }
-            note = "The edits are merged as " + merge.get() + ". " + refusal.get();
-        }
-        long comment = showEnd(context, forge, pull, note);
-        forge.close(pull.number());
-        return finished(context, PullRequestState.Closed, Optional.of(comment));
-    }
-
-    private Duration finished(ChangeContext context, PullRequestState state, Optional<Long> comment) {
-        poller.forget(context.change());
-        writer.resolved(context.change(), it -> {
-            it.state = state;
-            comment.ifPresent(id -> it.comment = id);
-        });
-        sources.recheck(context);
-        return RequeueIntervals.OVER;
     }
 
     @Override

@@ -19,8 +19,6 @@ import dev.holdpoint.reconcile.edits.OnBase;
 import dev.holdpoint.reconcile.edits.ParentChanges;
 import dev.holdpoint.reconcile.pullrequest.PlanHeads;
 import dev.holdpoint.review.text.GroupText;
-import dev.holdpoint.review.text.PullRequestNotices;
-import dev.holdpoint.review.text.PullRequestText;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.Objects;
@@ -48,7 +46,7 @@ final class SourcePullRequests {
         this.groups = new GroupDisplay(parts.changes(), parts.display());
     }
 
-    private static PullRequestSource source(ChangeContext context) {
+    static PullRequestSource source(ChangeContext context) {
         return context.change().getSpec().source.pullRequest;
     }
 
@@ -107,7 +105,7 @@ final class SourcePullRequests {
     }
 
     /** Withdraws the change if its pull request is no longer open against the base branch. */
-    private boolean isWithdrawn(ChangeContext context, Optional<Forge.PullRequest> pull) {
+    boolean isWithdrawn(ChangeContext context, Optional<Forge.PullRequest> pull) {
         Optional<Forge.PullRequest> open = pull.filter(it -> it.state() == PullRequestState.Open);
         if (open.filter(it -> context.baseRef().equals("refs/heads/" + it.base()))
                 .isPresent()) {
@@ -122,7 +120,7 @@ final class SourcePullRequests {
         return true;
     }
 
-    private boolean isLast(ChangeContext context) {
+    boolean isLast(ChangeContext context) {
         return parts.sources()
                 .last(context, source(context).number)
                 .map(last -> ChangeGroup.isMember(context.change())
@@ -132,7 +130,7 @@ final class SourcePullRequests {
     }
 
     /** Whether the intake has put a notice in the place of this change's comment, and has set the status. */
-    private static boolean isOutdated(ChangeContext context) {
+    static boolean isOutdated(ChangeContext context) {
         return Withdrawals.reason(context.change()).filter(NEW_COMMIT::equals).isPresent();
     }
 
@@ -287,51 +285,6 @@ final class SourcePullRequests {
     void recheck(ChangeContext context) {
         if (source(context) != null) {
             intake.recheck(context, source(context).number);
-        }
-    }
-
-    /** Keeps the source pull request pointing to the one of Holdpoint's own that has the plan. */
-    void link(ChangeContext context, Forge forge) {
-        PullRequestSource source = source(context);
-        ChangeStatus status = context.change().getStatus();
-        parts.poller().watch(context.change(), forge, source.number);
-        Optional<Forge.PullRequest> pull = forge.get(source.number);
-        if (!Phases.stage(status.phase).isEnd()) {
-            isWithdrawn(context, pull);
-        }
-        if (pull.isEmpty() || !isLast(context) || isOutdated(context)) {
-            return;
-        }
-        String summary = new PullRequestText(context.change()).summary();
-        parts.display()
-                .notice(
-                        forge,
-                        source.number,
-                        PullRequestNotices.linked(
-                                context.stack(), summary, status.pullRequest.number, status.pullRequest.url));
-        if (status.phase != Phase.Applied) {
-            parts.display()
-                    .status(
-                            forge,
-                            pull.get(),
-                            source.commit,
-                            new Forge.CommitStatus(PullRequestDisplay.state(status), summary, status.pullRequest.url));
-        } else if (pull.get().state() == PullRequestState.Open) {
-            OnBase.since(context, status.branch.changeCommit)
-                    .ifPresent(merge -> conclude(context, forge, pull.get(), merge));
-        }
-    }
-
-    /** After a squash of the linked pull request, the forge cannot show its source as merged. */
-    private void conclude(ChangeContext context, Forge forge, Forge.PullRequest pull, String merge) {
-        if (context.repository().contains(merge, pull.headCommit())) {
-            forge.markMerged(pull.number(), merge);
-        } else if (pull.headCommit().equals(source(context).commit)
-                && context.pullRequestCommits()
-                        .pending(pull.headCommit())
-                        .filter(Set::isEmpty)
-                        .isPresent()) {
-            forge.close(pull.number());
         }
     }
 }
