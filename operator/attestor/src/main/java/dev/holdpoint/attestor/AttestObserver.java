@@ -94,6 +94,11 @@ final class AttestObserver {
         };
     }
 
+    /** Observes a change that awaits approval, without loading its context again. */
+    AttestorObservation awaitingApproval(ChangeContext context) {
+        return decided(context, FlowPhase.AWAITING_APPROVAL);
+    }
+
     private AttestorObservation early(InfrastructureChange change, FlowPhase stage) {
         Facts facts = new Facts(stage, round(change), new SettingsStanding.InForce(""));
         facts.granted = ports.grants().any(change.getMetadata().getUid());
@@ -231,7 +236,7 @@ final class AttestObserver {
                                 RunKind.RENDER,
                                 context.settings().digest(),
                                 ports.clock().instant()));
-        Optional<Preview> preview = sources.map(s -> parts.rounds().preview(context, s));
+        Optional<Preview> preview = sources.map(s -> parts.rounds().preview(s));
         Optional<RoundJudge.Counted> votes = Optional.empty();
         if (preview.isPresent()) {
             facts.derived = parts.judge().compare(context, standing.get(), plan.get(), preview.get());

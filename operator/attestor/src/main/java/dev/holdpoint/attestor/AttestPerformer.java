@@ -7,12 +7,9 @@ import dev.holdpoint.api.OutcomeResult;
 import dev.holdpoint.api.OutcomeStatus;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.core.approval.Approval;
-import dev.holdpoint.core.approval.AutoApproval;
 import dev.holdpoint.core.approval.Ballot;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.flow.AttestStep;
-import dev.holdpoint.core.ledger.Fact;
-import dev.holdpoint.core.ledger.History;
 import dev.holdpoint.core.ledger.PlanApproved;
 import dev.holdpoint.core.ledger.PodIntended;
 import dev.holdpoint.ports.Grants;
@@ -20,16 +17,12 @@ import dev.holdpoint.ports.Ledger;
 import dev.holdpoint.ports.RunKind;
 import dev.holdpoint.ports.RunRequest;
 import dev.holdpoint.ports.Stalled;
+import dev.holdpoint.reconcile.Lister;
 import dev.holdpoint.reconcile.Outcome;
 import dev.holdpoint.reconcile.Ports;
 import dev.holdpoint.reconcile.context.ChangeContext;
-import dev.holdpoint.reconcile.context.StateView;
-import dev.holdpoint.reconcile.round.RoundJudge;
 import dev.holdpoint.reconcile.runs.RunRoles;
-import dev.holdpoint.review.derive.Calendars;
 import dev.holdpoint.settings.ApplyPreconditions;
-import dev.holdpoint.settings.StackDocuments;
-import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
@@ -38,23 +31,28 @@ import java.util.function.Function;
 /** Executes one step of the attestor. A step has at most one side effect and is safe to repeat. */
 final class AttestPerformer {
     private final Ports ports;
-    private final Function<ChangeRepository, Ledger> ledgers;
-    private final SeenByOthers others;
+    private final LedgerSteps ledger;
     private final List<ApplyHold> holds;
+    private final Function<ChangeContext, AttestorObservation> observer;
 
-    AttestPerformer(Ports ports, Function<ChangeRepository, Ledger> ledgers, List<ApplyHold> holds) {
+    /** @param observer observes a change that awaits approval, in a given context */
+    AttestPerformer(
+            Ports ports,
+            Lister lister,
+            Function<ChangeRepository, Ledger> ledgers,
+            List<ApplyHold> holds,
+            Function<ChangeContext, AttestorObservation> observer) {
         this.holds = holds;
         this.ports = ports;
-        this.ledgers = ledgers;
-        this.others = new SeenByOthers(ports.settings(), ports.stateStore());
+        this.ledger = new LedgerSteps(ports, lister, ledgers, holds);
+        this.observer = observer;
     }
 
     Outcome perform(AttestStep step, AttestorObservation seen) {
         return switch (step) {
             case AttestStep.StartRender start -> startRender(start, seen);
-            case AttestStep.RecordVotes record -> recordVotes(seen);
-            case AttestStep.NumberOrder number ->
-                closed(seen).or(() -> held(seen)).orElseGet(() -> numberOrder(seen));
+            case AttestStep.RecordVotes record -> ledger.recordVotes(seen, observer);
+            case AttestStep.NumberOrder number -> ledger.numberOrder(seen);
             case AttestStep.WriteGrant grant -> {
                 // A grant says something only while the rules that ask for it are in force.
                 ApplyPreconditions.seen(ports.admissionHealth())
@@ -88,10 +86,10 @@ final class AttestPerformer {
             }
             case AttestStep.MarkFailed failed -> Outcome.status(s -> fail(s, failed));
             case AttestStep.RecordRefusal refusal ->
-                append(context(seen), RefusalEntries.fact(context(seen), round(seen)));
+                ledger.append(context(seen), RefusalEntries.fact(context(seen), round(seen)));
             case AttestStep.RecordEnd end -> {
                 ports.runs().discard(uid(seen));
-                yield append(context(seen), EndEntries.fact(context(seen), seen.snapshot()));
+                yield ledger.append(context(seen), EndEntries.fact(context(seen), seen.snapshot()));
             }
             case AttestStep.ClearUnmerged clear -> {
                 ports.stateStore()
@@ -101,20 +99,6 @@ final class AttestPerformer {
             }
             case AttestStep.Wait wait -> Outcome.DONE;
         };
-    }
-
-    /** People have decided, and the calendar has not; a number is given when it is open, so that others are not behind it. */
-    private Optional<Outcome> closed(AttestorObservation seen) {
-        Instant now = ports.clock().instant();
-        return Calendars.closed(context(seen).settings().policySpecs(), now).map(closed -> {
-            String why = "approved, and not applied yet: " + Calendars.words(closed);
-            return closed.opens().map(opens -> Outcome.waits(why, opens)).orElseGet(() -> Outcome.stalled(why));
-        });
-    }
-
-    /** The first hold that is not met. Later ones are not checked, because a check may start a backup. */
-    private Optional<Outcome> held(AttestorObservation seen) {
-        return holds.stream().flatMap(hold -> hold.check(seen).stream()).findFirst();
     }
 
     private Outcome startRender(AttestStep.StartRender start, AttestorObservation seen) {
@@ -131,7 +115,7 @@ final class AttestPerformer {
         return holds.stream()
                 .flatMap(hold -> hold.beforeRelease(seen).stream())
                 .findFirst()
-                .orElseGet(() -> append(context(seen), new PodIntended(place, intent.podUid())));
+                .orElseGet(() -> ledger.append(context(seen), new PodIntended(place, intent.podUid())));
     }
 
     /** Lets each hold update its part of the status. */
@@ -168,86 +152,6 @@ final class AttestPerformer {
                 attempt,
                 Optional.of(plan(seen)),
                 Optional.empty());
-    }
-
-    /** All new votes of the round, one entry each. Who appended first wins; the rest is done in the next pass. */
-    private Outcome recordVotes(AttestorObservation seen) {
-        ChangeContext context = context(seen);
-        RoundJudge.Counted counted = seen.votes().orElseThrow();
-        others.demand(context);
-        History history = context.history();
-        for (Fact fact : counted.unrecorded(history.recorded(context.uid(), round(seen)))) {
-            Optional<History> next = ledger(context).append(history, draft(fact));
-            if (next.isEmpty()) {
-                return Outcome.DONE;
-            }
-            history = next.get();
-            // At once: the next one may not be written, and this one may be a reject.
-            note(context, history);
-        }
-        return Outcome.DONE;
-    }
-
-    private Outcome numberOrder(AttestorObservation seen) {
-        ChangeContext context = context(seen);
-        RoundJudge.Counted counted = seen.votes().orElseThrow();
-        Optional<Ballot.Granted> granted = counted.votes().ballot().granted();
-        if (granted.isEmpty()) {
-            return Outcome.DONE;
-        }
-        if (context.history().proven().isEmpty()) {
-            return Outcome.stalled("approved, but the ledger of ChangeRepository "
-                    + context.settings().repository().getMetadata().getName()
-                    + " is not opened; the attestor opens it by itself, or that object's status says why not");
-        }
-        Optional<Sha256> recorded = StackDocuments.recorded(context.history().proven(), context.stack())
-                .map(StackDocuments::digest);
-        if (!recorded.equals(Optional.of(context.settings().digest()))) {
-            return Outcome.stalled(
-                    "approved, but the settings that it rests on are not those in the ledger: the attestor"
-                            + " records new versions by itself; if this stays, a guard that was recorded is missing here, put it"
-                            + " back");
-        }
-        // A claim that skipped numbers must not make later orders unclaimable: the next one lies above both.
-        long order =
-                Math.max(context.history().lastOrder(context.stack()), new StateView(context.state()).lastOrder()) + 1;
-        Optional<AutoApproval> cover = counted.votes().cover();
-        PlanApproved approved = PlanApproved.of(
-                Approval.of(granted.get()),
-                counted.poll(),
-                order,
-                seen.preview().orElseThrow().derived().review(),
-                cover);
-        for (ApplyHold hold : holds) {
-            approved = hold.withEvidence(seen, approved);
-        }
-        Ledger.Draft draft = draft(approved);
-        // Whoever verifies the ledger has the time of the entry alone, and a rule may end between look and entry.
-        Instant written = context.history().timeOfNext(draft.time());
-        return cover.isPresent() && !written.isBefore(cover.get().until()) ? Outcome.DONE : append(context, draft);
-    }
-
-    private Outcome append(ChangeContext context, Fact fact) {
-        return append(context, draft(fact));
-    }
-
-    private Outcome append(ChangeContext context, Ledger.Draft draft) {
-        others.demand(context);
-        ledger(context).append(context.history(), draft).ifPresent(history -> note(context, history));
-        return Outcome.DONE;
-    }
-
-    /** The stack remembers the newest head, so that a ledger that was rolled back is noticed. */
-    private void note(ChangeContext context, History history) {
-        ports.stateStore().noteLedger(context.state(), history.number(), history.head());
-    }
-
-    private Ledger ledger(ChangeContext context) {
-        return ledgers.apply(context.settings().repository());
-    }
-
-    private Ledger.Draft draft(Fact fact) {
-        return Ledger.Draft.of(ports.clock().instant().truncatedTo(ChronoUnit.SECONDS), fact);
     }
 
     private void approve(ChangeStatus status, AttestorObservation seen, long order) {

@@ -86,8 +86,12 @@ public final class AttestorWiring {
         holds.add(new StateCopyHold(copier, copying, ports.clock(), ports.steady()));
         // Last, because it may take a backup.
         holds.add(new RecoveryPointHold(recoveryPoints, ports.clock(), this::wake));
-        Role role =
-                new AttestRole(observer, new AttestPerformer(ports, ledgers, holds), reporter, turns, ports.clock());
+        Role role = new AttestRole(
+                observer,
+                new AttestPerformer(ports, parts.lister(), ledgers, holds, observer::awaitingApproval),
+                reporter,
+                turns,
+                ports.clock());
 
         this.reconciler = new ChangeReconciler(
                 new GroupWakes(new BudgetedRole(role, rounds.memoryBudget()), changes, this::wake), changes);

@@ -89,8 +89,7 @@ class AttestPerformerTest {
 
     private Outcome numberOrder() {
         AttestorObservation seen = seen(world.shop.tag("ada", "approve", 1));
-        return new AttestPerformer(world.ports(), any -> ledger(), List.of())
-                .perform(new AttestStep.NumberOrder(), seen);
+        return Observers.performer(world, any -> ledger(), List.of()).perform(new AttestStep.NumberOrder(), seen);
     }
 
     /** As the attestor has it, which has read all that is there now. */
@@ -156,7 +155,7 @@ class AttestPerformerTest {
         AttestorObservation seen = seen(world.shop.tag("ada", "approve", 1));
         world.hasSeen("payments", world.git.append(ShopWorld.withdrawn("b2b1c1c1-0000-4c02-9a55-0d3f3a2f4b61")));
 
-        assertThat(new AttestPerformer(world.ports(), any -> ledger(), List.of())
+        assertThat(Observers.performer(world, any -> ledger(), List.of())
                         .perform(new AttestStep.NumberOrder(), seen)
                         .trouble())
                 .isEmpty();
@@ -165,29 +164,33 @@ class AttestPerformerTest {
         assertThat(order()).hasValue(1L);
     }
 
-    /** Whoever rolls the ledger back to before a reject is noticed, also when that was the last that could be written. */
+    /** A ledger that is rolled back to before a rejection must be noticed. */
     @Test
-    void each_vote_that_is_recorded_is_remembered_though_the_next_one_is_not_recorded() {
+    void the_new_votes_of_a_round_are_recorded_in_one_push_and_remembered() {
         world.git.atServer("update-ref", "refs/heads/holdpoint-ledger", "refs/heads/holdpoint-ledger~1");
         AttestorObservation seen = seen(world.shop.tag("ada", "reject", 1), world.shop.tag("ada", "approve", 1));
+        AtomicInteger pushes = new AtomicInteger();
         Ledger real = ledger();
-        AtomicInteger appended = new AtomicInteger();
-        Ledger outrun = new Ledger() {
+        Ledger counted = new Ledger() {
             @Override
             public History read(Optional<Sha256> known) {
                 return real.read(known);
             }
 
             @Override
-            public Optional<History> append(History after, Draft draft) {
-                return appended.getAndIncrement() == 0 ? real.append(after, draft) : Optional.empty();
+            public Optional<History> append(History after, List<Draft> drafts) {
+                pushes.incrementAndGet();
+                return real.append(after, drafts);
             }
         };
-        new AttestPerformer(world.ports(), any -> outrun, List.of()).perform(new AttestStep.RecordVotes(), seen);
 
-        assertThat(appended).hasValue(2);
+        Observers.performer(world, any -> counted, List.of()).perform(new AttestStep.RecordVotes(), seen);
+
+        History after = ledger().read(Optional.empty());
+        assertThat(pushes).hasValue(1);
+        assertThat(after.recorded(ShopWorld.UID, 1).votes()).hasSize(2);
         assertThat(LedgerHeads.of(world.ports().stateStore().find(Shop.STACK).orElseThrow()))
-                .hasValue(real.read(Optional.empty()).head());
+                .hasValue(after.head());
     }
 
     @Test
@@ -248,7 +251,7 @@ class AttestPerformerTest {
                 Optional.of(plan),
                 Optional.empty(),
                 Optional.empty());
-        AttestPerformer performer = new AttestPerformer(world.ports(), any -> null, List.of());
+        AttestPerformer performer = Observers.performer(world, any -> null, List.of());
         world.saysOfRules("rule D2 did not deny");
 
         assertThatThrownBy(() -> performer.perform(new AttestStep.WriteGrant(7L), seen))
@@ -314,8 +317,8 @@ class AttestPerformerTest {
                 Optional.empty(),
                 Optional.empty());
         ChangeStatus status = new ChangeStatus();
-        new AttestPerformer(
-                        world.ports(),
+        Observers.performer(
+                        world,
                         any -> {
                             throw new IllegalStateException("nothing is appended here");
                         },
@@ -342,7 +345,7 @@ class AttestPerformerTest {
                 .observe(change);
         AttestStep step = AttestFlow.decide(seen.snapshot()).step();
         assertThat(step).isEqualTo(new AttestStep.DropGrant());
-        new AttestPerformer(world.ports(), any -> null, List.of()).perform(step, seen);
+        Observers.performer(world, any -> null, List.of()).perform(step, seen);
 
         assertThat(world.ports().grants().any(ShopWorld.UID)).isFalse();
     }

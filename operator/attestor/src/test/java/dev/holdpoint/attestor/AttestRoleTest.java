@@ -50,7 +50,7 @@ class AttestRoleTest {
         ledger.read(Optional.empty());
         return new AttestRole(
                 Observers.withoutForge(world, null),
-                new AttestPerformer(world.ports(), any -> ledger, List.of()),
+                Observers.performer(world, any -> ledger, List.of()),
                 new StatusWriter(world.kube.client(), ShopWorld.CLOCK, (before, now) -> {}),
                 turns,
                 ShopWorld.CLOCK);

@@ -1,11 +1,24 @@
 package dev.holdpoint.attestor;
 
+import dev.holdpoint.api.ChangeRepository;
 import dev.holdpoint.ports.Forges;
+import dev.holdpoint.ports.Ledger;
+import dev.holdpoint.reconcile.Lister;
 import dev.holdpoint.reconcile.ShopWorld;
+import java.util.List;
+import java.util.function.Function;
 
 /** Builds the attestor's observer for tests. */
 final class Observers {
     private Observers() {}
+
+    /** A performer that never numbers an order together with votes. */
+    static AttestPerformer performer(
+            ShopWorld world, Function<ChangeRepository, Ledger> ledgers, List<ApplyHold> holds) {
+        return new AttestPerformer(world.ports(), Lister.uncached(world.kube.client()), ledgers, holds, context -> {
+            throw new UnsupportedOperationException("this test observes the change itself");
+        });
+    }
 
     static AttestObserver withoutForge(ShopWorld world, AttestorDependencies parts) {
         ReviewReader reviews = new ReviewReader(

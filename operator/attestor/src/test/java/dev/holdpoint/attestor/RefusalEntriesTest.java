@@ -89,7 +89,7 @@ class RefusalEntriesTest {
         ledger.read(Optional.empty());
         AttestorObservation seen = Observers.withoutForge(world, null).observe(change);
         AttestStep step = AttestFlow.decide(seen.snapshot()).step();
-        assertThat(new AttestPerformer(world.ports(), any -> ledger, List.of())
+        assertThat(Observers.performer(world, any -> ledger, List.of())
                         .perform(step, seen)
                         .trouble())
                 .isEmpty();

@@ -166,7 +166,7 @@ final class ControllerObserver {
                 facts.rendersBefore =
                         planning.map(p -> waiting.before(context.uid(), p)).orElse(Integer.MAX_VALUE);
             }
-            preview = sources.map(s -> rounds.preview(context, s));
+            preview = sources.map(s -> rounds.preview(s));
             facts.judgement = preview.map(it -> judgement(context, it)).orElseGet(Judgement.None::new);
             facts.previewed = previewed(context, branch, sources, preview);
             facts.split = splits.apply(

@@ -4,6 +4,7 @@ import dev.holdpoint.core.ledger.EntryKind;
 import dev.holdpoint.core.ledger.Fact;
 import dev.holdpoint.core.ledger.History;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -13,15 +14,19 @@ import java.util.Optional;
  */
 public interface Ledger extends LedgerReader {
     /**
-     * Appends one entry after the history that was read, in one push with a lease. Its time is the draft's, or the earliest that may
+     * Appends entries after the history that was read, all or none, in one push with a lease. The time of each is its draft's, or the earliest that may
      * follow: see {@link History#timeOfNext}.
      *
-     * @throws IllegalArgumentException if the entry cannot follow that history (an order given twice, an approval
+     * @throws IllegalArgumentException if an entry cannot follow that history (an order given twice, an approval
      *     without recorded votes, …), which is a mistake of the caller; nothing was pushed
      * @throws Stalled if the remote does not let us, or our key is not the one that the settings name
-     * @return the history with the entry; empty when somebody else appended first: read again and decide again
+     * @return the history with the entries; empty when somebody else appended first: read again and decide again
      */
-    Optional<History> append(History after, Draft draft);
+    Optional<History> append(History after, List<Draft> drafts);
+
+    default Optional<History> append(History after, Draft draft) {
+        return append(after, List.of(draft));
+    }
 
     /** An entry without number and link. */
     record Draft(Instant time, EntryKind kind, Map<String, String> fields, Map<String, byte[]> attachments) {

@@ -13,4 +13,9 @@ public interface LedgerReader {
      * @throws Stalled if a link does not hold, or the known head is not in it (rewritten, cut or rolled back)
      */
     History read(Optional<Sha256> known);
+
+    /** The same from refs that the caller has just fetched. The remote is asked again only if they are behind. */
+    default History read(Refs fetched, Optional<Sha256> known) {
+        return read(known);
+    }
 }

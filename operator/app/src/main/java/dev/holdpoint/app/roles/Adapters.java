@@ -8,7 +8,6 @@ import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.git.GitRemote;
 import dev.holdpoint.git.JGitRepository;
 import dev.holdpoint.git.RefScope;
-import dev.holdpoint.git.ledger.GitLedger;
 import dev.holdpoint.git.ledger.GitLedgerReader;
 import dev.holdpoint.git.ledger.LedgerAtSource;
 import dev.holdpoint.git.ledger.PunctualLedger;
@@ -68,7 +67,7 @@ public final class Adapters {
     private final CanonicalSettings texts = new CanonicalSettings();
     private final Map<String, Repository> sources = new ConcurrentHashMap<>();
     private final Map<String, Repository> repositories = new ConcurrentHashMap<>();
-    private final Map<String, LedgerReader> readers = new ConcurrentHashMap<>();
+    private final Map<String, GitLedgerReader> readers = new ConcurrentHashMap<>();
     private final Map<String, Ledger> ledgers = new ConcurrentHashMap<>();
 
     /** One thread keeps the order; it holds no process back that ends. */
@@ -155,15 +154,16 @@ public final class Adapters {
     /** A ledger that can append, for the one role that has its key. */
     Ledger ledger(ChangeRepository spec, SshSigner attestor, ServerTime time) {
         return ledgers.computeIfAbsent(
-                key(spec), k -> new PunctualLedger(new GitLedger(repository(spec), rosterPin, attestor), time));
+                key(spec), k -> new PunctualLedger(atSource(spec).writer(attestor), time));
     }
 
     private LedgerReader reader(ChangeRepository spec) {
-        return readers.computeIfAbsent(
-                key(spec),
-                k -> new LedgerAtSource(
-                        new GitLedgerReader(repository(spec), rosterPin),
-                        new GitLedgerReader(source(spec), rosterPin)));
+        return new LedgerAtSource(repository(spec), atSource(spec));
+    }
+
+    private GitLedgerReader atSource(ChangeRepository spec) {
+        git.logins().check(spec);
+        return readers.computeIfAbsent(key(spec), k -> new GitLedgerReader(source(spec), rosterPin));
     }
 
     private Repository repository(ChangeRepository spec) {

@@ -81,7 +81,7 @@ class PublishedPreviewTest {
         renders.keep(ShopWorld.UID, 1, plan.getSpec().digest, rendered);
         RoundReader rounds = new RoundReader(world.ports(), renders);
         RoundSources sources = rounds.sources(context, standing, plan).orElseThrow();
-        return new Observation(context, standing, plan, sources, rounds.preview(context, sources));
+        return new Observation(context, standing, plan, sources, rounds.preview(sources));
     }
 
     private PreviewCheck judged(byte[] rendered) {

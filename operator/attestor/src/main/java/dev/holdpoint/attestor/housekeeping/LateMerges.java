@@ -7,6 +7,7 @@ import dev.holdpoint.core.ledger.ChangeEnded;
 import dev.holdpoint.core.ledger.History;
 import dev.holdpoint.core.ledger.PlanApproved;
 import dev.holdpoint.core.ledger.Proven;
+import dev.holdpoint.ports.Refs;
 import dev.holdpoint.ports.Repository;
 import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.ports.Unavailable;
@@ -102,8 +103,9 @@ public final class LateMerges {
         }
         Repository repository = ports.repositories().apply(spec.get());
         String baseRef = "refs/heads/" + spec.get().getSpec().baseBranch;
-        Optional<String> base = repository.fetch().at(baseRef);
-        History history = ports.ledgers().apply(spec.get()).read(LedgerHeads.of(state));
+        Refs refs = repository.fetch();
+        Optional<String> base = refs.at(baseRef);
+        History history = ports.ledgers().apply(spec.get()).read(refs, LedgerHeads.of(state));
         if (ports.settingsVerifier().settings(place.stack(), history::settings)
                 instanceof SettingsVerifier.Finding.Missing<SettingsInForce>(var why)) {
             return Optional.of(why);

@@ -8,7 +8,7 @@ public sealed interface AttestStep {
     /** Start its own render Job. */
     record StartRender(int attempt) implements AttestStep {}
 
-    /** Append the new votes to the ledger. */
+    /** Append the new votes to the ledger, and with them the order if {@link NumberOrder} would be the next step. */
     record RecordVotes() implements Append {}
 
     /** Number the order in the ledger. */

@@ -2,6 +2,7 @@ package dev.holdpoint.core.ledger;
 
 import dev.holdpoint.core.approval.Parsed;
 import dev.holdpoint.core.digest.Sha256;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -55,6 +56,25 @@ public final class Chain {
             throw new IllegalArgumentException("this history was not proven here");
         }
         return goOn(Replay.after(before), more, signed, Optional.empty());
+    }
+
+    /**
+     * The history as it will be once these facts are appended, for a writer that decides on more entries of the same push.
+     *
+     * @throws IllegalArgumentException if they cannot follow
+     */
+    public static History expecting(History proven, Instant now, List<Fact> facts) {
+        History history = proven;
+        for (Fact fact : facts) {
+            Entry entry = history.next(now, fact.kind(), fact.fields(), fact.attachments());
+            history = switch (extend(
+                    history, List.of(LedgerFolder.entry(entry, "", fact.attachments())), (bytes, signature) -> true)) {
+                case Result.Sound sound -> sound.history();
+                case Result.Broken(var file, var why) ->
+                    throw new IllegalArgumentException(file + " cannot follow: " + why);
+            };
+        }
+        return history;
     }
 
     private static Result goOn(

@@ -6,7 +6,10 @@ import dev.holdpoint.core.approval.VoteContext;
 import dev.holdpoint.core.digest.Sha256;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /**
  * A verified ledger and the queries on it. Having one means that its links, numbers, signatures and attachments were
@@ -33,6 +36,13 @@ public interface History {
      * that is the earliest time that may: whoever wrote with a clock that was ahead keeps nobody from writing.
      */
     Instant timeOfNext(Instant now);
+
+    /** The entry that would follow, with {@link #timeOfNext}. */
+    default Entry next(Instant now, EntryKind kind, Map<String, String> fields, Map<String, byte[]> attachments) {
+        SortedMap<String, Sha256> digests = new TreeMap<>();
+        attachments.forEach((name, bytes) -> digests.put(name, Sha256.of(bytes)));
+        return new Entry(number() + 1, head(), timeOfNext(now), kind, new TreeMap<>(fields), digests);
+    }
 
     /** What is recorded about the votes of one round. */
     Recorded recorded(String changeUid, int round);

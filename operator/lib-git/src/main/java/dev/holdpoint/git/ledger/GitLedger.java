@@ -1,6 +1,5 @@
 package dev.holdpoint.git.ledger;
 
-import dev.holdpoint.core.approval.Parsed;
 import dev.holdpoint.core.approval.SshPublicKey;
 import dev.holdpoint.core.approval.SshSigner;
 import dev.holdpoint.core.change.TreeEntry;
@@ -9,20 +8,19 @@ import dev.holdpoint.core.ledger.Entry;
 import dev.holdpoint.core.ledger.EntryKind;
 import dev.holdpoint.core.ledger.History;
 import dev.holdpoint.core.ledger.LedgerFolder;
-import dev.holdpoint.core.ledger.Proven;
 import dev.holdpoint.core.ledger.SignedEntry;
 import dev.holdpoint.ports.CommitDraft;
 import dev.holdpoint.ports.CommitStyle;
 import dev.holdpoint.ports.Ledger;
 import dev.holdpoint.ports.PushResult;
 import dev.holdpoint.ports.RefMove;
+import dev.holdpoint.ports.Refs;
 import dev.holdpoint.ports.Repository;
 import dev.holdpoint.ports.Stalled;
+import dev.holdpoint.settings.audit.LedgerProof;
 import java.nio.charset.StandardCharsets;
-import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -43,8 +41,12 @@ public final class GitLedger implements Ledger {
      * @param signer holds the attestor's key
      */
     public GitLedger(Repository repository, Sha256 root, SshSigner signer) {
-        this.repository = repository;
-        this.branch = new LedgerBranch(repository, root);
+        this(new LedgerBranch(repository, root), signer);
+    }
+
+    GitLedger(LedgerBranch branch, SshSigner signer) {
+        this.repository = branch.repository();
+        this.branch = branch;
         this.signer = signer;
     }
 
@@ -54,19 +56,40 @@ public final class GitLedger implements Ledger {
     }
 
     @Override
-    public synchronized Optional<History> append(History after, Draft draft) {
-        Optional<LedgerBranch.State> seen = branch.at(after);
-        if (seen.isEmpty()) {
-            return Optional.empty();
-        }
-        LedgerBranch.State state = seen.get();
+    public History read(Refs fetched, Optional<Sha256> known) {
+        return branch.read(fetched, known).history();
+    }
+
+    @Override
+    public synchronized Optional<History> append(History after, List<Draft> drafts) {
+        return branch.at(after).flatMap(before -> {
+            LedgerBranch.State state = before;
+            for (Draft draft : drafts) {
+                state = commit(state, draft);
+            }
+            return push(before, state);
+        });
+    }
+
+    private LedgerBranch.State commit(LedgerBranch.State state, Draft draft) {
         demandOurKey(state, draft.kind());
         SignedEntry entry = signed(state, draft);
-        return switch (branch.with(state, entry)) {
-            case Parsed.Bad<LedgerBranch.State>(var reason) ->
-                throw new IllegalArgumentException("nothing was recorded, because no such entry can follow: " + reason);
-            case Parsed.Ok<LedgerBranch.State>(var next) -> push(state, next, entry, draft);
+        LedgerProof.Result.Sound next = switch (branch.with(state, entry)) {
+            case LedgerProof.Result.Broken(var file, var why) ->
+                throw new IllegalArgumentException(
+                        "nothing was recorded, because no such entry can follow: " + file + ": " + why);
+            case LedgerProof.Result.Sound sound -> sound;
         };
+        String commit = repository.write(new CommitDraft(
+                state.commit().map(List::of).orElse(List.of()),
+                state.commit(),
+                writes(state, entry),
+                ATTESTOR,
+                ATTESTOR,
+                draft.time().truncatedTo(ChronoUnit.SECONDS),
+                "Record " + draft.kind().word() + ", entry " + next.history().number() + "\n",
+                Optional.of(signer)));
+        return new LedgerBranch.State(Optional.of(commit), next);
     }
 
     /** An entry that nobody accepts must not be pushed; a change of the key itself is judged by the proof. */
@@ -81,35 +104,19 @@ public final class GitLedger implements Ledger {
     }
 
     private SignedEntry signed(LedgerBranch.State state, Draft draft) {
-        Map<String, Sha256> digests = new TreeMap<>();
-        draft.attachments().forEach((name, bytes) -> digests.put(name, Sha256.of(bytes)));
-        List<Proven> before = state.history().proven();
-        Optional<Entry> last = before.isEmpty()
-                ? Optional.empty()
-                : Optional.of(before.getLast().entry());
-        Instant time = state.history().timeOfNext(draft.time());
-        Entry entry = Entry.after(last, time, draft.kind(), draft.fields(), digests);
+        Entry entry = state.history().next(draft.time(), draft.kind(), draft.fields(), draft.attachments());
         return LedgerFolder.entry(entry, signer.sign(entry.bytes(), SignedEntry.NAMESPACE), draft.attachments());
     }
 
-    private Optional<History> push(LedgerBranch.State state, LedgerBranch.State next, SignedEntry entry, Draft draft) {
-        String commit = repository.write(new CommitDraft(
-                state.commit().map(List::of).orElse(List.of()),
-                state.commit(),
-                writes(state, entry),
-                ATTESTOR,
-                ATTESTOR,
-                draft.time().truncatedTo(ChronoUnit.SECONDS),
-                "Record " + draft.kind().word() + ", entry " + next.history().number() + "\n",
-                Optional.of(signer)));
-        RefMove move = new RefMove(LedgerFolder.BRANCH, state.commit(), Optional.of(commit));
+    private Optional<History> push(LedgerBranch.State before, LedgerBranch.State next) {
+        RefMove move = new RefMove(LedgerFolder.BRANCH, before.commit(), next.commit());
         return switch (repository.push(List.of(move))) {
             case PushResult.LeaseLost lost -> Optional.empty();
             case PushResult.Denied(var ref, var why) ->
                 throw new Stalled("the Git server does not let the attestor push " + ref + ": " + why
                         + ". Give the attestor's credential the right to push this branch, and nobody else's.");
             case PushResult.Done done -> {
-                branch.moved(next, commit);
+                branch.moved(next);
                 yield Optional.of(next.history());
             }
         };

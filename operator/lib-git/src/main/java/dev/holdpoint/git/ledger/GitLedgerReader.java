@@ -1,8 +1,10 @@
 package dev.holdpoint.git.ledger;
 
+import dev.holdpoint.core.approval.SshSigner;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.ledger.History;
 import dev.holdpoint.ports.LedgerReader;
+import dev.holdpoint.ports.Refs;
 import dev.holdpoint.ports.Repository;
 import java.util.Optional;
 
@@ -18,5 +20,15 @@ public final class GitLedgerReader implements LedgerReader {
     @Override
     public History read(Optional<Sha256> known) {
         return branch.read(known).history();
+    }
+
+    @Override
+    public History read(Refs fetched, Optional<Sha256> known) {
+        return branch.read(fetched, known).history();
+    }
+
+    /** A ledger that can append, and shares with this reader what either has verified. */
+    public GitLedger writer(SshSigner signer) {
+        return new GitLedger(branch, signer);
     }
 }

@@ -3,28 +3,31 @@ package dev.holdpoint.git.ledger;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.ledger.History;
 import dev.holdpoint.ports.LedgerReader;
-import dev.holdpoint.ports.Stalled;
+import dev.holdpoint.ports.Refs;
+import dev.holdpoint.ports.Repository;
 import java.util.Optional;
 
 /**
  * Reads the ledger through briefly cached refs, but never raises an alarm on them, because the cluster may know a head
- * that was pushed since. A ledger that fails verification is read again from the source.
+ * that was pushed since. The source is asked when the cached refs are behind.
  */
 public final class LedgerAtSource implements LedgerReader {
-    private final LedgerReader recent;
+
+    private final Repository recent;
     private final LedgerReader source;
 
-    public LedgerAtSource(LedgerReader recent, LedgerReader source) {
+    public LedgerAtSource(Repository recent, LedgerReader source) {
         this.recent = recent;
         this.source = source;
     }
 
     @Override
     public History read(Optional<Sha256> known) {
-        try {
-            return recent.read(known);
-        } catch (Stalled e) {
-            return source.read(known);
-        }
+        return source.read(recent.fetch(), known);
+    }
+
+    @Override
+    public History read(Refs fetched, Optional<Sha256> known) {
+        return source.read(fetched, known);
     }
 }

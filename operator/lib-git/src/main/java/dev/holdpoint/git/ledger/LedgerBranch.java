@@ -1,10 +1,10 @@
 package dev.holdpoint.git.ledger;
 
-import dev.holdpoint.core.approval.Parsed;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.ledger.History;
 import dev.holdpoint.core.ledger.LedgerFolder;
 import dev.holdpoint.core.ledger.SignedEntry;
+import dev.holdpoint.ports.Refs;
 import dev.holdpoint.ports.Repository;
 import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.settings.audit.LedgerProof;
@@ -53,6 +53,32 @@ final class LedgerBranch {
         return read(known, before, commit);
     }
 
+    /** Another thread may have proven a later commit since the refs were fetched; only the remote can tell that from a rollback. */
+    State read(Refs fetched, Optional<Sha256> known) {
+        return advance(fetched.at(LedgerFolder.BRANCH))
+                .filter(state -> known.map(state.history()::contains).orElse(true))
+                .orElseGet(() -> read(known));
+    }
+
+    /** Empty unless the commit is the proven one, or follows it. */
+    private synchronized Optional<State> advance(Optional<String> seen) {
+        Optional<String> before = proven.flatMap(State::commit);
+        if (proven.isPresent() && before.equals(seen)) {
+            return proven;
+        }
+        if (before.isPresent()
+                && seen.filter(commit -> repository.contains(commit, before.get()))
+                        .isEmpty()) {
+            return Optional.empty();
+        }
+        proven = Optional.of(prove(seen));
+        return proven;
+    }
+
+    Repository repository() {
+        return repository;
+    }
+
     private synchronized Optional<State> proven() {
         return proven;
     }
@@ -86,16 +112,13 @@ final class LedgerBranch {
     }
 
     /** Whether one more entry would still be a sound chain; why not, if not. */
-    Parsed<State> with(State state, SignedEntry next) {
-        return switch (proof.further(state.sound(), List.of(next))) {
-            case LedgerProof.Result.Broken(var file, var why) -> new Parsed.Bad<>(file + ": " + why);
-            case LedgerProof.Result.Sound sound -> new Parsed.Ok<>(new State(Optional.empty(), sound));
-        };
+    LedgerProof.Result with(State state, SignedEntry next) {
+        return proof.further(state.sound(), List.of(next));
     }
 
     /** The branch stands there now; we put it there. */
-    synchronized void moved(State to, String commit) {
-        proven = Optional.of(new State(Optional.of(commit), to.sound()));
+    synchronized void moved(State to) {
+        proven = Optional.of(to);
     }
 
     private State prove(Optional<String> commit) {

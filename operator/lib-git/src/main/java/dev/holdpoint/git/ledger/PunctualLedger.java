@@ -3,10 +3,12 @@ package dev.holdpoint.git.ledger;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.ledger.History;
 import dev.holdpoint.ports.Ledger;
+import dev.holdpoint.ports.Refs;
 import dev.holdpoint.ports.ServerTime;
 import dev.holdpoint.ports.Stalled;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -30,7 +32,17 @@ public final class PunctualLedger implements Ledger {
     }
 
     @Override
-    public Optional<History> append(History after, Draft draft) {
+    public History read(Refs fetched, Optional<Sha256> known) {
+        return ledger.read(fetched, known);
+    }
+
+    @Override
+    public Optional<History> append(History after, List<Draft> drafts) {
+        drafts.forEach(this::demandPunctual);
+        return ledger.append(after, drafts);
+    }
+
+    private void demandPunctual(Draft draft) {
         Instant there = server.now()
                 .orElseThrow(() -> new Stalled(
                         "nothing is written into the ledger, because no answer of the API server said what time"
@@ -41,6 +53,5 @@ public final class PunctualLedger implements Ledger {
                             + draft.time() + ", the API server's says " + there
                             + ". Set the one that is wrong (see that NTP runs on both nodes); the attestor then goes on by itself");
         }
-        return ledger.append(after, draft);
     }
 }

@@ -3,31 +3,78 @@ package dev.holdpoint.git.ledger;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.holdpoint.core.digest.Sha256;
+import dev.holdpoint.core.ledger.Fact;
 import dev.holdpoint.core.ledger.History;
+import dev.holdpoint.core.ledger.LedgerFolder;
+import dev.holdpoint.git.RecentRefs;
+import dev.holdpoint.ports.Ledger;
 import dev.holdpoint.ports.LedgerReader;
+import dev.holdpoint.ports.Repository;
 import dev.holdpoint.ports.Stalled;
-import java.lang.reflect.Proxy;
+import dev.holdpoint.testing.Shop;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class LedgerAtSourceTest {
-    private final History now = (History) Proxy.newProxyInstance(
-            History.class.getClassLoader(), new Class<?>[] {History.class}, (proxy, method, arguments) -> {
-                throw new IllegalStateException(method.getName());
-            });
-    private final LedgerReader lags = known -> {
-        throw new Stalled("the ledger does not contain the head that the cluster remembers");
-    };
+
+    private final MemoryRemote remote = new MemoryRemote();
+    private Shop shop;
+    private GitLedger writer;
+    private LedgerReader reader;
+
+    @BeforeEach
+    void readOnce(@TempDir Path folder) {
+        shop = new Shop(folder);
+        writer = new GitLedger(remote.open(), shop.root(), shop.key("attestor"));
+        append(shop.founding());
+        Repository source = remote.open();
+        reader = new LedgerAtSource(
+                new RecentRefs(source, Duration.ofSeconds(1), () -> 0), new GitLedgerReader(source, shop.root()));
+        reader.read(Optional.empty());
+    }
+
+    private Optional<Sha256> append(List<Fact> facts) {
+        return writer.append(
+                        writer.read(Optional.empty()),
+                        facts.stream()
+                                .map(fact -> Ledger.Draft.of(Shop.NOW, fact))
+                                .toList())
+                .map(History::head);
+    }
+
+    @Test
+    void refs_that_are_current_cost_no_fetch() {
+        int before = remote.fetches;
+
+        assertThat(reader.read(Optional.empty()).number())
+                .isEqualTo(shop.founding().size());
+        assertThat(remote.fetches).isEqualTo(before);
+    }
 
     @Test
     void a_head_that_was_pushed_a_moment_ago_is_no_alarm() {
-        assertThat(new LedgerAtSource(lags, known -> now).read(Optional.empty()))
-                .isSameAs(now);
+        Optional<Sha256> head = append(List.of(shop.vote("ada", "approve", 1)));
+
+        assertThat(head).hasValue(reader.read(head).head());
+        // The cached refs are now older than what was verified.
+        assertThat(head).hasValue(reader.read(Optional.empty()).head());
     }
 
     @Test
     void a_ledger_that_was_cut_is_one_and_is_never_covered_up() {
-        assertThatThrownBy(() -> new LedgerAtSource(lags, lags).read(Optional.empty()))
-                .isInstanceOf(Stalled.class);
+        String before = remote.refs.get(LedgerFolder.BRANCH);
+        Optional<Sha256> head = append(List.of(shop.vote("ada", "approve", 1)));
+        reader.read(head);
+        remote.refs.put(LedgerFolder.BRANCH, before);
+
+        assertThatThrownBy(() -> reader.read(Optional.empty()))
+                .isInstanceOf(Stalled.class)
+                .hasMessageContaining("rewritten");
     }
 }

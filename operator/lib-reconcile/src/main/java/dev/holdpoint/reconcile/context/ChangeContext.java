@@ -73,6 +73,11 @@ public record ChangeContext(
         return new ChangeContext(change, settings, repository, repository.fetch(), ledger, history, state, modules);
     }
 
+    /** The same with a later ledger. */
+    public ChangeContext with(History later) {
+        return new ChangeContext(change, settings, repository, refs, ledger, later, state, modules);
+    }
+
     /** The same place, for another change. */
     public ChangeContext with(InfrastructureChange other) {
         return new ChangeContext(

@@ -61,7 +61,7 @@ public final class ChangeContextLoader {
         Repository repository = ports.repositories().apply(spec.get());
         LedgerReader ledger = ports.ledgers().apply(spec.get());
         Refs refs = repository.fetch();
-        History history = ledger.read(state.flatMap(LedgerHeads::of));
+        History history = ledger.read(refs, state.flatMap(LedgerHeads::of));
         SettingsVerifier.Finding<SettingsInForce> finding =
                 ports.settingsVerifier().settings(name, history::settings);
         return switch (finding) {

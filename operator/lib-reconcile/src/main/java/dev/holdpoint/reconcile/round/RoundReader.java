@@ -16,21 +16,11 @@ import dev.holdpoint.reconcile.state.UpstreamOutputs;
 import dev.holdpoint.review.derive.Preview;
 import dev.holdpoint.review.derive.RoundDerivation;
 import dev.holdpoint.review.derive.RoundSources;
-import java.util.LinkedHashMap;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.TreeMap;
 
-/**
- * Loads a round's inputs and derives its preview. Derivation is pure, so recent previews are cached by the digests of
- * all their inputs.
- */
+/** Loads a round's inputs and derives its preview. */
 public final class RoundReader {
-    private static final int KEPT = 64;
-
-    /** Bytes of the files in all of these; the newest is kept in any case. */
-    private static final long MOST = 8 << 20;
 
     /** So many times its size may be in a plan file: configuration and two states, compressed. */
     private static final int PACKED = 8;
@@ -39,11 +29,12 @@ public final class RoundReader {
     private final RenderCache renders;
     private final UpstreamOutputs upstreams;
     private final MemoryBudget memoryBudget = new MemoryBudget();
-    private final Map<String, Preview> previews = new LinkedHashMap<>();
+    private final PreviewCache previews;
 
     public RoundReader(Ports ports, RenderCache renders) {
         this.ports = ports;
         this.renders = renders;
+        this.previews = new PreviewCache(ports.rounds());
         this.upstreams = new UpstreamOutputs(ports);
     }
 
@@ -83,34 +74,8 @@ public final class RoundReader {
     }
 
     /** What is put before the reviewers, derived from these sources. */
-    public Preview preview(ChangeContext context, RoundSources sources) {
-        String key = sources.plan().getMetadata().getUid() + "/"
-                + Sha256.of(sources.planJson()).hex() + "/"
-                + context.settings().digest().hex()
-                + new TreeMap<>(sources.lifts().byGuard()) + "/" + sources.standing() + "/"
-                + sources.tree().digest().hex() + "/" + sources.base() + "/"
-                + sources.state().map(Sha256::of).map(Sha256::hex).orElse("none") + sources.established();
-        synchronized (previews) {
-            Preview kept = previews.get(key);
-            if (kept != null) {
-                return kept;
-            }
-        }
-        Preview fresh = ports.rounds().derive(sources);
-        synchronized (previews) {
-            previews.put(key, fresh);
-            long size = previews.values().stream().mapToLong(RoundReader::size).sum();
-            var oldest = previews.values().iterator();
-            while (previews.size() > 1 && (previews.size() > KEPT || size > MOST)) {
-                size -= size(oldest.next());
-                oldest.remove();
-            }
-        }
-        return fresh;
-    }
-
-    private static long size(Preview preview) {
-        return preview.files().values().stream().mapToLong(file -> file.length).sum();
+    public Preview preview(RoundSources sources) {
+        return previews.derive(sources);
     }
 
     /** Digest of what the plan of this round is made from, as this role reads it. */

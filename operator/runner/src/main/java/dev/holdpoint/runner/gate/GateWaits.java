@@ -5,15 +5,20 @@ import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.core.apply.ApplyOrder;
 import dev.holdpoint.core.approval.Approval;
+import dev.holdpoint.core.digest.Sha256;
+import dev.holdpoint.core.ledger.History;
 import dev.holdpoint.ports.AdmissionHealth;
 import dev.holdpoint.ports.Stalled;
+import dev.holdpoint.ports.StateStore;
 import dev.holdpoint.ports.Unavailable;
 import dev.holdpoint.reconcile.Withdrawals;
-import dev.holdpoint.reconcile.context.ChangeContextLoader;
+import dev.holdpoint.reconcile.context.ChangeContext;
+import dev.holdpoint.reconcile.context.LedgerHeads;
 import dev.holdpoint.settings.ApplyPreconditions;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -34,9 +39,17 @@ final class GateWaits {
     /** The attestor names the pod only after reading the reviews again, and a forge's rate limit can last an hour. */
     private static final int FORGE_PATIENCE = 35;
 
+    /** The first pause while the pod waits to be named. Each is a tenth longer than the one before, up to a second. */
+    private static final Duration FIRST_POLL = Duration.ofMillis(40);
+
+    private static final Duration LONGEST_POLL = Duration.ofSeconds(1);
+
+    /** The attestor may die between its push and its note in the StackState, so Git is asked at some polls anyway. */
+    private static final int POLLS_PER_FETCH = 10;
+
     private final Clock steady;
     private final AdmissionHealth admissionHealth;
-    private final ChangeContextLoader contexts;
+    private final StateStore stateStore;
     private final GateDependencies parts;
     private final GateSubject subject;
     private final OrderObservation observation;
@@ -44,13 +57,13 @@ final class GateWaits {
     GateWaits(
             Clock steady,
             AdmissionHealth admissionHealth,
-            ChangeContextLoader contexts,
+            StateStore stateStore,
             GateDependencies parts,
             GateSubject subject,
             OrderObservation observation) {
         this.steady = steady;
         this.admissionHealth = admissionHealth;
-        this.contexts = contexts;
+        this.stateStore = stateStore;
         this.parts = parts;
         this.subject = subject;
         this.observation = observation;
@@ -70,7 +83,7 @@ final class GateWaits {
                 return look.get();
             } catch (Unavailable | Stalled e) {
                 refused += e instanceof Stalled ? 1 : 0;
-                pause();
+                pause(PAUSE);
             }
         }
         return look.get();
@@ -80,7 +93,7 @@ final class GateWaits {
     Optional<String> awaitPreconditions(List<ChangePolicy> policies) {
         Optional<String> trouble = unmetPrecondition(policies);
         for (int left = TRIES; left > 1 && trouble.isPresent(); left--) {
-            pause();
+            pause(PAUSE);
             trouble = unmetPrecondition(policies);
         }
         return trouble;
@@ -94,23 +107,28 @@ final class GateWaits {
         }
     }
 
-    /** The attestor names the pod in the ledger when it exists; only then may it claim. Null when it never does. */
-    ApplyOrder awaitIntent(Approval approval, boolean readsForge) {
+    /**
+     * The attestor names the pod in the ledger when it exists; only then may it claim. Null when it never does. The attestor
+     * notes each of its pushes in the StackState, which is cheaper to poll than Git.
+     */
+    ApplyOrder awaitIntent(ChangeContext context, Approval approval) {
+        boolean readsForge = context.settings().hasForge();
         Instant end = steady.instant().plus(parts.intentLimit().multipliedBy(readsForge ? FORGE_PATIENCE : 1));
+        History history = context.history();
+        Duration pause = FIRST_POLL;
         Stalled refused = null;
-        while (steady.instant().isBefore(end)) {
+        for (int poll = 1;
+                intent(history, approval).isEmpty() && steady.instant().isBefore(end);
+                poll++) {
+            pause(pause);
+            pause = Collections.min(List.of(pause.plus(pause.dividedBy(10)), LONGEST_POLL));
             try {
-                Optional<Intent> intent = intent(approval);
-                refused = null;
-                if (intent.isPresent()) {
-                    return ApplyOrder.of(
-                                    approval,
-                                    intent.get().order(),
-                                    Optional.of(intent.get().pod()),
-                                    subject.podUid())
-                            .orElse(null);
+                Optional<Sha256> noted = stateStore.find(subject.stack()).flatMap(LedgerHeads::of);
+                if (poll % POLLS_PER_FETCH == 0 || !noted.map(history::contains).orElse(true)) {
+                    history = context.ledger().read(noted);
+                    refused = null;
                 }
-                if (readsForge && hasEnded(observation.change())) {
+                if (readsForge && intent(history, approval).isEmpty() && hasEnded(observation.change())) {
                     return null;
                 }
             } catch (Unavailable e) {
@@ -118,12 +136,13 @@ final class GateWaits {
             } catch (Stalled e) {
                 refused = e;
             }
-            pause();
         }
         if (refused != null) {
             throw refused;
         }
-        return null;
+        return intent(history, approval)
+                .flatMap(intent -> ApplyOrder.of(approval, intent.order(), Optional.of(intent.pod()), subject.podUid()))
+                .orElse(null);
     }
 
     /** The attestor names no pod once the pull request is closed, or the order has given way to another. */
@@ -134,19 +153,14 @@ final class GateWaits {
     /** What the ledger says of this approval: the number of its order, and the pod that may claim it. */
     private record Intent(long order, String pod) {}
 
-    private Optional<Intent> intent(Approval approval) {
-        if (!(contexts.of(observation.change()) instanceof ChangeContextLoader.Found.Set(var context))) {
-            return Optional.empty();
-        }
-        return context.history()
-                .order(subject.uid(), subject.round(), approval.plan())
-                .flatMap(order ->
-                        context.history().intent(context.stack(), order).map(pod -> new Intent(order, pod)));
+    private Optional<Intent> intent(History history, Approval approval) {
+        return history.order(subject.uid(), subject.round(), approval.plan())
+                .flatMap(order -> history.intent(subject.stack(), order).map(pod -> new Intent(order, pod)));
     }
 
-    private void pause() {
+    private void pause(Duration length) {
         try {
-            parts.sleeper().sleep(PAUSE);
+            parts.sleeper().sleep(length);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new Unavailable("interrupted while waiting for the intent", e);

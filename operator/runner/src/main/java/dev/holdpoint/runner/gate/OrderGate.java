@@ -18,7 +18,6 @@ import dev.holdpoint.ports.StateHead;
 import dev.holdpoint.ports.StateStore;
 import dev.holdpoint.ports.Unavailable;
 import dev.holdpoint.reconcile.Ports;
-import dev.holdpoint.reconcile.context.ChangeContextLoader;
 import dev.holdpoint.reconcile.context.StateView;
 import dev.holdpoint.reconcile.runs.Scrubbed;
 import dev.holdpoint.review.derive.Calendars;
@@ -67,8 +66,8 @@ final class OrderGate implements ApplyGate {
         this.subject = subject;
         this.assignment = assignment;
         this.observation = new OrderObservation(ports, parts, subject, assignment);
-        this.waits = new GateWaits(
-                ports.steady(), ports.admissionHealth(), new ChangeContextLoader(ports), parts, subject, observation);
+        this.waits =
+                new GateWaits(ports.steady(), ports.admissionHealth(), ports.stateStore(), parts, subject, observation);
     }
 
     @Override
@@ -106,8 +105,7 @@ final class OrderGate implements ApplyGate {
         if (before.problem().isPresent()) {
             return before.problem();
         }
-        ApplyOrder order =
-                waits.awaitIntent(before.approval(), before.context().settings().hasForge());
+        ApplyOrder order = waits.awaitIntent(before.context(), before.approval());
         if (order == null) {
             return Optional.of("the ledger names no order, or another pod for it");
         }

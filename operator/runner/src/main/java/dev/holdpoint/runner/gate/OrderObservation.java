@@ -19,6 +19,7 @@ import dev.holdpoint.reconcile.context.ChangeContext;
 import dev.holdpoint.reconcile.context.ChangeContextLoader;
 import dev.holdpoint.reconcile.context.StateView;
 import dev.holdpoint.reconcile.round.EarlierRounds;
+import dev.holdpoint.reconcile.round.PreviewCache;
 import dev.holdpoint.reconcile.round.RoundJudge;
 import dev.holdpoint.reconcile.round.RoundReviews;
 import dev.holdpoint.reconcile.state.StateImports;
@@ -33,8 +34,8 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * The apply pod's own verification of its order: it reads every source again, derives the review again, compares it and
- * counts the votes.
+ * The apply pod's own verification of its order: it reads every source again, derives the review, compares it and
+ * counts the votes. A second look derives the review again only if an input differs.
  */
 final class OrderObservation {
     private final Ports ports;
@@ -44,12 +45,14 @@ final class OrderObservation {
     private Optional<Set<String>> secrets = Optional.empty();
     private boolean isImport;
     private final EarlierRounds earlier;
+    private final PreviewCache previews;
 
     OrderObservation(Ports ports, GateDependencies parts, GateSubject subject, RunApi.Assignment assignment) {
         this.ports = ports;
         this.parts = parts;
         this.subject = subject;
         this.assignment = assignment;
+        this.previews = new PreviewCache(ports.rounds());
         this.earlier = new EarlierRounds(
                 ports.rounds(),
                 round -> assignment.earlierPlans().stream()
@@ -149,7 +152,7 @@ final class OrderObservation {
     }
 
     private Look judged(ChangeContext context, ChangeBranch.Standing standing, RoundSources sources) {
-        Preview preview = ports.rounds().derive(sources);
+        Preview preview = previews.derive(sources);
         switch (parts.judge().compare(context, standing, sources.plan(), preview)) {
             case PreviewCheck.Differs differs -> {
                 return Look.stops(differs.what());
