@@ -9,6 +9,8 @@ pullPolicy: IfNotPresent
 # For how many stacks a plan and a render run stand by, started before anybody asks: those that were worked on last, for fifteen
 # minutes. The next review comes in half the time; each pair asks its nodes for 0.9 GiB of memory, with providers for 2.4. 0 for none.
 standbyStacks: 2
+# How many changes are scanned and planned at a time, from 1 to 40. The others wait in the plan queue. Allow about two processors for each.
+concurrentPlans: 8
 # How many megabytes of the cluster's etcd (2 GB unless you gave it more) states and plans may take, 20 at least. Plans get half of it,
 # and none is made while they have that. States are always stored, and deleted only by a policy's stateRetention; `holdpoint doctor` says when four fifths are taken.
 custodyMegabytes: 200

@@ -45,6 +45,7 @@ spec:
         - {name: HOLDPOINT_STATES_KEY, value: "${statesKey}"}
         - {name: HOLDPOINT_KEYS, value: "${keys}"}
         - {name: HOLDPOINT_STANDBY_STACKS, value: "${standbyStacks}"}
+        - {name: HOLDPOINT_CONCURRENT_PLANS, value: "8"}
         - {name: HOLDPOINT_CUSTODY_MEGABYTES, value: "${custodyMegabytes}"}
         - {name: POD_NAME, valueFrom: {fieldRef: {fieldPath: metadata.name}}}
         - {name: POD_IP, valueFrom: {fieldRef: {fieldPath: status.podIP}}}

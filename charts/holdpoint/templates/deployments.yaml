@@ -48,6 +48,7 @@ spec:
         - {name: HOLDPOINT_STATES_KEY, value: "{{ .Values.statesKey }}"}
         - {name: HOLDPOINT_KEYS, value: "{{ .Values.keys | default "secrets" }}"}
         - {name: HOLDPOINT_STANDBY_STACKS, value: "{{ .Values.standbyStacks }}"}
+        - {name: HOLDPOINT_CONCURRENT_PLANS, value: {{ .Values.concurrentPlans | default 8 | quote }}}
         - {name: HOLDPOINT_CUSTODY_MEGABYTES, value: "{{ .Values.custodyMegabytes }}"}
         - {name: POD_NAME, valueFrom: {fieldRef: {fieldPath: metadata.name}}}
         - {name: POD_IP, valueFrom: {fieldRef: {fieldPath: status.podIP}}}

@@ -57,6 +57,9 @@ class ChartTest {
             Map.entry("LOG_LEVEL, value: info", "LOG_LEVEL, value: {{ .Values.logLevel | default \"info\" | quote }}"),
             Map.entry(
                     "LOG_FORMAT, value: text", "LOG_FORMAT, value: {{ .Values.logFormat | default \"text\" | quote }}"),
+            Map.entry(
+                    "CONCURRENT_PLANS, value: \"8\"",
+                    "CONCURRENT_PLANS, value: {{ .Values.concurrentPlans | default 8 | quote }}"),
             Map.entry("${standbyStacks}", "{{ .Values.standbyStacks }}"),
             Map.entry("${custodyMegabytes}", "{{ .Values.custodyMegabytes }}"),
             Map.entry("${rosterPin}", "{{ required \"rosterPin: the first roster's fingerprint\" .Values.rosterPin }}"),

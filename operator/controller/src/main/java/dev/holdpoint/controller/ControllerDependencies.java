@@ -12,4 +12,5 @@ record ControllerDependencies(
         RunReports reports,
         StackQueue neighbours,
         Successions successions,
+        PlanTurns turns,
         SshSigner operator) {}

@@ -14,6 +14,7 @@ import dev.holdpoint.core.flow.Judgement;
 import dev.holdpoint.core.flow.LazyFact;
 import dev.holdpoint.core.flow.Objection;
 import dev.holdpoint.core.flow.QueuePosition;
+import dev.holdpoint.core.flow.QueueTurn;
 import dev.holdpoint.core.flow.Run;
 import dev.holdpoint.core.flow.SettingsStanding;
 import dev.holdpoint.core.flow.SourceStatus;
@@ -59,6 +60,7 @@ final class ControllerObserver {
     private final UploadCheck uploads;
     private final StackQueue neighbours;
     private final Successions successions;
+    private final PlanTurns turns;
     private final WaitingRenders waiting;
     private final SshSigner operator;
     private final Changes changes;
@@ -81,6 +83,7 @@ final class ControllerObserver {
         this.uploads = new UploadCheck(ports.stateStore(), ports.rounds());
         this.neighbours = parts.neighbours();
         this.successions = parts.successions();
+        this.turns = parts.turns();
         this.waiting = new WaitingRenders(ports.runs(), System::nanoTime);
         this.operator = parts.operator();
     }
@@ -88,7 +91,14 @@ final class ControllerObserver {
     ControllerObservation observe(InfrastructureChange change) {
         FlowPhase stage = Phases.stage(change.getStatus() == null ? null : change.getStatus().phase);
         if (stage == FlowPhase.NEW) {
-            return bare(change, stage, new SettingsStanding.InForce(""));
+            return queued(change, stage, turns.ask(change, false));
+        }
+        boolean unplanned = stage == FlowPhase.PENDING || stage == FlowPhase.OPEN || stage == FlowPhase.PLANNING;
+        // A split change may have to withdraw its members, which takes a full observation.
+        Optional<QueueTurn.Waiting> inLine =
+                unplanned && !ParentChanges.isSplit(change) ? turns.waiting(change) : Optional.empty();
+        if (inLine.isPresent()) {
+            return queued(change, stage, inLine.get());
         }
         return switch (contextLoader.of(change)) {
             case ChangeContextLoader.Found.Missing(var why, var next) ->
@@ -96,6 +106,13 @@ final class ControllerObserver {
             case ChangeContextLoader.Found.Set(var context) ->
                 stage.isEnd() ? ended(context, stage) : living(context, stage);
         };
+    }
+
+    /** Reads neither Git nor settings, so a waiting change takes no CPU from those that have their turn. */
+    private ControllerObservation queued(InfrastructureChange change, FlowPhase stage, QueueTurn turn) {
+        SnapshotBuilder facts = new SnapshotBuilder(stage, new SettingsStanding.InForce(""));
+        facts.turn = new LazyFact<>(() -> turn);
+        return facts.withoutRound(change, successions);
     }
 
     /** Everything unknown reads as "an earlier stage". */
@@ -183,6 +200,8 @@ final class ControllerObserver {
         facts.lane = stage == FlowPhase.APPROVED && facts.apply instanceof ApplyRun.NotStarted
                 ? neighbours.lane(context)
                 : StackQueue.atWork(context).orElseGet(QueuePosition.Clear::new);
+        facts.turn = new LazyFact<>(() ->
+                turns.ask(context.change(), stage == FlowPhase.PLANNING && facts.lane instanceof QueuePosition.Clear));
         return new ControllerObservation(
                 facts.snapshot(context.change(), successions),
                 facts.context,

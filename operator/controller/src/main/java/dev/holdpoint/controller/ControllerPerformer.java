@@ -119,6 +119,7 @@ final class ControllerPerformer {
                     s.findings = null;
                 });
             }
+            case Step.AwaitTurn wait -> Outcome.DONE;
             case Step.AwaitPermission wait -> Outcome.DONE;
             case Step.AwaitPullRequest wait -> Outcome.DONE;
             case Step.AwaitGroup wait -> Outcome.DONE;

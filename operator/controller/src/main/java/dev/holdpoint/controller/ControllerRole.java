@@ -36,6 +36,7 @@ final class ControllerRole implements Role {
     private final ControllerPerformer performer;
     private final StatusWriter reporter;
     private final Successions successions;
+    private final PlanTurns turns;
     private final Clock clock;
 
     ControllerRole(
@@ -43,7 +44,9 @@ final class ControllerRole implements Role {
             ControllerPerformer performer,
             StatusWriter reporter,
             Successions successions,
+            PlanTurns turns,
             Clock clock) {
+        this.turns = turns;
         this.observer = observer;
         this.performer = performer;
         this.reporter = reporter;
@@ -58,11 +61,21 @@ final class ControllerRole implements Role {
 
     @Override
     public Duration reconcile(InfrastructureChange change) {
+        try {
+            return step(change);
+        } catch (RuntimeException e) {
+            turns.failed(change);
+            throw e;
+        }
+    }
+
+    private Duration step(InfrastructureChange change) {
         successions.note(change);
         ControllerObservation seen = observer.observe(change);
         Instant now = clock.instant();
         FlowDecision<Step> decision = Flow.decide(seen.snapshot(), now);
         Outcome outcome = performer.perform(decision.step(), seen);
+        turns.stepped(change, seen.snapshot(), decision.step(), outcome);
         boolean written = report(change, seen, decision, outcome);
         if (outcome.until().isPresent()) {
             return RequeueIntervals.until(outcome.until().get(), now);
@@ -83,6 +96,7 @@ final class ControllerRole implements Role {
         return reporter.report(change, next, message, status -> {
             branch(status, change, seen);
             merged(status, seen);
+            status.queue = turns.status(change).orElse(null);
             if (decision.step() instanceof Step.StartPlan || decision.step() instanceof Step.AwaitPermission) {
                 status.permission =
                         seen.gate().get().map(CapabilityGate::status).orElse(null);
@@ -139,8 +153,10 @@ final class ControllerRole implements Role {
         if (outcome.trouble().isPresent()) {
             return RequeueIntervals.AGAIN;
         }
-        // A tag, or an update of status.pullRequest or of a related change, ends these waits early.
-        if (step instanceof Step.AwaitPermission || step instanceof Step.FollowMembers) {
+        // A tag, the plan queue, or an update of status.pullRequest or of a related change, ends these waits early.
+        if (step instanceof Step.AwaitPermission
+                || step instanceof Step.AwaitTurn
+                || step instanceof Step.FollowMembers) {
             return RequeueIntervals.IDLE;
         }
         if (step instanceof Step.AwaitPullRequest || step instanceof Step.AwaitGroup) {

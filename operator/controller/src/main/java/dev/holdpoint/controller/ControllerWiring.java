@@ -13,6 +13,7 @@ import dev.holdpoint.controller.settings.SettingsReporter;
 import dev.holdpoint.controller.unapplied.BaseBranchWatcher;
 import dev.holdpoint.controller.unapplied.UnappliedChanges;
 import dev.holdpoint.core.approval.SshSigner;
+import dev.holdpoint.ports.Installation;
 import dev.holdpoint.ports.RunApi;
 import dev.holdpoint.reconcile.BudgetedRole;
 import dev.holdpoint.reconcile.ChangeReconciler;
@@ -51,8 +52,13 @@ public final class ControllerWiring {
     private final Runnable settingsMoved;
     private final ChangePoller watch;
     private final ForgePoller poller;
+    private final PlanTurns turns;
 
     public ControllerWiring(RoleDependencies parts, SshSigner operator) {
+        this(parts, operator, Installation.USUAL_CONCURRENT_PLANS);
+    }
+
+    public ControllerWiring(RoleDependencies parts, SshSigner operator, int concurrentPlans) {
         RecentSettings recent = new RecentSettings(parts.ports().settings(), System::nanoTime);
         Ports ports = parts.ports().with(recent);
         Changes changes = new Changes(parts.client());
@@ -61,6 +67,7 @@ public final class ControllerWiring {
         RenderCache renders = new RenderCache();
         RunReports reports = new RunReports();
         Successions successions = new Successions(changes, this::wake);
+        this.turns = new PlanTurns(concurrentPlans, changes, this::wake, ports.clock());
         RoundReader rounds = new RoundReader(ports, renders);
         ControllerDependencies shared = new ControllerDependencies(
                 branches,
@@ -69,6 +76,7 @@ public final class ControllerWiring {
                 new StackQueue(
                         changes, parts.ports().stateStore(), parts.ports().clock()),
                 successions,
+                turns,
                 operator);
         WarmPoolRefill next = new WarmPoolRefill(ports.runs(), ports.steady());
         GroupMerges merges = new GroupMerges(new IntakeMerges(new IntakeEdits(), operator, ports.clock()), changes);
@@ -98,6 +106,7 @@ public final class ControllerWiring {
                         splitter),
                 reporter,
                 successions,
+                turns,
                 ports.clock());
         this.reconciler = new ChangeReconciler(
                 new GroupWakes(new BudgetedRole(role, rounds.memoryBudget()), changes, this::wake), changes);
@@ -124,6 +133,7 @@ public final class ControllerWiring {
         Housekeeping housekeeping = Housekeeping.of(
                 // First: the refs that the poller has just fetched are still cached.
                 new Housekeeping.Task("unapplied-commits", baseBranches),
+                new Housekeeping.Task("plan-queue", this::tendPlanQueue),
                 new Housekeeping.Task("settings", settings),
                 new Housekeeping.Task("orphans", orphans::runs),
                 new Housekeeping.Task("next-runs", next::tend),
@@ -176,6 +186,11 @@ public final class ControllerWiring {
     /** Drops what was cached of the settings. {@link #watch} calls it when they change. */
     public void settingsMoved() {
         settingsMoved.run();
+    }
+
+    /** Passes on the turns of deleted and stuck changes. {@link #watch} runs it after each poll. */
+    public void tendPlanQueue() {
+        turns.tend();
     }
 
     /** Opens changes for unapplied commits. {@link #watch} runs it after each poll. */

@@ -14,6 +14,7 @@ import dev.holdpoint.core.flow.ImportStatus;
 import dev.holdpoint.core.flow.Judgement;
 import dev.holdpoint.core.flow.LazyFact;
 import dev.holdpoint.core.flow.QueuePosition;
+import dev.holdpoint.core.flow.QueueTurn;
 import dev.holdpoint.core.flow.Run;
 import dev.holdpoint.core.flow.SettingsStanding;
 import dev.holdpoint.core.flow.SourceStatus;
@@ -55,6 +56,7 @@ final class SnapshotBuilder {
     LazyFact<GroupFlow> group = new LazyFact<>(() -> new GroupFlow(List.of()));
     LazyFact<Optional<CapabilityGate>> gate = new LazyFact<>(Optional::empty);
     LazyFact<List<String>> unplannedMembers = new LazyFact<>(List::of);
+    LazyFact<QueueTurn> turn = new LazyFact<>(QueueTurn.Granted::new);
     Optional<ChangeContext> context = Optional.empty();
 
     SnapshotBuilder(FlowPhase stage, SettingsStanding settings) {
@@ -125,6 +127,7 @@ final class SnapshotBuilder {
                 split.facts(),
                 group,
                 new LazyFact<>(() -> gate.get().filter(CapabilityGate::isClosed).map(CapabilityGate::waiting)),
-                unplannedMembers);
+                unplannedMembers,
+                turn);
     }
 }

@@ -63,6 +63,11 @@ class PlanningChangeTest {
                         world.ports().stateStore(),
                         world.ports().clock()),
                 new Successions(new Changes(world.kube.client()), (namespace, name) -> {}),
+                new PlanTurns(
+                        1,
+                        world.changes(),
+                        (namespace, name) -> {},
+                        world.ports().clock()),
                 world.shop.key("ada"));
         return new ControllerObserver(
                         world.ports(),

@@ -1,6 +1,7 @@
 package dev.holdpoint.ports;
 
 import java.net.URI;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -57,6 +58,19 @@ public record Installation(
     /** Bytes. */
     public static final long USUAL_CUSTODY = 200_000_000;
 
+    /** Environment of the operator: how many changes are planned at a time; empty for {@link #USUAL_CONCURRENT_PLANS}. */
+    public static final String CONCURRENT_PLANS = "HOLDPOINT_CONCURRENT_PLANS";
+
+    public static final int USUAL_CONCURRENT_PLANS = 8;
+
+    /** A run namespace's quota is 50 pods, which leaves room for the warm pool and a drift check. */
+    public static final int MAX_CONCURRENT_PLANS = 40;
+
+    /** Environment of retention: see {@link #finishedChangeAge}. */
+    public static final String FINISHED_CHANGE_DAYS = "HOLDPOINT_FINISHED_CHANGE_DAYS";
+
+    private static final int MIN_FINISHED_CHANGE_DAYS = 30;
+    private static final int MAX_FINISHED_CHANGE_DAYS = 3650;
     private static final long MEGABYTE = 1_000_000;
     private static final Pattern MEGABYTES = Pattern.compile("([2-9][0-9]|[1-9][0-9]{2,5})?");
     private static final String AWS_KMS = "aws-kms";
@@ -151,6 +165,30 @@ public record Installation(
         String megabytes = environment.getOrDefault(CUSTODY, "");
         check(MEGABYTES.matcher(megabytes).matches(), CUSTODY, "a number from 20 to 999999", megabytes);
         return megabytes.isEmpty() ? USUAL_CUSTODY : Long.parseLong(megabytes) * MEGABYTE;
+    }
+
+    /** @throws Stalled if the value has another form */
+    public static int concurrentPlans(Map<String, String> environment) {
+        String plans = environment.getOrDefault(CONCURRENT_PLANS, "");
+        return plans.isEmpty() ? USUAL_CONCURRENT_PLANS : number(CONCURRENT_PLANS, plans, 1, MAX_CONCURRENT_PLANS);
+    }
+
+    /**
+     * How long a finished change stays after the ledger has its end; empty to keep them all.
+     *
+     * @throws Stalled if the value has another form
+     */
+    public static Optional<Duration> finishedChangeAge(Map<String, String> environment) {
+        return Optional.of(environment.getOrDefault(FINISHED_CHANGE_DAYS, ""))
+                .filter(days -> !days.isEmpty() && !days.equals("0"))
+                .map(days -> Duration.ofDays(
+                        number(FINISHED_CHANGE_DAYS, days, MIN_FINISHED_CHANGE_DAYS, MAX_FINISHED_CHANGE_DAYS)));
+    }
+
+    private static int number(String name, String text, int least, int most) {
+        int number = text.matches("[0-9]{1,9}") ? Integer.parseInt(text) : -1;
+        check(number >= least && number <= most, name, "a number from " + least + " to " + most, text);
+        return number;
     }
 
     private static int stacks(String number) {

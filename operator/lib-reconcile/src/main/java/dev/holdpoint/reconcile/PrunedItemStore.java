@@ -1,5 +1,6 @@
 package dev.holdpoint.reconcile;
 
+import dev.holdpoint.api.ChangeSource;
 import dev.holdpoint.api.ChangeSpec;
 import dev.holdpoint.api.ChangeStatus;
 import dev.holdpoint.api.InfrastructureChange;
@@ -40,6 +41,12 @@ public final class PrunedItemStore extends TransformingItemStore<InfrastructureC
         outline.getSpec().stacks = change.getSpec().stacks;
         if (change.getStatus() != null) {
             outline.setStatus(of(change.getStatus()));
+            if (change.getStatus().queue != null) {
+                // A new leader restores the plan queue from the outlines.
+                outline.getStatus().queue = change.getStatus().queue;
+                outline.getSpec().requester = change.getSpec().askedBy();
+                outline.getSpec().source = new ChangeSource();
+            }
         }
         return outline;
     }

@@ -82,6 +82,7 @@ final class SystemShape {
         return "e.name in ['POD_IP', 'POD_NAME'] || " + PodIdentity.VARIABLE + " || "
                 + values.pods().outboundVariable() + " || (!has(e.valueFrom) && ("
                 + "e.name in ['HOLDPOINT_IMAGE_PULL_POLICY', 'HOLDPOINT_STANDBY_STACKS', 'HOLDPOINT_CUSTODY_MEGABYTES',"
+                + " 'HOLDPOINT_CONCURRENT_PLANS', 'HOLDPOINT_FINISHED_CHANGE_DAYS',"
                 + " 'HOLDPOINT_LOG_LEVEL', 'HOLDPOINT_LOG_FORMAT', 'HOLDPOINT_RUN_PODS', 'MALLOC_ARENA_MAX']"
                 + " || (e.name == 'HOLDPOINT_IMAGE' && e.?value.orValue('') == c.image)"
                 + installed("HOLDPOINT_KEYS", values.keys())

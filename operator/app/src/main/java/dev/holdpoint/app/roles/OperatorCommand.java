@@ -5,6 +5,7 @@ import dev.holdpoint.app.credentials.RoleCredentials;
 import dev.holdpoint.app.credentials.RoleFiles;
 import dev.holdpoint.controller.ControllerWiring;
 import dev.holdpoint.git.RecentRefs;
+import dev.holdpoint.ports.Installation;
 import dev.holdpoint.ports.Repository;
 import dev.holdpoint.ports.RunEndpoint;
 import dev.holdpoint.reconcile.RoleDependencies;
@@ -35,7 +36,8 @@ public final class OperatorCommand extends RoleCommand {
 
     @Override
     Working assemble(RoleDependencies parts, Adapters adapters, RoleFiles files, RoleCredentials credentials) {
-        ControllerWiring controller = new ControllerWiring(parts, files.signer(RoleFiles.KEY));
+        ControllerWiring controller =
+                new ControllerWiring(parts, files.signer(RoleFiles.KEY), Installation.concurrentPlans(System.getenv()));
         ReaderRunApi desk = ReaderRunApi.of(controller.desk(), parts, credentials);
         return new Working(
                 Map.of("changes", controller.reconciler(), "pull-requests", controller.pullRequests()),

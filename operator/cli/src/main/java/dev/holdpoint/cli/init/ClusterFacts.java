@@ -6,6 +6,7 @@ import dev.holdpoint.kubernetes.KubeFailure;
 import dev.holdpoint.kubernetes.storage.StateClient;
 import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.ports.Unavailable;
+import io.fabric8.kubernetes.api.model.ListOptionsBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -21,6 +22,7 @@ import java.util.regex.Pattern;
  *
  * @param user the caller's Kubernetes user name; empty if the cluster was not asked
  * @param values the chart values that follow from it
+ * @param concurrentPlans empty if the nodes are unknown
  * @param warnings about the values that could not be found
  */
 record ClusterFacts(
@@ -28,6 +30,7 @@ record ClusterFacts(
         Optional<String> user,
         String installer,
         Map<String, List<String>> values,
+        Optional<Integer> concurrentPlans,
         List<String> warnings) {
     private static final Pattern USER = Pattern.compile("[A-Za-z0-9@._:/|+=~-]{1,253}");
 
@@ -48,6 +51,7 @@ record ClusterFacts(
                             "--no-cluster needs --installer USER; `kubectl auth whoami` prints that user's name",
                             ClusterFacts::user),
                     Map.of(),
+                    Optional.empty(),
                     List.of(
                             "The cluster was not asked for its own user names. On Gardener or the like, set controllerManagers and schedulers before you install."));
         }
@@ -60,6 +64,17 @@ record ClusterFacts(
                     Optional.of(user),
                     user(Objects.requireNonNullElse(options.installer, user)),
                     values(client, warnings),
+                    permitted(
+                                    "concurrentPlans",
+                                    warnings,
+                                    () -> KubeFailure.of(
+                                            "list the nodes",
+                                            () -> client.nodes()
+                                                    .list(new ListOptionsBuilder()
+                                                            .withLimit(PlanCapacity.ENOUGH_NODES)
+                                                            .build())
+                                                    .getItems()))
+                            .flatMap(PlanCapacity::of),
                     warnings);
         } catch (UserError | Stalled e) {
             throw InitContext.wrong(e.getMessage() + otherwise);

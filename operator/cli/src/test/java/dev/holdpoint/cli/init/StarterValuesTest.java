@@ -23,7 +23,12 @@ import picocli.CommandLine.Model.CommandSpec;
 class StarterValuesTest {
     private static final String IMAGE = "example.com/holdpoint@sha256:" + "0".repeat(64);
     private static final ClusterFacts GARDENER = new ClusterFacts(
-            Optional.empty(), Optional.empty(), "ada", Map.of("schedulers", List.of("found")), List.of());
+            Optional.empty(),
+            Optional.empty(),
+            "ada",
+            Map.of("schedulers", List.of("found")),
+            Optional.of(24),
+            List.of());
 
     @TempDir
     private Path home;
@@ -67,7 +72,7 @@ class StarterValuesTest {
         assertThat(values.toString().replace('"', '\''))
                 .isEqualTo(
                         "{'image':'" + IMAGE
-                                + "','installers':['ada'],'hardening':'Audit','schedulers':['found'],"
+                                + "','installers':['ada'],'hardening':'Audit','schedulers':['found'],'concurrentPlans':24,"
                                 + "'console':{'enabled':true},'replicas':1,"
                                 + "'webhooks':{'operator':true,'attestor':true},'joiners':['a','b=c'],'metrics':{'dashboard':{'labels':{'example.com/x':'007'}}}}");
     }

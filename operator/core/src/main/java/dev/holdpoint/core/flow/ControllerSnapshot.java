@@ -38,6 +38,7 @@ import java.util.Optional;
  * @param group the stacks that are planned together with this one; no members if it is planned alone
  * @param missingPermission why the commit may not be planned yet; empty if it needs no permission or has it
  * @param unplannedMembers the other stacks of a split change that have no plan yet, if this change's commit is on no branch
+ * @param turn the change's turn in the plan queue; reading it joins the queue
  */
 public record ControllerSnapshot(
         FlowPhase stage,
@@ -68,4 +69,5 @@ public record ControllerSnapshot(
         SplitView split,
         LazyFact<GroupFlow> group,
         LazyFact<Optional<Hold>> missingPermission,
-        LazyFact<List<String>> unplannedMembers) {}
+        LazyFact<List<String>> unplannedMembers,
+        LazyFact<QueueTurn> turn) {}

@@ -28,7 +28,11 @@ public final class Flow {
     /** Decides the one next step. */
     public static FlowDecision<Step> decide(ControllerSnapshot seen, Instant now) {
         return switch (seen.stage()) {
-            case NEW -> decision(new Step.Accept(), "accepted", Actor.HOLDPOINT);
+            case NEW ->
+                decision(
+                        new Step.Accept(),
+                        seen.turn().get() instanceof QueueTurn.Waiting waiting ? waiting.message() : "accepted",
+                        Actor.HOLDPOINT);
             case PENDING -> early(seen, now, Flow::pending);
             case OPEN -> early(seen, now, Flow::open);
             case PLANNING ->
@@ -73,9 +77,17 @@ public final class Flow {
             return decision(new Step.End(FlowPhase.EXPIRED), EXPIRED, Actor.NOBODY);
         }
         return switch (seen.settings()) {
-            case SettingsStanding.InForce in -> otherwise.apply(seen);
+            case SettingsStanding.InForce in -> inTurn(seen, otherwise.apply(seen));
             case SettingsStanding.NotInForce not -> decision(new Step.Wait(), not.why(), not.next());
         };
+    }
+
+    /** Scans, pushes, the pull request and every run follow from these two steps, so only they wait for a turn. */
+    private static FlowDecision<Step> inTurn(ControllerSnapshot seen, FlowDecision<Step> decision) {
+        boolean costly = decision.step() instanceof Step.BuildBranch || decision.step() instanceof Step.StartPlan;
+        return costly && seen.turn().get() instanceof QueueTurn.Waiting waiting
+                ? decision(new Step.AwaitTurn(), waiting.message(), Actor.HOLDPOINT)
+                : decision;
     }
 
     private static boolean isGoneUnclaimed(ApplyRun apply) {

@@ -52,6 +52,9 @@ public sealed interface Step {
     /** List the capabilities that a person must allow before the plan. */
     record AwaitPermission() implements Step {}
 
+    /** Wait for a turn in the plan queue. */
+    record AwaitTurn() implements Step {}
+
     /** Wait for an update of the pull request. */
     record AwaitPullRequest() implements Step {}
 

@@ -83,7 +83,10 @@ final class Transcript {
                         new LazyFact<>(() -> expensive(f, "members").map(why -> new Hold(why, Actor.APPROVERS)))),
                 new LazyFact<>(() -> group(f)),
                 new LazyFact<>(() -> expensive(f, "permission").map(why -> new Hold(why, Actor.APPROVERS))),
-                new LazyFact<>(() -> expensive(f, "unplanned").stream().toList()));
+                new LazyFact<>(() -> expensive(f, "unplanned").stream().toList()),
+                new LazyFact<>(() -> expensive(f, "position")
+                        .<QueueTurn>map(it -> new QueueTurn.Waiting(Integer.parseInt(it)))
+                        .orElseGet(QueueTurn.Granted::new)));
     }
 
     static AttestSnapshot attestor(Map<String, String> f) {

@@ -84,7 +84,8 @@ record StateText(ChangeStatus status) {
     /** The paragraphs below the first line, except for the {@link #branchRules}; empty or starting with an empty line. */
     String details() {
         return switch (status.phase) {
-            case Pending, Open, Planning, Applying -> blocked();
+            case Pending, Open, Planning -> queued() + blocked();
+            case Applying -> blocked();
             case AwaitingApproval, Approved -> (needsApprovals() ? blocked() : waiting()) + uncounted();
             case Refused -> "";
             case Applied -> needsPerson() ? notMerged() : "";
@@ -103,6 +104,20 @@ record StateText(ChangeStatus status) {
 
     private boolean needsPerson() {
         return "platform".equals(status.nextActor) || "requester".equals(status.nextActor);
+    }
+
+    /** A distant position is shown as a range, because a forge limits how often comments are edited. */
+    private String queued() {
+        if (status.queue == null || status.queue.position == null) {
+            return "";
+        }
+        int position = status.queue.position;
+        String place = position <= 3
+                ? "position " + position
+                : position <= 10
+                        ? "between positions 4 and 10"
+                        : position <= 30 ? "between positions 11 and 30" : "beyond position 30";
+        return "\nWaiting in the plan queue: " + place + ".\n";
     }
 
     private String blocked() {

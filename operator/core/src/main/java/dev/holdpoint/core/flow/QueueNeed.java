@@ -1,0 +1,56 @@
+package dev.holdpoint.core.flow;
+
+/** What a step means for its change's entry in the {@link PlanQueue}. A change has a turn only while Holdpoint works on it. */
+public enum QueueNeed {
+    /** A new round joins the queue at its end. */
+    JOIN,
+    /** The change keeps its turn or its position. */
+    KEEP,
+    /** The change gives up its turn until its stack is free, and keeps its priority. */
+    AFTER_APPLY,
+    /** The change is planned, has ended, or waits for a person or another change. */
+    LEAVE;
+
+    public static QueueNeed of(ControllerSnapshot seen, Step step) {
+        return switch (step) {
+            case Step.BeginPlanning(var round) -> round > seen.round() ? JOIN : KEEP;
+            case Step.Accept accept -> KEEP;
+            case Step.AwaitTurn wait -> KEEP;
+            case Step.BuildBranch build -> KEEP;
+            case Step.MarkOpen open -> KEEP;
+            case Step.Unsplit unsplit -> KEEP;
+            case Step.StartPlan start -> KEEP;
+            case Step.StartRender start -> KEEP;
+            case Step.PublishPreview publish -> KEEP;
+            case Step.Wait wait -> waiting(seen);
+            case Step.MarkAwaitingApproval mark -> LEAVE;
+            case Step.Refuse refuse -> LEAVE;
+            case Step.FollowMembers follow -> LEAVE;
+            case Step.AwaitPermission wait -> LEAVE;
+            case Step.AwaitGroup wait -> LEAVE;
+            case Step.AwaitPullRequest wait -> LEAVE;
+            case Step.StartApply apply -> LEAVE;
+            case Step.Merge merge -> LEAVE;
+            case Step.CleanUp clean -> LEAVE;
+            case Step.End end -> LEAVE;
+        };
+    }
+
+    private static QueueNeed waiting(ControllerSnapshot seen) {
+        if (seen.stage() != FlowPhase.PLANNING || seen.settings() instanceof SettingsStanding.NotInForce) {
+            return LEAVE;
+        }
+        Run run = seen.plan() instanceof Run.Delivered ? seen.render() : seen.plan();
+        QueueNeed unstarted = seen.lane() instanceof QueuePosition.Busy ? AFTER_APPLY : LEAVE;
+        return switch (run) {
+            case Run.Queued queued -> KEEP;
+            case Run.Running running -> KEEP;
+            case Run.Delivered delivered -> KEEP;
+            case Run.NotStarted not -> unstarted;
+            case Run.Vanished vanished -> unstarted;
+            case Run.Rejected rejected -> LEAVE;
+            case Run.Resting resting -> LEAVE;
+            case Run.Stalled stalled -> LEAVE;
+        };
+    }
+}
