@@ -2,8 +2,11 @@ package dev.holdpoint.git;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -12,8 +15,13 @@ import java.util.stream.Stream;
 import org.eclipse.jgit.internal.storage.file.FileRepository;
 import org.eclipse.jgit.lib.ObjectId;
 import org.eclipse.jgit.lib.ObjectInserter;
+import org.eclipse.jgit.lib.ObjectReader;
 import org.eclipse.jgit.lib.Ref;
 import org.eclipse.jgit.lib.StoredConfig;
+import org.eclipse.jgit.revwalk.RevCommit;
+import org.eclipse.jgit.revwalk.RevObject;
+import org.eclipse.jgit.revwalk.RevTag;
+import org.eclipse.jgit.revwalk.RevWalk;
 import org.eclipse.jgit.storage.file.FileRepositoryBuilder;
 import org.eclipse.jgit.transport.PackParser;
 
@@ -84,6 +92,81 @@ final class BoundedRepository extends FileRepository {
             kept.add(ref.getName().substring(KEPT.length()));
         }
         return kept;
+    }
+
+    /**
+     * Writes Git's {@code shallow} file from the objects that are here, and returns whether any history is missing.
+     *
+     * @param arrived commits that no ref keeps yet
+     */
+    boolean markShallow(Set<String> arrived) throws IOException {
+        Set<ObjectId> oldest = withMissingParents(arrived);
+        getObjectDatabase().setShallowCommits(oldest);
+        return !oldest.isEmpty();
+    }
+
+    private Set<ObjectId> withMissingParents(Set<String> more) throws IOException {
+        Set<ObjectId> found = new HashSet<>();
+        Set<ObjectId> seen = new HashSet<>();
+        Deque<ObjectId> open = new ArrayDeque<>(getAdditionalHaves());
+        Stream.concat(kept().stream(), more.stream()).map(ObjectId::fromString).forEach(open::add);
+        try (ObjectReader reader = withShallow(Set.of());
+                RevWalk walk = new RevWalk(reader)) {
+            walk.setRetainBody(false);
+            while (!open.isEmpty()) {
+                ObjectId id = open.remove();
+                if (!seen.add(id) || !reader.has(id)) {
+                    continue;
+                }
+                RevObject object = walk.parseAny(id);
+                if (object instanceof RevTag tag) {
+                    open.add(tag.getObject());
+                } else if (object instanceof RevCommit commit) {
+                    for (RevCommit parent : commit.getParents()) {
+                        if (reader.has(parent)) {
+                            open.add(parent);
+                        } else {
+                            found.add(commit.copy());
+                        }
+                    }
+                }
+            }
+        }
+        return found;
+    }
+
+    /**
+     * For JGit's negotiation with the remote. Over a shallow repository, its walk stops where history is missing, but the
+     * remote is not told so. An untrusted branch then brings only its own commits, and uses the same budget as elsewhere.
+     */
+    @Override
+    public ObjectReader newObjectReader() {
+        try {
+            return below.isEmpty()
+                            || below.get()
+                                    .getObjectDatabase()
+                                    .getShallowCommits()
+                                    .isEmpty()
+                    ? super.newObjectReader()
+                    : withShallow(withMissingParents(Set.of()));
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot read the local Git objects", e);
+        }
+    }
+
+    private ObjectReader withShallow(Set<ObjectId> roots) {
+        ObjectReader plain = getObjectDatabase().newReader();
+        return new ObjectReader.Filter() {
+            @Override
+            protected ObjectReader delegate() {
+                return plain;
+            }
+
+            @Override
+            public Set<ObjectId> getShallowCommits() {
+                return roots;
+            }
+        };
     }
 
     @Override

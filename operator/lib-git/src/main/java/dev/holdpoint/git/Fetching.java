@@ -31,7 +31,10 @@ final class Fetching {
     private final BoundedRepository local;
     private final GitRemote remote;
 
-    Fetching(Transport transport, BoundedRepository local, GitRemote remote) {
+    private final FetchDepth depth;
+
+    Fetching(Transport transport, BoundedRepository local, GitRemote remote, FetchDepth depth) {
+        this.depth = depth;
         this.transport = transport;
         this.local = local;
         this.remote = remote;
@@ -44,6 +47,7 @@ final class Fetching {
      */
     SortedMap<String, String> fetch(RefScope scope, BiPredicate<String, String> wanted, boolean keepOthers)
             throws IOException {
+        depth.limit(transport);
         try (FetchConnection connection = transport.openFetch(scope.specs())) {
             SortedMap<String, Ref> advertised = advertised(connection.getRefs(), scope);
             Set<String> kept = local.kept();
@@ -56,13 +60,15 @@ final class Fetching {
                 if (wanted.test(name, id)) {
                     keep.add(id);
                     // A pack that was lost since, however that came about, is fetched again.
-                    if (!kept.contains(id) || !local.getObjectDatabase().has(ref.getObjectId())) {
+                    if (!kept.contains(id)
+                            || !depth.covers(id)
+                            || !local.getObjectDatabase().has(ref.getObjectId())) {
                         missing.put(id, ref);
                     }
                 }
             });
             if (!missing.isEmpty()) {
-                connection.fetch(NullProgressMonitor.INSTANCE, missing.values(), Set.of(), null);
+                depth.fetch(transport, connection, missing.values());
             }
             keep(kept, keep);
             for (PackLock lock : connection.getPackLocks()) {

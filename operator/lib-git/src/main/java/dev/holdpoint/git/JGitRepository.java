@@ -49,6 +49,7 @@ public final class JGitRepository implements Repository, AutoCloseable {
     private final TrustedRefs trustedRefs;
     private final UntrustedRefs untrustedRefs;
 
+    private final FetchDepth depth;
     private final LocalReading reading;
     private final Repacker repacker;
     private final SingleFlight<Refs> fetches = new SingleFlight<>();
@@ -111,7 +112,8 @@ public final class JGitRepository implements Repository, AutoCloseable {
         LargeFiles.Search search = (ref, came, mostBytes) -> locally(() -> files.in(ref, came, mostBytes));
         this.trustedRefs = new TrustedRefs(remote, own, scope, this::fetchTrusted, search);
         this.untrustedRefs = new UntrustedRefs(remote, local, this::ask, scope, search);
-        this.reading = new LocalReading(local::current, remote, trustedRefs::whyMissing);
+        this.depth = scope.shallow() ? new FetchDepth.Shallow(own, this::fetch) : FetchDepth.FULL;
+        this.reading = new LocalReading(local::current, remote, depth, trustedRefs::whyMissing);
     }
 
     @Override
@@ -182,7 +184,8 @@ public final class JGitRepository implements Repository, AutoCloseable {
         return locally(() -> gitTransport.talk(into, most, (transport, session) -> {
             try {
                 return new UntrustedRefs.Came.All(
-                        new Fetching(transport, into, remote).fetch(about, wanted, keepOthers));
+                        new Fetching(transport, into, remote, into.equals(own) ? depth : FetchDepth.FULL)
+                                .fetch(about, wanted, keepOthers));
             } catch (TransportException e) {
                 if (TransportFailures.isTooLarge(e)) {
                     return new UntrustedRefs.Came.TooLarge();
@@ -290,6 +293,10 @@ public final class JGitRepository implements Repository, AutoCloseable {
 
     @Override
     public String write(CommitDraft draft) {
+        return locally(() -> depth.read(() -> insert(draft)));
+    }
+
+    private String insert(CommitDraft draft) throws IOException {
         try (ObjectInserter inserter = local.current().newObjectInserter();
                 ObjectReader reader = inserter.newReader()) {
             Optional<ObjectId> root = draft.tree().isPresent()
@@ -302,8 +309,6 @@ public final class JGitRepository implements Repository, AutoCloseable {
                     .name();
             inserter.flush();
             return commit;
-        } catch (IOException e) {
-            throw LocalReading.unusable(remote, e);
         }
     }
 }

@@ -39,6 +39,7 @@ final class LocalReading {
 
     private final Supplier<BoundedRepository> where;
     private final GitRemote remote;
+    private final FetchDepth depth;
 
     private final Function<String, Optional<String>> whyMissing;
 
@@ -46,7 +47,12 @@ final class LocalReading {
      * @param where the objects lie now
      * @param whyMissing by object id, the limit that kept an object from being fetched
      */
-    LocalReading(Supplier<BoundedRepository> where, GitRemote remote, Function<String, Optional<String>> whyMissing) {
+    LocalReading(
+            Supplier<BoundedRepository> where,
+            GitRemote remote,
+            FetchDepth depth,
+            Function<String, Optional<String>> whyMissing) {
+        this.depth = depth;
         this.whyMissing = whyMissing;
         this.where = where;
         this.remote = remote;
@@ -59,8 +65,8 @@ final class LocalReading {
     }
 
     private <T> T read(Reading<T> reading) {
-        try (ObjectReader reader = where.get().newObjectReader()) {
-            return reading.with(reader);
+        try {
+            return deepening(reading);
         } catch (MissingObjectException e) {
             throw whyMissing
                     .apply(e.getObjectId().name())
@@ -69,6 +75,14 @@ final class LocalReading {
         } catch (IOException e) {
             throw unusable(remote, e);
         }
+    }
+
+    private <T> T deepening(Reading<T> reading) throws IOException {
+        return depth.read(() -> {
+            try (ObjectReader reader = where.get().getObjectDatabase().newReader()) {
+                return reading.with(reader);
+            }
+        });
     }
 
     List<TreeEntry> tree(String commit, String folder) {
@@ -103,28 +117,26 @@ final class LocalReading {
     }
 
     boolean contains(String commit, String ancestor) {
-        return read(reader -> {
-            try (RevWalk walk = new RevWalk(reader)) {
-                walk.setRetainBody(false);
-                Optional<RevCommit> tip = commit(walk, commit);
-                Optional<RevCommit> below = commit(walk, ancestor);
-                return tip.isPresent() && below.isPresent() && walk.isMergedInto(below.get(), tip.get());
-            }
-        });
+        return isCommit(commit)
+                && isCommit(ancestor)
+                && read(reader -> {
+                    try (RevWalk walk = new RevWalk(reader)) {
+                        walk.setRetainBody(false);
+                        return walk.isMergedInto(commit(walk, ancestor), commit(walk, commit));
+                    }
+                });
     }
 
     List<String> mergeBases(String one, String other) {
+        if (!isCommit(one) || !isCommit(other)) {
+            return List.of();
+        }
         return read(reader -> {
             try (RevWalk walk = new RevWalk(reader)) {
                 walk.setRetainBody(false);
-                Optional<RevCommit> first = commit(walk, one);
-                Optional<RevCommit> second = commit(walk, other);
-                if (first.isEmpty() || second.isEmpty()) {
-                    return List.of();
-                }
                 walk.setRevFilter(RevFilter.MERGE_BASE);
-                walk.markStart(first.get());
-                walk.markStart(second.get());
+                walk.markStart(commit(walk, one));
+                walk.markStart(commit(walk, other));
                 List<String> bases = new ArrayList<>();
                 walk.forEach(base -> bases.add(base.name()));
                 return bases;
@@ -132,13 +144,24 @@ final class LocalReading {
         });
     }
 
-    /** A commit that is here; a commit that is not, or an id of something else, is none. */
-    private static Optional<RevCommit> commit(RevWalk walk, String id) throws IOException {
+    /** False for an object that no fetched ref has in its history, and for the id of a tree or a blob. */
+    private boolean isCommit(String id) {
         try {
-            return Optional.of(walk.parseCommit(ObjectId.fromString(id)));
+            return deepening(reader -> {
+                try (RevWalk walk = new RevWalk(reader)) {
+                    commit(walk, id);
+                    return true;
+                }
+            });
         } catch (MissingObjectException | IncorrectObjectTypeException e) {
-            return Optional.empty();
+            return false;
+        } catch (IOException e) {
+            throw unusable(remote, e);
         }
+    }
+
+    private static RevCommit commit(RevWalk walk, String id) throws IOException {
+        return walk.parseCommit(ObjectId.fromString(id));
     }
 
     SortedMap<String, Integer> touched(String from, String to) {

@@ -11,8 +11,9 @@ import org.eclipse.jgit.transport.RefSpec;
  *
  * @param names full names
  * @param prefixes of full names, each with its last slash
+ * @param shallow whether older commits are fetched only when a read needs them; for a short-lived process that pushes nothing
  */
-public record RefScope(List<String> names, List<String> prefixes) {
+public record RefScope(List<String> names, List<String> prefixes, boolean shallow) {
     static final String HEADS = "refs/heads/";
     static final String TAGS = "refs/tags/";
 
@@ -30,6 +31,11 @@ public record RefScope(List<String> names, List<String> prefixes) {
         prefixes = List.copyOf(prefixes);
     }
 
+    /** These refs with all their history. */
+    public RefScope(List<String> names, List<String> prefixes) {
+        this(names, prefixes, false);
+    }
+
     /**
      * What the operator and the attestor poll: the base branch, the ledger, the branches and approval tags of all changes,
      * modules, and the names of agents' branches. Any other ref is fetched only when a change names it.
@@ -45,7 +51,8 @@ public record RefScope(List<String> names, List<String> prefixes) {
         String own = "holdpoint/" + namespace + "/" + change;
         return new RefScope(
                 List.of(HEADS + baseBranch, LedgerFolder.BRANCH, HEADS + own, Repository.APPLIED),
-                List.of(Repository.MODULES, TAGS + own + "/"));
+                List.of(Repository.MODULES, TAGS + own + "/"),
+                true);
     }
 
     static RefScope only(String ref) {
