@@ -144,7 +144,7 @@ class CombinedHoldsTest {
     /** @param words of the status message; empty to wait for the phase Approved */
     private void attestUntil(String words) {
         for (int i = 0; i < 20; i++) {
-            attestor.reconciler().reconcile(roles.change(), null);
+            attestor.reconciler().step(roles.change());
             var status = roles.change().getStatus();
             if (words.isEmpty() ? status.phase == Phase.Approved : status.message.contains(words)) {
                 return;

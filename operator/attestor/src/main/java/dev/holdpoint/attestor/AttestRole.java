@@ -200,8 +200,7 @@ final class AttestRole implements Role {
                 seen.derived() instanceof PreviewCheck.None && !(seen.render() instanceof Run.Resting)
                         ? RequeueIntervals.RUNNING
                         : RequeueIntervals.IDLE;
-            case APPROVED -> RequeueIntervals.STARTING;
-            case APPLYING -> RequeueIntervals.RUNNING;
+            case APPROVED, APPLYING -> RequeueIntervals.RUNNING;
             case APPLIED, FAILED, WITHDRAWN, SUPERSEDED, EXPIRED ->
                 isOver(all) ? RequeueIntervals.OVER : RequeueIntervals.QUEUED;
             case NEW, PENDING, OPEN, PLANNING, REFUSED -> RequeueIntervals.IDLE;

@@ -10,6 +10,7 @@ import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.ledger.ReviewWitnessed;
 import dev.holdpoint.ports.Forge;
 import dev.holdpoint.ports.Forges;
+import dev.holdpoint.ports.Lagging;
 import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.ports.Unavailable;
 import dev.holdpoint.reconcile.BoundedCache;
@@ -112,7 +113,7 @@ final class ReviewReader {
     /** The number in the status is the controller's word, so the pull request must prove to be that of this change's branch. */
     private Reading read(ChangeContext context, InfrastructurePlan plan) {
         long number =
-                watch(context).orElseThrow(() -> new Unavailable("reviews are counted once the pull request is open"));
+                watch(context).orElseThrow(() -> new Lagging("reviews are counted once the pull request is open"));
         Forge forge = forges.of(context.settings().repository());
         PullRequestSource source = context.change().getSpec().source.pullRequest;
         if (source != null) {

@@ -14,6 +14,7 @@ import dev.holdpoint.core.flow.QueuePosition;
 import dev.holdpoint.core.flow.Run;
 import dev.holdpoint.core.flow.Step;
 import dev.holdpoint.reconcile.ChangeConditions;
+import dev.holdpoint.reconcile.ChangeStep;
 import dev.holdpoint.reconcile.Outcome;
 import dev.holdpoint.reconcile.Phases;
 import dev.holdpoint.reconcile.RequeueIntervals;
@@ -82,7 +83,7 @@ final class ControllerRole implements Role {
         }
         return written && decision.step() instanceof Step.FollowMembers
                 ? RequeueIntervals.AT_ONCE
-                : again(seen.snapshot(), decision.step(), outcome, now);
+                : again(seen.snapshot(), decision.step(), outcome);
     }
 
     private boolean report(
@@ -102,11 +103,29 @@ final class ControllerRole implements Role {
                         seen.gate().get().map(CapabilityGate::status).orElse(null);
             }
             previousRound(status, change, decision);
+            timings(status, seen, decision.step(), outcome);
             if (isOver(seen.snapshot())) {
                 ChangeConditions.recorded(status, change.getMetadata().getGeneration(), clock.instant());
             }
             outcome.edit().ifPresent(edit -> edit.accept(status));
         });
+    }
+
+    /** The steps that end without a new phase. */
+    private void timings(ChangeStatus status, ControllerObservation seen, Step step, Outcome outcome) {
+        if (step instanceof Step.StartPlan && outcome.trouble().isEmpty()) {
+            ChangeStep.PREPARE.ended(status, clock.instant());
+        }
+        if (seen.snapshot().plan() instanceof Run.Delivered) {
+            ChangeStep.PLAN.ended(status, clock.instant());
+        }
+        if (seen.preview().isPresent()) {
+            ChangeStep.REVIEW.ended(status, clock.instant());
+        }
+        // A change of an earlier release has no timings, and gets none at its end.
+        if (seen.snapshot().stage() == FlowPhase.APPLIED && seen.snapshot().merged() && status.timings != null) {
+            ChangeStep.MERGE.ended(status, clock.instant());
+        }
     }
 
     private void previousRound(ChangeStatus status, InfrastructureChange change, FlowDecision<Step> decision) {
@@ -149,7 +168,7 @@ final class ControllerRole implements Role {
     }
 
     /** When to look at it again, after what was seen and done. */
-    static Duration again(ControllerSnapshot seen, Step step, Outcome outcome, Instant now) {
+    static Duration again(ControllerSnapshot seen, Step step, Outcome outcome) {
         if (outcome.trouble().isPresent()) {
             return RequeueIntervals.AGAIN;
         }
@@ -163,15 +182,15 @@ final class ControllerRole implements Role {
             return RequeueIntervals.BEHIND;
         }
         if (!(step instanceof Step.Wait)) {
-            return step instanceof Step.StartRender
+            return step instanceof Step.StartRender || step instanceof Step.StartApply
                     ? RequeueIntervals.RUNNING
-                    : step instanceof Step.StartApply ? RequeueIntervals.STARTING : RequeueIntervals.AT_ONCE;
+                    : RequeueIntervals.AT_ONCE;
         }
         return switch (seen.stage()) {
-            case PLANNING -> planning(seen, now);
+            case PLANNING -> planning(seen);
             case APPLYING -> RequeueIntervals.RUNNING;
             case APPROVED ->
-                seen.lane() instanceof QueuePosition.Busy ? RequeueIntervals.QUEUED : RequeueIntervals.STARTING;
+                seen.lane() instanceof QueuePosition.Busy ? RequeueIntervals.QUEUED : RequeueIntervals.RUNNING;
             // The entry that records it wakes it.
             case APPLIED, FAILED, WITHDRAWN, SUPERSEDED, EXPIRED ->
                 !seen.recorded()
@@ -182,7 +201,7 @@ final class ControllerRole implements Role {
         };
     }
 
-    private static Duration planning(ControllerSnapshot seen, Instant now) {
+    private static Duration planning(ControllerSnapshot seen) {
         if (isBehind(seen)) {
             // An import that is refused, or starts to wait for a person, wakes no other change.
             return seen.stateImport() instanceof ImportStatus.Running
@@ -193,9 +212,7 @@ final class ControllerRole implements Role {
             // Settings that are signed wake it.
             return RequeueIntervals.IDLE;
         }
-        return seen.plan() instanceof Run.Queued queued
-                ? RequeueIntervals.queued(queued.since(), now)
-                : RequeueIntervals.RUNNING;
+        return RequeueIntervals.RUNNING;
     }
 
     /** Whether the plan waits for another apply of the stack, or for the import of its state. */

@@ -17,7 +17,6 @@ import dev.holdpoint.reconcile.ShopWorld;
 import dev.holdpoint.reconcile.round.RenderCache;
 import dev.holdpoint.reconcile.round.RoundReader;
 import dev.holdpoint.reconcile.runs.RunReports;
-import dev.holdpoint.testing.Shop;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
@@ -133,6 +132,6 @@ class EndedChangeTest {
     }
 
     private Duration again() {
-        return ControllerRole.again(seen(), new Step.Wait(), Outcome.DONE, Shop.NOW);
+        return ControllerRole.again(seen(), new Step.Wait(), Outcome.DONE);
     }
 }

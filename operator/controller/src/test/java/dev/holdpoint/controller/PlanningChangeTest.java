@@ -94,16 +94,12 @@ class PlanningChangeTest {
                         List.of("plan")));
     }
 
-    /** Its render pod starts when it has one, so it is looked for at once; where others have the room, that costs too much. */
     @Test
-    void a_plan_pod_without_a_node_is_looked_at_soon_and_then_now_and_then() {
+    void a_plan_pod_without_a_node_is_queued_and_not_polled() {
         plan(Optional.of(new Runs.Unstarted("")));
         ControllerSnapshot seen = seen();
         assertThat(seen.plan()).isEqualTo(new Run.Queued(1, Shop.NOW, ""));
-        assertThat(ControllerRole.again(seen, new Step.Wait(), Outcome.DONE, Shop.NOW))
-                .isEqualTo(RequeueIntervals.STARTING);
-        assertThat(ControllerRole.again(seen, new Step.Wait(), Outcome.DONE, Shop.NOW.plusSeconds(5)))
-                .isEqualTo(RequeueIntervals.QUEUED);
+        assertThat(ControllerRole.again(seen, new Step.Wait(), Outcome.DONE)).isEqualTo(RequeueIntervals.RUNNING);
     }
 
     @Test

@@ -8,6 +8,7 @@ import dev.holdpoint.core.approval.ForgeReview;
 import dev.holdpoint.core.text.Excerpt;
 import dev.holdpoint.ports.Forge;
 import dev.holdpoint.ports.ForgeIssues;
+import dev.holdpoint.ports.Lagging;
 import dev.holdpoint.ports.Unavailable;
 import java.time.Clock;
 import java.time.Duration;
@@ -148,7 +149,7 @@ public final class GitHubForge implements Forge {
                 .computeIfAbsent(number, any -> found.requiredDate())
                 .plus(MERGE_DETECTION);
         if (state == PullRequestState.Open && found.requiredDate().isBefore(until)) {
-            throw new Unavailable("waiting for GitHub to detect the merge");
+            throw new Lagging("waiting for GitHub to detect the merge");
         }
         return Optional.of("GitHub did not detect the merge, so this pull request shows as closed.");
     }

@@ -10,7 +10,7 @@ import dev.holdpoint.core.approval.Decision;
 import dev.holdpoint.core.approval.ForgeAccount;
 import dev.holdpoint.core.approval.ForgeReview;
 import dev.holdpoint.ports.Forge;
-import dev.holdpoint.ports.Unavailable;
+import dev.holdpoint.ports.Lagging;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -48,7 +48,7 @@ final class GitHubReviews {
         Optional<GitHubPushes> readable = GitHubPushes.of(api, pullRequest.body());
         GitHubPushes pushes = readable.orElse(new GitHubPushes(List.of(), head));
         if (readable.isPresent() && !pushes.isCurrent() && mayWait(rows, head, pullRequest.requiredDate())) {
-            throw new Unavailable("GitHub does not list the push of commit " + head + " yet; Holdpoint retries");
+            throw new Lagging("GitHub does not list the push of commit " + head + " yet; Holdpoint retries");
         }
         return rows.stream().map(row -> review(row, pushes, forge, number)).toList();
     }

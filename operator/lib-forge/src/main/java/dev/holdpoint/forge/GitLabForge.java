@@ -10,6 +10,7 @@ import dev.holdpoint.core.approval.ForgeReview;
 import dev.holdpoint.core.text.Excerpt;
 import dev.holdpoint.ports.Forge;
 import dev.holdpoint.ports.ForgeIssues;
+import dev.holdpoint.ports.Lagging;
 import dev.holdpoint.ports.Unavailable;
 import java.time.Clock;
 import java.time.Instant;
@@ -120,7 +121,7 @@ public final class GitLabForge implements Forge {
         }
         if (state == PullRequestState.Open
                 && !mergeRequest.at("/diff_refs/base_sha").asText("").equals(GitLabJson.head(mergeRequest))) {
-            throw new Unavailable("waiting for GitLab to detect the merge; if this stays, close the merge request");
+            throw new Lagging("waiting for GitLab to detect the merge; if this stays, close the merge request");
         }
         return Optional.of(
                 "GitLab did not detect the merge, so this merge request shows as closed. No action is needed.");

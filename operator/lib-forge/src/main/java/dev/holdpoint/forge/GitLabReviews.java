@@ -12,6 +12,7 @@ import dev.holdpoint.core.approval.Decision;
 import dev.holdpoint.core.approval.ForgeAccount;
 import dev.holdpoint.core.approval.ForgeReview;
 import dev.holdpoint.ports.Forge;
+import dev.holdpoint.ports.Lagging;
 import dev.holdpoint.ports.Unavailable;
 import java.time.Duration;
 import java.time.Instant;
@@ -60,7 +61,7 @@ final class GitLabReviews {
         notes = project.systemNotes(number);
         approvals = GitLabJson.list(api.get(path + "/approvals").body(), "/approved_by");
         if (GitLabJson.state(mergeRequest) == PullRequestState.Open && (isSyncing() || lagsBehindBranch())) {
-            throw new Unavailable("GitLab is still processing a push to merge request !" + number
+            throw new Lagging("GitLab is still processing a push to merge request !" + number
                     + "; Holdpoint retries. If this stays, ask GitLab's administrator to check its background jobs");
         }
         versions = GitLabVersions.of(api.all(path + "/versions"));

@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.holdpoint.api.PullRequestState;
 import dev.holdpoint.core.text.Excerpt;
 import dev.holdpoint.ports.Forge;
-import dev.holdpoint.ports.Unavailable;
+import dev.holdpoint.ports.Lagging;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -201,7 +201,7 @@ final class GitLabStatuses {
         String path = project.path() + "/statuses/" + commit;
         RestClient.Response response = api.send("POST", path, job, 400, 404, 409);
         if (response.status() == 409) {
-            throw new Unavailable("GitLab is updating another status of the commit; Holdpoint retries");
+            throw new Lagging("GitLab is updating another status of the commit; Holdpoint retries");
         }
         // Without references, no branch contains the commit, so no page shows its status.
         if (!response.ok() && !response.message().matches(".*(Cannot transition status|References for commit).*")) {

@@ -5,6 +5,7 @@ import dev.holdpoint.api.PullRequestState;
 import dev.holdpoint.core.approval.ForgeReview;
 import dev.holdpoint.ports.Forge;
 import dev.holdpoint.ports.ForgeIssues;
+import dev.holdpoint.ports.Lagging;
 import dev.holdpoint.ports.Unavailable;
 import java.time.Clock;
 import java.time.Duration;
@@ -182,7 +183,7 @@ public final class GiteaForge implements Forge {
         String advice =
                 "enable the merge style \"Manually merged\" in the repository's settings, and allow the operator's account to merge";
         if (api.get(repo).body().path("autodetect_manual_merge").asBoolean()) {
-            throw new Unavailable("waiting for the forge to detect the merge; if this stays, " + advice);
+            throw new Lagging("waiting for the forge to detect the merge; if this stays, " + advice);
         }
         return Optional.of("The forge did not let Holdpoint mark this pull request as merged: " + advice + ".");
     }

@@ -1,8 +1,8 @@
 package dev.holdpoint.forge;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.holdpoint.ports.Lagging;
 import dev.holdpoint.ports.Stalled;
-import dev.holdpoint.ports.Unavailable;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -30,7 +30,7 @@ final class GiteaPages {
             long total = response.headers().firstValueAsLong("X-Total-Count").orElse(-1);
             if (page > 1 && total != before) {
                 // Rows have moved between pages, so one may have been skipped.
-                throw new Unavailable("the forge's list changed while it was read; Holdpoint retries");
+                throw new Lagging("the forge's list changed while it was read; Holdpoint retries");
             }
             before = total;
             long covered = page * (largest == 0 ? SIZE : largest);

@@ -2,6 +2,7 @@ package dev.holdpoint.reconcile;
 
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
@@ -12,11 +13,23 @@ import java.util.concurrent.ConcurrentHashMap;
 final class Backoff {
     private static final Duration LONGEST = Duration.ofSeconds(30);
 
+    /** Their delays add up to seven seconds. */
+    private static final int LAGGING_ATTEMPTS = 7;
+
+    private final Map<String, Integer> lagging = new ConcurrentHashMap<>();
     private final Map<String, Duration> last = new ConcurrentHashMap<>();
 
     /** After a pass of this change, named with its namespace, that came to nothing. */
     Duration after(String change) {
         return last.merge(change, RequeueIntervals.AGAIN, (before, first) -> longer(before));
+    }
+
+    /** The delay after a service has lagged. Empty once it has lagged for so long that it counts as an outage. */
+    Optional<Duration> afterLag(String change) {
+        int attempt = lagging.merge(change, 1, Integer::sum);
+        return attempt > LAGGING_ATTEMPTS
+                ? Optional.empty()
+                : Optional.of(RequeueIntervals.LAGGING.multipliedBy(attempt));
     }
 
     private static Duration longer(Duration before) {
@@ -27,5 +40,6 @@ final class Backoff {
     /** All answered, or the change is gone. */
     void reset(String change) {
         last.remove(change);
+        lagging.remove(change);
     }
 }

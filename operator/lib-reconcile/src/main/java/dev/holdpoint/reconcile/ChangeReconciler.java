@@ -1,6 +1,7 @@
 package dev.holdpoint.reconcile;
 
 import dev.holdpoint.api.InfrastructureChange;
+import dev.holdpoint.ports.Lagging;
 import dev.holdpoint.ports.Pages;
 import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.ports.Unavailable;
@@ -31,7 +32,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Connects a {@link Role} to the operator SDK. An expected failure is written to the change's status and becomes a requeue. The SDK retries any other
+ * Connects a {@link Role} to the operator SDK. A reconcile takes steps until one must wait.
+ *
+ * <p> An expected failure is written to the change's status and becomes a requeue. The SDK retries any other
  * exception, with no limit on the attempts.
  */
 @ControllerConfiguration(
@@ -44,6 +47,9 @@ public final class ChangeReconciler implements Reconciler<InfrastructureChange> 
 
     /** An admission policy says Forbidden, a rule or a limit of the kind itself says Unprocessable Content (RFC 9110, 15.5.21). */
     private static final Set<Integer> REFUSALS = Set.of(HttpURLConnection.HTTP_FORBIDDEN, 422);
+
+    /** More than a round has between two waits. After so many, the changes that wait for a thread have their turn. */
+    private static final int MAX_STEPS = 16;
 
     private final Role role;
     private final Changes changes;
@@ -115,13 +121,19 @@ public final class ChangeReconciler implements Reconciler<InfrastructureChange> 
         String task = "the reconcile of " + nameOf(cached);
         running.begin(task);
         try {
-            return readAndReconcile(cached);
+            Duration again = step(cached);
+            for (int steps = 1; steps < MAX_STEPS && again.equals(RequeueIntervals.AT_ONCE); steps++) {
+                running.begin(task);
+                again = step(cached);
+            }
+            return UpdateControl.<InfrastructureChange>noUpdate().rescheduleAfter(again);
         } finally {
             running.end(task);
         }
     }
 
-    private UpdateControl<InfrastructureChange> readAndReconcile(InfrastructureChange cached) {
+    /** Reads the change, takes its next step, and returns the delay until the one after that. */
+    public Duration step(InfrastructureChange cached) {
         // If this attempt fails, the next one must not be skipped.
         atRest.saw(cached, RequeueIntervals.AGAIN);
         Optional<InfrastructureChange> change;
@@ -131,15 +143,16 @@ public final class ChangeReconciler implements Reconciler<InfrastructureChange> 
                     cached.getMetadata().getNamespace(), cached.getMetadata().getName());
         } catch (KubernetesClientException e) {
             LOG.warn("role={} change={} not read: {}", role.name(), nameOf(cached), e.getMessage());
-            return UpdateControl.<InfrastructureChange>noUpdate().rescheduleAfter(patience.after(nameOf(cached)));
+            return patience.after(nameOf(cached));
         }
         if (change.isEmpty()) {
             patience.reset(nameOf(cached));
-            return UpdateControl.noUpdate();
+            // The SDK drops the delay with the deleted change.
+            return RequeueIntervals.IDLE;
         }
         Duration again = reconcile(change.get());
         atRest.saw(change.get(), again);
-        return UpdateControl.<InfrastructureChange>noUpdate().rescheduleAfter(again);
+        return again;
     }
 
     private Duration reconcile(InfrastructureChange change) {
@@ -148,6 +161,10 @@ public final class ChangeReconciler implements Reconciler<InfrastructureChange> 
             patience.reset(nameOf(change));
             return again;
         } catch (Unavailable e) {
+            Optional<Duration> soon = e instanceof Lagging ? patience.afterLag(nameOf(change)) : Optional.empty();
+            if (soon.isPresent()) {
+                return soon.get();
+            }
             say(change, e.getMessage(), false);
             return patience.after(nameOf(change));
         } catch (Stalled e) {

@@ -8,14 +8,14 @@ import java.time.Instant;
  * event.
  */
 public final class RequeueIntervals {
-    /** After a step: the next pass sees what it did. */
+    /** After a step: the same reconcile reads the change again and takes the next one. */
     public static final Duration AT_ONCE = Duration.ofMillis(1);
 
-    /** While a pod is awaited whose coming nobody announces. */
-    public static final Duration STARTING = Duration.ofMillis(500);
+    /** While a run starts or works. Its Job and its pod wake the change, so this only notices deadlines and a missed event. */
+    public static final Duration RUNNING = Duration.ofSeconds(5);
 
-    /** While a run works: its Job may fail without anybody saying so. Looking costs what the run could use. */
-    public static final Duration RUNNING = Duration.ofSeconds(2);
+    /** After a service answered without a recent write. It grows with each attempt. */
+    public static final Duration LAGGING = Duration.ofMillis(250);
 
     /** While others have the room or another order is in front, or settings are to be signed. */
     public static final Duration QUEUED = Duration.ofSeconds(3);
@@ -32,19 +32,11 @@ public final class RequeueIntervals {
     /** After something did not answer. */
     public static final Duration AGAIN = Duration.ofSeconds(3);
 
-    /** Within this time a pod finds its node when there is room. */
-    private static final Duration PLACED = Duration.ofSeconds(5);
-
     private RequeueIntervals() {}
-
-    /** While a pod that was ordered at a moment has no node: the render pod starts when it has one. */
-    public static Duration queued(Instant since, Instant now) {
-        return now.isBefore(since.plus(PLACED)) ? STARTING : QUEUED;
-    }
 
     /** At a moment that is known, or when one looks anyway: a policy may open earlier. */
     public static Duration until(Instant moment, Instant now) {
         Duration left = Duration.between(now, moment);
-        return left.compareTo(IDLE) > 0 ? IDLE : left.compareTo(AGAIN) < 0 ? AGAIN : left;
+        return left.compareTo(IDLE) > 0 ? IDLE : left.compareTo(LAGGING) < 0 ? AGAIN : left;
     }
 }

@@ -9,6 +9,7 @@ import dev.holdpoint.ports.Telemetry;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.time.Clock;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -72,6 +73,8 @@ public final class StatusWriter {
         ChangeStatus status = copy.getStatus() == null ? new ChangeStatus() : copy.getStatus();
         copy.setStatus(status);
         apply(edit, status);
+        ChangeStep.afterTransition(
+                Objects.requireNonNullElseGet(seen.getStatus(), ChangeStatus::new), status, clock.instant());
         Optional<PullRequestStatus> troubled =
                 Optional.ofNullable(status.pullRequest).filter(pull -> pull.problem != null);
         boolean administrator = troubled.filter(pull -> Actor.PLATFORM.word().equals(pull.nextActor))

@@ -8,6 +8,7 @@ import dev.holdpoint.core.verdict.Severity;
 import dev.holdpoint.ports.ChangeObservation;
 import dev.holdpoint.ports.CopyHealth;
 import dev.holdpoint.ports.Telemetry;
+import dev.holdpoint.reconcile.ChangeStep;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -33,6 +34,7 @@ final class EventMetrics implements Telemetry {
     private final Meter.MeterProvider<Counter> notifications;
     private final Timer timeToPreview;
     private final Timer forgeTime;
+    private final Meter.MeterProvider<Timer> steps;
     private final Meter.MeterProvider<Timer> timeToDecision;
     private final Meter.MeterProvider<Counter> refusals;
     private final Meter.MeterProvider<Counter> approvals;
@@ -51,6 +53,10 @@ final class EventMetrics implements Telemetry {
         timeToDecision = Timer.builder("holdpoint_time_to_decision_seconds")
                 .description("Time from a review to its approval or rejection.")
                 .serviceLevelObjectives(seconds(10, 60, 300, 900, 1800, 3600, 14_400, 28_800, 86_400, 259_200))
+                .withRegistry(registry);
+        steps = Timer.builder("holdpoint_step_duration_seconds")
+                .description("Duration of each step of a round.")
+                .serviceLevelObjectives(seconds(1, 2, 5, 10, 30, 60, 300, 1800, 14_400))
                 .withRegistry(registry);
         refusals = Counter.builder("holdpoint_refusals_total")
                 .description("Refused rounds, counted once for each rule that refused.")
@@ -111,6 +117,7 @@ final class EventMetrics implements Telemetry {
         if (ENDS.contains(after.phase) && isRecorded(after) && !isRecorded(before)) {
             ended.withTag("phase", after.phase.name()).increment();
         }
+        time(before, after);
         if (after.phase == before.phase && Objects.equals(after.round, before.round)) {
             return;
         }
@@ -124,6 +131,17 @@ final class EventMetrics implements Telemetry {
         } else if (after.phase == Phase.Rejected) {
             decided("rejected", after, now);
         }
+    }
+
+    /** The apply pod's steps are counted with the change's end. */
+    private void time(ChangeStatus before, ChangeStatus after) {
+        Set<ChangeStep> known = ChangeStep.durations(before).keySet();
+        ChangeStep.durations(after).forEach((step, took) -> {
+            boolean byPod = step == ChangeStep.VERIFY || step == ChangeStep.APPLY;
+            if (byPod ? isRecorded(after) && !isRecorded(before) : !known.contains(step)) {
+                steps.withTag("step", step.word()).record(took);
+            }
+        });
     }
 
     private void approved(ChangeStatus status, Instant now) {

@@ -156,7 +156,7 @@ public abstract class RoleCommand implements Callable<Integer> {
                 pace.delivered();
                 working.pollSoon().run();
             };
-            informers.start(working.watch()::pollSoon);
+            informers.start(working.watch()::pollSoon, own, working.changes());
             Thread.ofPlatform().daemon().name("prefetch").start(new LedgerPrefetch(parts, election::isElected));
             Operator operator = operator(client, election, metrics, working);
             operator.start();

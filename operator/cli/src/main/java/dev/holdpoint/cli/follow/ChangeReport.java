@@ -7,12 +7,16 @@ import dev.holdpoint.api.FeedbackStatus;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.cli.ChangeState;
+import dev.holdpoint.reconcile.ChangeStep;
 import dev.holdpoint.review.text.ApproverCommand;
 import dev.holdpoint.review.text.Sentences;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The status of a change for its requester: the JSON of {@code status} and {@code wait}, and of the MCP tools. */
@@ -65,7 +69,10 @@ public record ChangeReport(
         Integer feedbackOmitted,
 
         @JsonPropertyDescription("How to revise a rejected change.")
-        String advice) {
+        String advice,
+
+        @JsonPropertyDescription("Seconds that each finished step of this round took, in their order.")
+        Map<String, Double> stepSeconds) {
 
     /** @param severity refuse, ask or note */
     public record ReportedFinding(
@@ -112,7 +119,20 @@ public record ChangeReport(
                 ChangeState.waitsForBranchRules(change) ? Boolean.TRUE : null,
                 feedback,
                 written.size() > feedback.size() ? written.size() - feedback.size() : null,
-                ChangeFeedback.advice(change).orElse(null));
+                ChangeFeedback.advice(change).orElse(null),
+                stepSeconds(status));
+    }
+
+    private static Map<String, Double> stepSeconds(ChangeStatus status) {
+        Map<String, Double> seconds = new LinkedHashMap<>();
+        ChangeStep.durations(status).forEach((step, took) -> seconds.put(step.word(), took.toMillis() / 1000.0));
+        return seconds.isEmpty() ? null : seconds;
+    }
+
+    private static String time(double seconds) {
+        return seconds < 100
+                ? String.format(Locale.ROOT, "%.1f s", seconds)
+                : seconds < 6000 ? Math.round(seconds / 60) + " min" : Math.round(seconds / 3600) + " h";
     }
 
     private static <T> Stream<T> all(List<T> list) {
@@ -132,6 +152,12 @@ public record ChangeReport(
         }
         if (review != null) {
             lines.add("Review: " + review);
+        }
+        if (stepSeconds != null) {
+            lines.add("Time: "
+                    + stepSeconds.entrySet().stream()
+                            .map(step -> step.getKey() + " " + time(step.getValue()))
+                            .collect(Collectors.joining(", ")));
         }
         members.forEach(member -> lines.add("Member: " + member));
         for (ReportedFinding finding : findings) {

@@ -5,7 +5,7 @@ import dev.holdpoint.api.PermissionStatus;
 import dev.holdpoint.core.approval.ForgeAccount;
 import dev.holdpoint.core.approval.Person;
 import dev.holdpoint.ports.Forge;
-import dev.holdpoint.ports.Unavailable;
+import dev.holdpoint.ports.Lagging;
 import dev.holdpoint.reconcile.BoundedCache;
 import dev.holdpoint.reconcile.context.ChangeContext;
 import dev.holdpoint.review.text.GroupText;
@@ -114,7 +114,7 @@ final class CommentCommands {
 
     private static String why(Discussion discussion, InfrastructureChange change) {
         if (change.getStatus() == null || change.getStatus().phase == null) {
-            throw new Unavailable("the change has no status yet");
+            throw new Lagging("the change has no status yet");
         }
         return new PullRequestText(change)
                 .why(ReviewerRequests.eligible(discussion.context().with(change)).stream()

@@ -16,6 +16,7 @@ import dev.holdpoint.ports.Unavailable;
 import dev.holdpoint.ports.UntrustedRef;
 import dev.holdpoint.reconcile.BoundedCache;
 import dev.holdpoint.reconcile.Outcome;
+import dev.holdpoint.reconcile.RequeueIntervals;
 import dev.holdpoint.reconcile.commits.ChangeMessage;
 import dev.holdpoint.reconcile.commits.CommitText;
 import dev.holdpoint.reconcile.commits.PullRequestCommits;
@@ -39,9 +40,9 @@ import java.util.stream.Stream;
  */
 public final class PullRequestMerge {
     /** A forge can refuse a merge in the moment after our status has turned green. */
-    private static final int REFUSALS = 3;
+    private static final int REFUSALS = 7;
 
-    /** About two minutes, for a forge that is down or still checking. The stack's next change waits for the merge. */
+    /** About three minutes, for a forge that is down or still checking. The stack's next change waits for the merge. */
     private static final int DELAYS = 40;
 
     private static final Duration RECHECK = Duration.ofSeconds(30);
@@ -81,7 +82,9 @@ public final class PullRequestMerge {
                     return Outcome.DONE;
                 }
                 if (attempt < (result.get() instanceof Forge.MergeResult.Refused ? REFUSALS : DELAYS)) {
-                    return Outcome.waits("applied; waiting for the forge to merge the pull request: " + why, now());
+                    return Outcome.waits(
+                            "applied; waiting for the forge to merge the pull request: " + why,
+                            now().plus(RequeueIntervals.LAGGING.multipliedBy(attempt + 1L)));
                 }
                 refusal = Optional.of(why);
             }

@@ -26,6 +26,7 @@ import dev.holdpoint.reconcile.pullrequest.PlanHeads;
 import dev.holdpoint.reconcile.watch.ForgePoller;
 import dev.holdpoint.review.text.PullRequestText;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executor;
@@ -239,6 +240,7 @@ public final class PullRequestRole implements Role {
                 ? context.refs().at(context.branchRef())
                 : new PullRequestBranch(context, branch, parts.operator()).update(edits(context));
         PullRequestDisplay.Shown shown = display.show(context, forge, pull, "");
+        Instant commented = ports.clock().instant();
         if (head.isPresent() && branch != null) {
             head = switch (parts.planCommits().show(context, shown.changes(), pull, head.get())) {
                 case PlanCommits.Result.At(var commit) -> Optional.of(commit);
@@ -253,7 +255,7 @@ public final class PullRequestRole implements Role {
                 head.flatMap(commit -> ReviewerRequests.request(context, forge, pull.number(), commit));
         Discussion discussion = new Discussion(context, forge, pull);
         own.answer(discussion);
-        writer.resolved(context.change(), Feedback.read(discussion).andThen(it -> {
+        writer.commented(context.change(), commented, Feedback.read(discussion).andThen(it -> {
             it.comment = shown.comment();
             requested.ifPresent(round -> it.reviewersRound = round);
         }));

@@ -1,21 +1,25 @@
 package dev.holdpoint.controller.pullrequest;
 
+import dev.holdpoint.api.ChangeStatus;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.PullRequestStatus;
-import dev.holdpoint.ports.Unavailable;
+import dev.holdpoint.ports.Lagging;
+import dev.holdpoint.ports.Telemetry;
+import dev.holdpoint.reconcile.ChangeStep;
 import dev.holdpoint.reconcile.Changes;
 import dev.holdpoint.reconcile.Phases;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.net.HttpURLConnection;
+import java.time.Instant;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Writes {@code status.pullRequest} and nothing else. The other writers update the status at the same time, so a conflict is
+ * Writes {@code status.pullRequest} and the time of the comment. The other writers update the status at the same time, so a conflict is
  * retried on the newer version: these fields state what is on the forge, whatever the phase has become.
  */
 final class PullRequestStatusWriter {
@@ -32,7 +36,7 @@ final class PullRequestStatusWriter {
     /** Returns false if it is too late. An earlier reason is kept. */
     boolean withdraw(InfrastructureChange change, String reason) {
         if (change.getStatus() == null || change.getStatus().phase == null) {
-            throw new Unavailable("the change has no status yet");
+            throw new Lagging("the change has no status yet");
         }
         Phase phase = change.getStatus().phase;
         if (phase == Phase.Applying || Phases.stage(phase).isEnd()) {
@@ -44,19 +48,41 @@ final class PullRequestStatusWriter {
 
     /** Like {@link #write}, and clears the problem of an earlier attempt. */
     void resolved(InfrastructureChange seen, Consumer<PullRequestStatus> edit) {
-        write(seen, it -> {
-            it.problem = null;
-            it.nextActor = null;
-            edit.accept(it);
+        resolved(seen, edit, status -> {});
+    }
+
+    /** Like {@link #resolved}, after the comment was written at that time. Records when it first had the round's review. */
+    void commented(InfrastructureChange seen, Instant when, Consumer<PullRequestStatus> edit) {
+        resolved(seen, edit, status -> {
+            if (PullRequestDisplay.plan(seen.getStatus()).isPresent()
+                    && seen.getStatus().round.equals(status.round)
+                    && status.timings != null) {
+                ChangeStep.COMMENT.ended(status, when);
+            }
         });
+    }
+
+    private void resolved(InfrastructureChange seen, Consumer<PullRequestStatus> edit, Consumer<ChangeStatus> timings) {
+        write(
+                seen,
+                it -> {
+                    it.problem = null;
+                    it.nextActor = null;
+                    edit.accept(it);
+                },
+                timings);
     }
 
     /** Writes nothing if the edit changes nothing, or if the change is gone. */
     void write(InfrastructureChange seen, Consumer<PullRequestStatus> edit) {
+        write(seen, edit, status -> {});
+    }
+
+    private void write(InfrastructureChange seen, Consumer<PullRequestStatus> edit, Consumer<ChangeStatus> timings) {
         Optional<InfrastructureChange> current = Optional.of(seen);
         for (int attempt = 1; current.isPresent(); attempt++) {
             try {
-                writeOnce(current.get(), edit);
+                writeOnce(current.get(), edit, timings);
                 return;
             } catch (KubernetesClientException e) {
                 if (e.getCode() != HttpURLConnection.HTTP_CONFLICT || attempt == ATTEMPTS) {
@@ -72,20 +98,24 @@ final class PullRequestStatusWriter {
         }
     }
 
-    private void writeOnce(InfrastructureChange change, Consumer<PullRequestStatus> edit) {
+    private void writeOnce(
+            InfrastructureChange change, Consumer<PullRequestStatus> edit, Consumer<ChangeStatus> timings) {
         KubernetesSerialization json = client.getKubernetesSerialization();
         PullRequestStatus before =
                 Objects.requireNonNullElseGet(change.getStatus().pullRequest, PullRequestStatus::new);
         PullRequestStatus after = json.clone(before);
         edit.accept(after);
-        if (json.asJson(after).equals(json.asJson(before))) {
+        InfrastructureChange copy = json.clone(change);
+        timings.accept(copy.getStatus());
+        if (json.asJson(after).equals(json.asJson(before))
+                && json.asJson(copy.getStatus().timings).equals(json.asJson(change.getStatus().timings))) {
             return;
         }
-        InfrastructureChange copy = json.clone(change);
         copy.getStatus().pullRequest = after;
         if (after.url != null) {
             copy.getStatus().reviewAt = after.url;
         }
         client.resource(copy).updateStatus();
+        Telemetry.get().statusWritten(change, copy.getStatus(), Instant.now());
     }
 }

@@ -20,6 +20,7 @@ import dev.holdpoint.reconcile.edits.ParentChanges;
 import dev.holdpoint.reconcile.pullrequest.PlanHeads;
 import dev.holdpoint.review.text.GroupText;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Objects;
 import java.util.Optional;
@@ -139,6 +140,7 @@ final class SourcePullRequests {
             return RequeueIntervals.IDLE;
         }
         return show(context, forge, pull, "", shown -> {
+            Instant commented = parts.ports().clock().instant();
             if (GroupDisplay.isPlanned(shown.changes())) {
                 shown.changes().forEach(this::recordShown);
             }
@@ -155,8 +157,9 @@ final class SourcePullRequests {
                             ? ReviewerRequests.request(context, forge, pull.number(), commit)
                             : Optional.empty();
                     parts.writer()
-                            .resolved(
+                            .commented(
                                     context.change(),
+                                    commented,
                                     Feedback.read(new CommentCommands.Discussion(context, forge, pull))
                                             .andThen(it -> {
                                                 it.comment = shown.comment();

@@ -5,6 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -23,6 +24,9 @@ public final class Tree {
     public static final long MAX_BYTES = 64L << 20;
 
     private final SortedMap<RepoPath, byte[]> files;
+
+    /** Computed on first use. Threads that race compute the same value. */
+    private volatile Optional<Sha256> digest = Optional.empty();
 
     private Tree(SortedMap<RepoPath, byte[]> files) {
         this.files = Collections.unmodifiableSortedMap(files);
@@ -92,6 +96,9 @@ public final class Tree {
 
     /** The digest of the manifest: the tree's name. */
     public Sha256 digest() {
-        return Sha256.of(manifest().getBytes(StandardCharsets.UTF_8));
+        if (digest.isEmpty()) {
+            digest = Optional.of(Sha256.of(manifest().getBytes(StandardCharsets.UTF_8)));
+        }
+        return digest.orElseThrow();
     }
 }

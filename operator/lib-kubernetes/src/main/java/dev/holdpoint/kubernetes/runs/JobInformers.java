@@ -5,6 +5,7 @@ import dev.holdpoint.ports.RunKind;
 import dev.holdpoint.ports.RunLabels;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.informers.ResourceEventHandler;
 import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
 import java.util.EnumMap;
 import java.util.List;
@@ -38,6 +39,10 @@ public final class JobInformers implements AutoCloseable {
     /** Returns when all Jobs are listed. */
     public void start() {
         byKind.values().forEach(SharedIndexInformer::run);
+    }
+
+    void addEventHandler(ResourceEventHandler<Job> handler) {
+        byKind.values().forEach(informer -> informer.addEventHandler(handler));
     }
 
     /** For the health probes. */

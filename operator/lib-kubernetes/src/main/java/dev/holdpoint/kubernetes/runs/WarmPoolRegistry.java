@@ -172,6 +172,13 @@ final class WarmPoolRegistry {
                 : Optional.ofNullable(standby.work.getNow(null)).map(work -> as(job, work));
     }
 
+    /** The namespace/name of the change that the Job with this UID was given to. */
+    synchronized Optional<String> change(String jobUid) {
+        return Optional.ofNullable(byUid.get(jobUid))
+                .map(one -> one.work.getNow(null))
+                .map(work -> RunJob.change(work.order()));
+    }
+
     /** Those that work or worked for a change, as they were started. */
     synchronized List<Job> of(RunKind kind, String changeUid) {
         return byUid.values().stream()

@@ -13,7 +13,6 @@ import dev.holdpoint.reconcile.context.ChangeContext;
 import dev.holdpoint.reconcile.context.ChangeGroup;
 import dev.holdpoint.reconcile.edits.ChangeDiff;
 import dev.holdpoint.reconcile.edits.UnappliedCommits;
-import dev.holdpoint.review.scan.StaticScan;
 import java.util.List;
 import java.util.Optional;
 
@@ -23,8 +22,16 @@ import java.util.Optional;
  * edits were merged with other stacks.
  */
 public final class Baselines {
-    private final BaseTrees trees = new BaseTrees();
+    private final ScannedCommits scanned;
     private final BoundedCache<UnappliedCommits> found = new BoundedCache<>();
+
+    public Baselines() {
+        this(new ScannedCommits());
+    }
+
+    Baselines(ScannedCommits scanned) {
+        this.scanned = scanned;
+    }
 
     /** The unapplied commits up to a commit of the base branch. None on a stack without the trigger or without an apply. */
     public UnappliedCommits unapplied(ChangeContext context, String base) {
@@ -70,24 +77,24 @@ public final class Baselines {
     }
 
     private Optional<Tree> tree(ChangeContext context, String commit) {
-        return ChangeDiff.files(trees.of(context, commit, () -> ChangeDiff.inputs(context, stack(context), commit)));
+        return ChangeDiff.files(scanned.inputs(context, commit));
     }
 
     /** Why the change may not be planned with the stack's secrets. */
     List<ScanFinding> secretChanges(ChangeContext context, ChangeDiff diff, UnappliedCommits unapplied) {
         StackSpec stack = stack(context);
         Optional<Tree> after = ChangeDiff.files(diff.after());
-        List<ScanFinding> findings = StaticScan.secretChanges(tree(context, diff, unapplied), after, stack);
+        List<ScanFinding> findings = scanned.secretChanges(context, tree(context, diff, unapplied), after);
         if (findings.isEmpty() || unapplied.isEmpty()) {
             return findings;
         }
         if (isReviewed(context, diff.base(), unapplied)) {
-            findings = StaticScan.secretChanges(tree(context, stack.reviewedCommit), after, stack);
+            findings = scanned.secretChanges(context, tree(context, stack.reviewedCommit), after);
             if (findings.isEmpty()) {
                 return findings;
             }
         }
-        List<ScanFinding> own = StaticScan.secretChanges(diff.baseTree(), after, stack);
+        List<ScanFinding> own = scanned.secretChanges(context, diff.baseTree(), after);
         String remedy =
                 "The cause is an unapplied commit on the base branch, and a plan runs with the stack's secrets before"
                         + " review. Revert that commit, or review it and sign the InfrastructureStack with `reviewedCommit: "

@@ -29,8 +29,16 @@ import java.util.stream.Stream;
  */
 public final class CapabilityBaselines {
 
-    private final BaseTrees trees = new BaseTrees();
+    private final ScannedCommits scanned;
     private final BoundedCache<PermissionRequest> found = new BoundedCache<>();
+
+    public CapabilityBaselines() {
+        this(new ScannedCommits());
+    }
+
+    CapabilityBaselines(ScannedCommits scanned) {
+        this.scanned = scanned;
+    }
 
     /**
      * The capabilities that are new or altered; none on a stack that has not opted in.
@@ -63,8 +71,7 @@ public final class CapabilityBaselines {
         StackSpec stack = context.settings().stack().getSpec();
         return baselines.stream()
                 .map(commit -> stack.moduleDownloads == null
-                        ? since.apply(ChangeDiff.files(
-                                trees.of(context, commit, () -> ChangeDiff.inputs(context, stack, commit))))
+                        ? since.apply(ChangeDiff.files(scanned.inputs(context, commit)))
                         : withDownloads(context, commit, since))
                 .min(Comparator.comparingInt(request -> request.findings().size()))
                 .orElseGet(() -> since.apply(Optional.empty()));

@@ -1,6 +1,5 @@
 package dev.holdpoint.reconcile.branch;
 
-import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.core.change.EditFinding;
 import dev.holdpoint.core.change.RepoPath;
 import dev.holdpoint.core.change.Tree;
@@ -17,7 +16,6 @@ import dev.holdpoint.reconcile.edits.EditsOfChange;
 import dev.holdpoint.reconcile.edits.OtherStacks;
 import dev.holdpoint.reconcile.edits.RequesterChecks;
 import dev.holdpoint.reconcile.edits.UnappliedCommits;
-import dev.holdpoint.review.derive.EngineUpgrade;
 import dev.holdpoint.review.derive.RoundDerivation;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -28,9 +26,9 @@ import java.util.Set;
 /** Checks a change commit before any of its code runs: its inputs must be current, and its edits and files allowed. */
 final class ChangeChecks {
     private final RoundDerivation rounds;
-    private final BaseTrees baseTrees = new BaseTrees();
-    private final Baselines baselines = new Baselines();
-    private final CapabilityBaselines capabilities = new CapabilityBaselines();
+    private final ScannedCommits scanned = new ScannedCommits();
+    private final Baselines baselines = new Baselines(scanned);
+    private final CapabilityBaselines capabilities = new CapabilityBaselines(scanned);
     private final OtherStacks others;
 
     ChangeChecks(SettingsSource settings, RoundDerivation rounds) {
@@ -114,11 +112,7 @@ final class ChangeChecks {
     }
 
     private List<Objection> scan(ChangeContext context, ChangeDiff diff, Tree tree, UnappliedCommits unapplied) {
-        StackSpec stack = context.settings().stack().getSpec();
-        List<ScanFinding> refused = rounds.scan(tree, stack);
-        if (refused.isEmpty() && EngineUpgrade.isAllowed(stack)) {
-            refused = EngineUpgrade.refusal(stack, tree).stream().toList();
-        }
+        List<ScanFinding> refused = scanned.refusals(context, tree, rounds);
         return (refused.isEmpty() ? baselines.secretChanges(context, diff, unapplied) : refused)
                 .stream()
                         .map(it -> new Objection(it.rule(), it.place(), it.saw(), it.remedy()))
@@ -126,13 +120,12 @@ final class ChangeChecks {
     }
 
     private ChangeDiff diff(ChangeContext context, String base, String commit) {
-        StackSpec stack = context.settings().stack().getSpec();
         return new ChangeDiff(
                 base,
                 commit,
                 List.copyOf(context.repository().touched(base, commit).keySet()),
-                baseTrees.of(context, base, () -> ChangeDiff.inputs(context, stack, base)),
-                ChangeDiff.inputs(context, stack, commit));
+                scanned.inputs(context, base),
+                scanned.inputs(context, commit));
     }
 
     static List<Objection> objections(List<EditFinding> findings) {
