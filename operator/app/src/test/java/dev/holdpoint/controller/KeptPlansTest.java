@@ -142,6 +142,7 @@ class KeptPlansTest {
                 full,
                 world.changes(),
                 world.branches(),
+                world.shop.key("ada"),
                 new RunApiDependencies(new RenderCache(), reports, change -> {}));
         RunPod pod = new RunPod(RunKind.PLAN, "a-namespace", "a-pod", "a-pod-uid", "plan-1", ShopWorld.UID, 1);
         assertThat(desk.assignment(pod)).isPresent();

@@ -21,5 +21,6 @@ record ControllerObservation(
         Optional<InfrastructurePlan> plan,
         Optional<RoundSources> sources,
         Optional<Preview> preview,
+        Optional<String> previewCommit,
         ChangeSplitter.Observation split,
         LazyFact<Optional<CapabilityGate>> gate) {}

@@ -165,17 +165,16 @@ final class ControllerObserver {
         facts.basis = basis(context, stage, branch, plan, ports.clock().instant());
         Optional<RoundSources> sources = Optional.empty();
         Optional<Preview> preview = Optional.empty();
+        Optional<String> previewCommit = Optional.empty();
+        if (stage == FlowPhase.PENDING && facts.source instanceof SourceStatus.Unbuilt) {
+            facts.plan = planRun(context, plan, planning(context, plan, round));
+            facts.stateImport = neighbours.stateImport(context);
+        }
         if (stage == FlowPhase.PLANNING) {
             facts.rejected =
                     !context.history().recorded(context.uid(), round).rejected().isEmpty();
-            Optional<Runs.Observation> planning =
-                    plan.isPresent() ? Optional.empty() : find(RunKind.PLAN, context.uid(), round);
-            facts.plan = plan.<Run>map(p -> new Run.Delivered())
-                    .orElseGet(() -> reports.undelivered(
-                            planning,
-                            RunKind.PLAN,
-                            context.settings().digest(),
-                            ports.clock().instant()));
+            Optional<Runs.Observation> planning = planning(context, plan, round);
+            facts.plan = planRun(context, plan, planning);
             sources = plan.flatMap(p -> branch.standing().flatMap(s -> rounds.sources(context, s, p)));
             facts.stateImport = neighbours.stateImport(context);
             facts.render = render(context, round, sources.isPresent());
@@ -185,7 +184,15 @@ final class ControllerObserver {
             }
             preview = sources.map(s -> rounds.preview(s));
             facts.judgement = preview.map(it -> judgement(context, it)).orElseGet(Judgement.None::new);
-            facts.previewed = previewed(context, branch, sources, preview);
+            previewCommit = previewCommit(context, branch, sources, preview);
+            facts.previewed = previewCommit.isPresent()
+                    && previewCommit.equals(branch.standing().map(ChangeBranch.Standing::head));
+            if (previewCommit
+                    .filter(commit -> reportsAnother(context.change().getStatus(), commit))
+                    .isPresent()) {
+                facts.basis = Basis.changed("the review has changed since it was shown");
+            }
+            facts.group = new LazyFact<>(() -> ChangeGroup.flowOf(context, changes));
             facts.split = splits.apply(
                     context,
                     branch.standing()
@@ -209,8 +216,28 @@ final class ControllerObserver {
                 plan,
                 sources,
                 preview,
+                previewCommit,
                 facts.split,
                 facts.gate);
+    }
+
+    private Optional<Runs.Observation> planning(ChangeContext context, Optional<InfrastructurePlan> plan, int round) {
+        return plan.isPresent() ? Optional.empty() : find(RunKind.PLAN, context.uid(), round);
+    }
+
+    private Run planRun(ChangeContext context, Optional<InfrastructurePlan> plan, Optional<Runs.Observation> job) {
+        return plan.isPresent()
+                ? new Run.Delivered()
+                : reports.undelivered(
+                        job,
+                        RunKind.PLAN,
+                        context.settings().digest(),
+                        ports.clock().instant());
+    }
+
+    /** The API server lets nobody replace the plan in the status within a round. */
+    private static boolean reportsAnother(ChangeStatus status, String previewCommit) {
+        return status.plan != null && status.plan.round.equals(status.round) && !previewCommit.equals(status.plan.head);
     }
 
     /** A plan, or an error of the engine, shows that the stack was allowed to run the edits. */
@@ -325,18 +352,18 @@ final class ControllerObserver {
         };
     }
 
-    /** Whether the branch's head is exactly the preview commit that this role would write. */
-    private boolean previewed(
+    /** The preview commit, written to the local repository. */
+    private Optional<String> previewCommit(
             ChangeContext context,
             ChangeBranch.Found branch,
             Optional<RoundSources> sources,
             Optional<Preview> preview) {
         if (sources.isEmpty() || preview.isEmpty() || branch.standing().isEmpty()) {
-            return false;
+            return Optional.empty();
         }
         Instant when = RoundDerivation.publishedAt(sources.get());
         String expected = context.repository()
                 .write(PreviewCommit.draft(branch.standing().get().changeCommit(), preview.get(), when, operator));
-        return branch.standing().get().head().equals(expected);
+        return Optional.of(expected);
     }
 }

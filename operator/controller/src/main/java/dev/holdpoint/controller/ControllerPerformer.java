@@ -3,6 +3,7 @@ package dev.holdpoint.controller;
 import dev.holdpoint.api.ChangeStatus;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.controller.pullrequest.ChangeSplitter;
+import dev.holdpoint.controller.pullrequest.PullRequestBranch;
 import dev.holdpoint.controller.pullrequest.PullRequestMerge;
 import dev.holdpoint.controller.runs.RunDriver;
 import dev.holdpoint.core.approval.SshSigner;
@@ -16,18 +17,18 @@ import dev.holdpoint.ports.RunKind;
 import dev.holdpoint.ports.RunRequest;
 import dev.holdpoint.ports.Runs;
 import dev.holdpoint.ports.Stalled;
+import dev.holdpoint.ports.Unavailable;
+import dev.holdpoint.reconcile.ChangeStep;
 import dev.holdpoint.reconcile.Outcome;
 import dev.holdpoint.reconcile.Phases;
 import dev.holdpoint.reconcile.branch.ChangeBranch;
-import dev.holdpoint.reconcile.commits.PreviewCommit;
 import dev.holdpoint.reconcile.context.ChangeContext;
 import dev.holdpoint.reconcile.edits.EditsOfChange;
 import dev.holdpoint.reconcile.edits.ParentChanges;
 import dev.holdpoint.reconcile.modules.ModuleStore;
 import dev.holdpoint.reconcile.runs.RunReports;
-import dev.holdpoint.review.derive.RoundDerivation;
-import dev.holdpoint.review.derive.RoundSources;
 import java.time.Clock;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -35,7 +36,7 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Executes one step of the controller. A step has at most one side effect and is safe to repeat. */
+/** Executes one step of the controller. Every step is safe to repeat. */
 final class ControllerPerformer {
     private static final Logger LOG = LoggerFactory.getLogger(ControllerPerformer.class);
 
@@ -84,7 +85,8 @@ final class ControllerPerformer {
                     s.phase = Phase.Pending;
                     s.round = 1;
                 });
-            case Step.BuildBranch build -> buildBranch(context(seen), seen);
+            case Step.BuildBranch build -> buildBranch(seen, false);
+            case Step.PlanAndBuildBranch build -> buildBranch(seen, true);
             case Step.MarkOpen open -> Outcome.status(s -> s.phase = Phase.Open);
             case Step.BeginPlanning begin -> beginPlanning(begin, seen);
             case Step.StartPlan start -> missingInput(RunKind.PLAN, seen).orElseGet(() -> startPlan(start, seen));
@@ -92,6 +94,11 @@ final class ControllerPerformer {
                 runs.start(order(RunKind.RENDER, start.attempt(), seen));
                 yield Outcome.DONE;
             }
+            case Step.ReportPlan report ->
+                Outcome.status(s -> {
+                    PlanReport.write(s, seen);
+                    s.approvals = null;
+                });
             case Step.PublishPreview publish -> publish(seen);
             case Step.MarkAwaitingApproval mark -> {
                 expectAnother(seen, false);
@@ -179,7 +186,8 @@ final class ControllerPerformer {
      * next reconcile observes the refusal and reports it. A commit that some stack may not be allowed to run is held on a ref
      * that starts no CI, until its review is published.
      */
-    private Outcome buildBranch(ChangeContext context, ControllerObservation seen) {
+    private Outcome buildBranch(ControllerObservation seen, boolean plan) {
+        ChangeContext context = context(seen);
         EditsOfChange.Building building = branches.fresh(context);
         // Where there is no branch, this very building was judged when it was looked at.
         boolean judged = seen.snapshot().source() instanceof SourceStatus.Unbuilt;
@@ -191,7 +199,29 @@ final class ControllerPerformer {
                         || branches.needsPermission(context, it)
                         || splitter.splits(context, it))
                 .isPresent();
-        return ChangeRefs.push(context, ChangeRefs.moveTo(context, commit, held));
+        List<RefMove> moves = new ArrayList<>(ChangeRefs.moveTo(context, commit, held));
+        Optional<String> open = commit.filter(any -> !held && seen.snapshot().stage() == FlowPhase.PENDING);
+        open.flatMap(it -> PullRequestBranch.first(context, operator, it)).ifPresent(moves::add);
+        Optional<Instant> started = plan && open.isPresent() ? planEarly(seen) : Optional.empty();
+        Outcome pushed = ChangeRefs.push(context, moves);
+        return pushed.trouble().isPresent()
+                ? pushed
+                : started.map(at -> Outcome.status(s -> ChangeStep.PREPARE.ended(s, at)))
+                        .orElse(pushed);
+    }
+
+    /**
+     * Returns when the run was started. A run that cannot start must not hold up the pull request, which is where people learn why: {@link
+     * Step.StartPlan} tries again and reports it.
+     */
+    private Optional<Instant> planEarly(ControllerObservation seen) {
+        try {
+            Outcome outcome = missingInput(RunKind.PLAN, seen).orElseGet(() -> startPlan(new Step.StartPlan(1), seen));
+            return outcome.trouble().isEmpty() ? Optional.of(clock.instant()) : Optional.empty();
+        } catch (Stalled | Unavailable e) {
+            LOG.info("the plan run starts after the push: {}", e.getMessage());
+            return Optional.empty();
+        }
     }
 
     private Outcome beginPlanning(Step.BeginPlanning begin, ControllerObservation seen) {
@@ -213,13 +243,7 @@ final class ControllerPerformer {
     private Outcome publish(ControllerObservation seen) {
         ChangeContext context = context(seen);
         ChangeBranch.Standing standing = seen.branch().standing().orElseThrow();
-        RoundSources sources = seen.sources().orElseThrow();
-        String commit = context.repository()
-                .write(PreviewCommit.draft(
-                        standing.changeCommit(),
-                        seen.preview().orElseThrow(),
-                        RoundDerivation.publishedAt(sources),
-                        operator));
+        String commit = seen.previewCommit().orElseThrow();
         List<RefMove> moves = new ArrayList<>(ChangeRefs.moveTo(context, Optional.of(commit), false));
         ModuleStore.update(context, standing.changeCommit(), operator).ifPresent(moves::add);
         return ChangeRefs.push(context, moves);

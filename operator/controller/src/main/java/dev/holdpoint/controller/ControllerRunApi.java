@@ -6,6 +6,7 @@ import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.PlanSpec;
 import dev.holdpoint.api.StateVersion;
 import dev.holdpoint.controller.runs.RunDriver;
+import dev.holdpoint.core.approval.SshSigner;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.ledger.PlanApproved;
 import dev.holdpoint.ports.ChangeOperation;
@@ -47,21 +48,30 @@ final class ControllerRunApi implements RunApi {
     private final Changes changes;
     private final ChangeContextLoader contextLoader;
     private final ChangeBranch branches;
+    private final SshSigner operator;
     private final RunApiDependencies parts;
     private final BoundedCache<Given> given = new BoundedCache<>();
     private final BoundedCache<Set<String>> secrets = new BoundedCache<>();
     private final Arrivals arrivals;
 
-    ControllerRunApi(Ports ports, Changes changes, ChangeBranch branches, RunApiDependencies parts) {
-        this(ports, changes, branches, parts, new Arrivals(Arrivals.PATIENCE));
+    ControllerRunApi(
+            Ports ports, Changes changes, ChangeBranch branches, SshSigner operator, RunApiDependencies parts) {
+        this(ports, changes, branches, operator, parts, new Arrivals(Arrivals.PATIENCE));
     }
 
-    ControllerRunApi(Ports ports, Changes changes, ChangeBranch branches, RunApiDependencies parts, Arrivals arrivals) {
+    ControllerRunApi(
+            Ports ports,
+            Changes changes,
+            ChangeBranch branches,
+            SshSigner operator,
+            RunApiDependencies parts,
+            Arrivals arrivals) {
         this.ports = ports;
         this.driver = RunDriver.of(ports);
         this.changes = changes;
         this.contextLoader = new ChangeContextLoader(ports);
         this.branches = branches;
+        this.operator = operator;
         this.parts = parts;
         this.arrivals = arrivals;
     }
@@ -87,7 +97,11 @@ final class ControllerRunApi implements RunApi {
             LOG.info("job={} was started under other settings; the next attempt is under these", pod.job());
             return Optional.empty();
         }
-        Optional<ChangeBranch.Standing> standing = branches.of(context).standing();
+        boolean pushing = change.get().getStatus().phase == Phase.Pending
+                && context.refs().at(context.changeRefName()).isEmpty();
+        Optional<ChangeBranch.Standing> standing = pushing
+                ? branches.unpushed(context, operator)
+                : branches.of(context).standing();
         if (standing.isEmpty() && pod.kind() != RunKind.APPLY) {
             throw new NotYet("the branch of this change is being made anew");
         }
@@ -185,7 +199,8 @@ final class ControllerRunApi implements RunApi {
 
     private static boolean phaseFits(RunKind kind, Phase phase) {
         return switch (kind) {
-            case PLAN, RENDER -> phase == Phase.Planning;
+            case PLAN -> phase == Phase.Pending || phase == Phase.Open || phase == Phase.Planning;
+            case RENDER -> phase == Phase.Planning;
             case APPLY -> phase == Phase.Approved || phase == Phase.Applying;
         };
     }

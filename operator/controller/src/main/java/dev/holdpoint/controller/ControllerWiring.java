@@ -111,8 +111,8 @@ public final class ControllerWiring {
         this.reconciler = new ChangeReconciler(
                 new GroupWakes(new BudgetedRole(role, rounds.memoryBudget()), changes, this::wake), changes);
         this.drift = new DriftDetector(parts, changes, rounds.memoryBudget());
-        this.desk = drift.before(
-                new ControllerRunApi(ports, changes, branches, new RunApiDependencies(renders, reports, this::wake)));
+        this.desk = drift.before(new ControllerRunApi(
+                ports, changes, branches, operator, new RunApiDependencies(renders, reports, this::wake)));
 
         this.baseBranches = new BaseBranchWatcher(parts.client(), parts.ports(), unapplied);
 

@@ -43,7 +43,7 @@ final class PlanReport {
         plan.review = template.pins().review().hex();
         plan.inputs = template.pins().inputs().hex();
         plan.settings = template.pins().settings().hex();
-        plan.head = seen.branch().standing().orElseThrow().head();
+        plan.head = seen.previewCommit().orElseThrow();
         plan.effects = ShownPlan.of(
                         preview.derived().planJson(), preview.derived().review())
                 .digest();

@@ -90,6 +90,7 @@ final class SnapshotBuilder {
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
+                Optional.empty(),
                 split,
                 gate);
     }
@@ -114,6 +115,7 @@ final class SnapshotBuilder {
                 rendersBefore,
                 judgement,
                 previewed,
+                status != null && status.plan != null && status.plan.round.equals(status.round),
                 lane,
                 stateImport,
                 apply,

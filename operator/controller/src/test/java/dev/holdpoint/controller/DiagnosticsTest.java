@@ -74,6 +74,7 @@ class DiagnosticsTest {
                 world.ports(),
                 world.changes(),
                 world.branches(),
+                world.shop.key("ada"),
                 new RunApiDependencies(new RenderCache(), reports, change -> {}));
     }
 

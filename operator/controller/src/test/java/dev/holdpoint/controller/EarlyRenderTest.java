@@ -56,6 +56,7 @@ class EarlyRenderTest {
                 world.ports(),
                 world.changes(),
                 world.branches(),
+                world.shop.key("ada"),
                 new RunApiDependencies(new RenderCache(), new RunReports(), change -> {}),
                 new Arrivals(Duration.ofMillis(50)));
     }

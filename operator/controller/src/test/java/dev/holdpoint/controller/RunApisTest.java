@@ -78,7 +78,8 @@ class RunApisTest {
         }
 
         private ControllerRunApi controller() {
-            return new ControllerRunApi(world.ports(), world.changes(), world.branches(), parts());
+            return new ControllerRunApi(
+                    world.ports(), world.changes(), world.branches(), world.shop.key("ada"), parts());
         }
 
         private Optional<byte[]> rendering(InfrastructurePlan plan) {

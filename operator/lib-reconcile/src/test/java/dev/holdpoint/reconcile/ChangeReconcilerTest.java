@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdpoint.api.ChangeSpec;
 import dev.holdpoint.api.InfrastructureChange;
+import dev.holdpoint.ports.Lagging;
 import dev.holdpoint.ports.Pages;
 import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.ports.Unavailable;
@@ -182,6 +183,51 @@ class ChangeReconcilerTest {
                         .limit(answers.size())
                         .map(done -> done.getScheduleDelay().orElseThrow() / 1000))
                 .containsExactly(3L, 6L, 12L, 24L, 30L, 30L, RequeueIntervals.IDLE.toSeconds(), 3L);
+    }
+
+    private ChangeReconciler scripted(Supplier<Duration> step) {
+        return new ChangeReconciler(
+                new Role() {
+                    @Override
+                    public String name() {
+                        return "a-role";
+                    }
+
+                    @Override
+                    public Duration reconcile(InfrastructureChange seen) {
+                        return step.get();
+                    }
+
+                    @Override
+                    public void trouble(InfrastructureChange seen, String why, boolean administrator) {
+                        told.add(why);
+                    }
+                },
+                new Changes(kube.client()));
+    }
+
+    @Test
+    void a_reconcile_takes_steps_until_one_must_wait() {
+        List<Duration> steps = new ArrayList<>(List.of(
+                RequeueIntervals.AT_ONCE, RequeueIntervals.AT_ONCE, RequeueIntervals.RUNNING, RequeueIntervals.IDLE));
+
+        assertThat(scripted(steps::removeFirst).reconcile(change, null).getScheduleDelay())
+                .hasValue(RequeueIntervals.RUNNING.toMillis());
+        assertThat(steps).containsExactly(RequeueIntervals.IDLE);
+    }
+
+    @Test
+    void a_lagging_forge_is_asked_again_soon_and_is_reported_only_if_it_stays_behind() {
+        ChangeReconciler reconciler = scripted(() -> {
+            throw new Lagging("the merge is not listed yet");
+        });
+
+        assertThat(Stream.generate(() -> reconciler.step(change).toMillis()).limit(7))
+                .containsExactly(250L, 500L, 750L, 1000L, 1250L, 1500L, 1750L);
+        assertThat(told).isEmpty();
+
+        assertThat(reconciler.step(change)).isEqualTo(RequeueIntervals.AGAIN);
+        assertThat(told).containsExactly("the merge is not listed yet");
     }
 
     /** A spec may be nested as deeply as an agent likes; the role must not start again and meet the same change. */

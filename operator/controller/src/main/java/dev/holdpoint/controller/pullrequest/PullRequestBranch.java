@@ -1,5 +1,6 @@
 package dev.holdpoint.controller.pullrequest;
 
+import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.PullRequestState;
 import dev.holdpoint.api.PullRequestStatus;
 import dev.holdpoint.core.approval.SshSigner;
@@ -15,6 +16,7 @@ import dev.holdpoint.reconcile.commits.PullRequestCommits;
 import dev.holdpoint.reconcile.commits.ThreeWayMerge;
 import dev.holdpoint.reconcile.context.ChangeContext;
 import dev.holdpoint.reconcile.edits.PlaceholderCommit;
+import dev.holdpoint.reconcile.pullrequest.PlanHeads;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -41,6 +43,17 @@ public record PullRequestBranch(ChangeContext context, String name, SshSigner op
                                 .isEmpty()
                 ? plain
                 : unique;
+    }
+
+    /** Creates the branch in the same push as the change's own. Empty unless the change gets a new pull request. */
+    public static Optional<RefMove> first(ChangeContext context, SshSigner operator, String changeCommit) {
+        InfrastructureChange change = context.change();
+        if (!context.settings().hasForge() || PlanHeads.isOnSource(change) || change.getSpec().supersedes != null) {
+            return Optional.empty();
+        }
+        return Optional.of(fresh(context, operator))
+                .filter(branch -> branch.head().isEmpty())
+                .map(branch -> new RefMove("refs/heads/" + branch.name, Optional.empty(), Optional.of(changeCommit)));
     }
 
     /** The ref to delete once the change has ended. Empty if it is gone, or if a revision has taken it over. */

@@ -24,6 +24,7 @@ import java.util.Optional;
  *     their plan run began no later; counts only the controller's runs
  * @param judgement the verdict
  * @param previewed whether the branch's head is the signed preview commit of exactly this plan
+ * @param reported whether the status has the plan of this round
  * @param lane whether the stack is free: for this change's order once it is approved, and for a plan before that
  * @param stateImport whether the stack's existing state must be imported before this change is planned
  * @param apply the apply run
@@ -56,6 +57,7 @@ public record ControllerSnapshot(
         int rendersBefore,
         Judgement judgement,
         boolean previewed,
+        boolean reported,
         QueuePosition lane,
         ImportStatus stateImport,
         ApplyRun apply,

@@ -97,7 +97,10 @@ public final class Flow {
     private static FlowDecision<Step> pending(ControllerSnapshot seen) {
         return switch (seen.source()) {
             case SourceStatus.Unbuilt unbuilt ->
-                decision(new Step.BuildBranch(), "creating the change's branch", Actor.HOLDPOINT);
+                decision(
+                        PlanningFlow.isFreeToPlan(seen) ? new Step.PlanAndBuildBranch() : new Step.BuildBranch(),
+                        "creating the change's branch",
+                        Actor.HOLDPOINT);
             case SourceStatus.Built built ->
                 decision(new Step.MarkOpen(), "the change's branch is ready", Actor.HOLDPOINT);
             case SourceStatus.Moved moved -> decision(new Step.BuildBranch(), moved.why(), Actor.HOLDPOINT);

@@ -22,7 +22,18 @@ final class PlanningFlow {
         if (seen.split().reported() && !rebuildsBranch(seen)) {
             return decision(new Step.Unsplit(), "no longer planned for several stacks", Actor.HOLDPOINT);
         }
-        return alone(seen);
+        FlowDecision<Step> decision = alone(seen);
+        // The comment shows either a round's review or the findings that left it without one.
+        return seen.reported() && decision.step() instanceof Step.Refuse(var findings) && !findings.isEmpty()
+                ? decision(new Step.BeginPlanning(seen.round() + 1), decision.because(), Actor.HOLDPOINT)
+                : decision;
+    }
+
+    /** Whether the round has no plan run yet, and waits neither for an apply nor for an import. */
+    static boolean isFreeToPlan(ControllerSnapshot seen) {
+        return seen.plan() instanceof Run.NotStarted
+                && seen.lane() instanceof QueuePosition.Clear
+                && seen.stateImport() instanceof ImportStatus.NotNeeded;
     }
 
     /** The affected stacks are unknown until the branch has the current edits. */
@@ -162,8 +173,15 @@ final class PlanningFlow {
         if (!seen.previewed() && !(seen.judgement() instanceof Judgement.HeldElsewhere)) {
             // Publishing puts the shared edits on a branch, and another stack may not be allowed to run them.
             List<String> unplanned = seen.unplannedMembers().get();
+            // The comment of a group waits for all of its plans, so it gains nothing from an early report.
+            boolean early = seen.pullRequestOpen()
+                    && !seen.reported()
+                    && seen.group().get().members().isEmpty();
             return unplanned.isEmpty()
-                    ? decision(new Step.PublishPreview(), "publishing the review", Actor.HOLDPOINT)
+                    ? decision(
+                            early ? new Step.ReportPlan() : new Step.PublishPreview(),
+                            "publishing the review",
+                            Actor.HOLDPOINT)
                     : decision(
                             new Step.AwaitGroup(),
                             "planned; the review follows the plans of " + String.join(", ", unplanned),

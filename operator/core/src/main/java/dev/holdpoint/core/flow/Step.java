@@ -10,6 +10,12 @@ public sealed interface Step {
     /** Push the branch with the edits. */
     record BuildBranch() implements Step {}
 
+    /**
+     * Start the first plan run on the commit with the edits, then push the branch while it runs. The run is left to {@link StartPlan} if
+     * the commit needs permission or affects several stacks.
+     */
+    record PlanAndBuildBranch() implements Step {}
+
     /** Say in the status that the branch stands. */
     record MarkOpen() implements Step {}
 
@@ -21,6 +27,9 @@ public sealed interface Step {
 
     /** Start the render Job of this attempt. */
     record StartRender(int attempt) implements Step {}
+
+    /** Write the plan into the status, so that the pull request's comment shows it while the preview is pushed. */
+    record ReportPlan() implements Step {}
 
     /** Push the signed preview commit. */
     record PublishPreview() implements Step {}

@@ -65,6 +65,7 @@ final class Transcript {
                 Integer.parseInt(f.getOrDefault("before", "0")),
                 judgement(f.getOrDefault("judgement", "none")),
                 f.getOrDefault("previewed", "no").equals("yes"),
+                "yes".equals(f.get("reported")),
                 f.getOrDefault("lane", "clear").equals("clear")
                         ? new QueuePosition.Clear()
                         : new QueuePosition.Busy(f.get("lane")),

@@ -4,6 +4,7 @@ import dev.holdpoint.api.InfrastructurePlan;
 import dev.holdpoint.core.approval.Origin;
 import dev.holdpoint.core.approval.PlanAllowance;
 import dev.holdpoint.core.approval.SignedAutoApprovalRule;
+import dev.holdpoint.core.approval.SshSigner;
 import dev.holdpoint.core.change.Tree;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.flow.Objection;
@@ -209,6 +210,18 @@ public final class ChangeBranch {
                         .standing()
                         .filter(standing -> standing.altered(context).isEmpty())
                         .isEmpty();
+    }
+
+    /** The commit that a new branch would have, as if it were pushed. Empty if it would be refused. */
+    public Optional<Standing> unpushed(ChangeContext context, SshSigner operator) {
+        if (!RequesterChecks.mayAsk(context).isEmpty()
+                || !(fresh(context) instanceof EditsOfChange.Building.Ready ready)) {
+            return Optional.empty();
+        }
+        String commit = context.repository().write(ready.draft().signedBy(operator));
+        return checks.standing(
+                        context.pinnedBy(commit), ready, new ChangeChecks.Commits(commit, context.baseHead(), commit))
+                .standing();
     }
 
     private Found unbuilt(ChangeContext context) {
