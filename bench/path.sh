@@ -1,165 +1,154 @@
 #!/usr/bin/env bash
-# From `kubectl create` to the plan's comment on the pull request, beside Atlantis and the bare engine, in turn and on the same root
-# module: live/staging of examples/shop. Needs the cluster that `./holdpoint demo` leaves up, curl and python3. Only opens changes,
-# and withdraws them again.
-# usage: bench/path.sh [ROUNDS] [RESOURCES…]
+# From `kubectl create` to the plan's comment, and from the approval to the merge, beside Atlantis and the bare engine, in turn and on
+# the same root module. Needs curl, python3 and a running cluster: that of `./holdpoint demo`, or for `aws` that of
+# `./holdpoint dev up --empty`. The second measurement applies one terraform_data resource in each round.
+# usage: bench/path.sh [ROUNDS] [RESOURCES… | aws]
 set -euo pipefail
+shopt -s inherit_errexit
 here="$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)"
 cache="${HOLDPOINT_CACHE:-$HOME/.cache/holdpoint}"
-cluster="$cache/clusters/demo"
 rounds="${1:-5}"
 shift || true
-counts=("${@:-10}")
-[ $# -gt 0 ] || counts=(10 1000)
-admin="$cluster/kubeconfigs/client-holdpoint-admin"
-installer="$cluster/kubeconfigs/client-holdpoint-installer"
-agents=holdpoint-agents
-[ -e "$admin" ] || { echo "no cluster is up; run ./holdpoint demo first" >&2; exit 2; }
-[ "$(cat "$cluster/estate")" = example ] || { echo "the cluster has no Gitea; run ./holdpoint demo --estate=example first" >&2; exit 2; }
+if [ "${1:-}" = aws ]; then
+  estate=webapp counts=(1) pools=(2) settle=30
+else
+  estate=shop counts=("${@:-1000}") pools=(0 2) settle=6
+fi
+
+need() { echo "$1" >&2; exit 2; }
 newest() { ls -dt "$cache"/tools/conda/$1 | head -1; }
-kubectl="$(newest 'kubernetes-client-*/bin/kubectl')"
-tofu="$(newest 'opentofu-*/bin/tofu')"
-gitea="$(newest 'gitea-*/bin/gitea')"
-work="$(mktemp -d)"
-. "$here/bench/atlantis.sh"
-trap 'atlantis_down; rm -rf "$work"' EXIT
-export KUBECONFIG="$work/agent"
-
-# Atlantis and the bare engine get the provider from a folder, the variables from the environment, and a local backend.
-mkdir -p "$work/mirror/registry.opentofu.org"
-cp -RL "$(newest 'terraform-provider-random-*/plugins/registry.terraform.io/hashicorp')" "$work/mirror/registry.opentofu.org/"
-printf 'provider_installation {
-  filesystem_mirror { path = "%s" }
-}
-' "$work/mirror" >"$work/tofurc"
-export TF_CLI_CONFIG_FILE="$work/tofurc" TF_VAR_db_password=not-a-secret TF_CLI_ARGS_plan=-var-file=staging.tfvars
-example() { # FOLDER
-  cp -R "$here/examples/shop/." "$1"
-  printf 'terraform {
-  backend "local" {}
-}
-' >"$1/live/staging/backend_override.tf"
-  (cd "$1/live/staging" && "$tofu" init >/dev/null && rm -r .terraform) # adds the provider's hash to the lock file
-}
-
-# The agent's own token, which only the installer may hand out, and nothing of the administrator's.
-token="$("$kubectl" --kubeconfig "$installer" create token claude -n "$agents" --duration 1h)"
-server="$("$kubectl" --kubeconfig "$admin" config view --minify -o 'jsonpath={.clusters[0].cluster.server}')"
-"$kubectl" config set-cluster c --server "$server" --certificate-authority "$cluster/pki/ca.crt" --embed-certs >/dev/null
-"$kubectl" config set-credentials a --token "$token" >/dev/null
-"$kubectl" config set-context c --cluster c --user a >/dev/null
-"$kubectl" config use-context c >/dev/null
-
 now() { date +%s%3N; }
-content() { printf 'resource "terraform_data" "bench" {\n  count = %s\n  input = count.index\n}\n' "$1"; }
+random() { od -An -N16 -tx1 /dev/urandom | tr -d ' \n'; }
 median() { sort -n | awk '{a[NR]=$1} END {print a[int((NR + 1) / 2)]}'; }
 spread() { sort -n | awk '{a[NR]=$1} END {print a[int((NR + 1) / 2)] " (" a[1] " to " a[NR] ")"}'; }
+column() { awk -v n="$1" '{print $n}' "$work/holdpoint" | "${2:-median}"; }
+ratio() { awk -v ours="$(column 1)" -v theirs="$(median <"$work/atlantis")" 'BEGIN {printf "%.2f", ours / theirs}'; }
 
-ask() { # NAME COUNT
-  cat <<EOF
-apiVersion: holdpoint.dev/v1alpha1
-kind: InfrastructureChange
-metadata: {name: $1, namespace: $agents}
-spec:
-  title: Bench
-  reasoning: Measures how long a review takes.
-  stacks: [staging]
-  requester: system:serviceaccount:$agents:claude
-  intent: {effects: [{effect: Create, atMost: 2000}]}
-  source:
-    files:
-      - path: live/staging/bench.tf
-        operation: Create
-        content: |
-$(content "$2" | sed 's/^/          /')
-EOF
-}
-
-# Milliseconds from $1 to the first audited request after it that matches the rest.
-since() {
-  local from="$1" line at
-  shift
-  while IFS= read -r line; do
-    at="$(date -d "$(sed 's/.*"stageTimestamp":"\([^"]*\)".*/\1/' <<<"$line")" +%s%3N)"
-    if [ "$at" -ge "$from" ]; then echo $((at - from)); return; fi
-  done < <(tail -n 4000 "$cluster/logs/audit.log" | grep -F '"stage":"ResponseComplete"' | grep -E "$*")
-  echo '?'
-}
-
-path() { # NAME COUNT -> one line of milliseconds
-  local start end follower line comment
-  ask "$1" "$2" >"$work/$1.yaml"
-  : >"$work/comments"
-  # As for Atlantis, Gitea's log tells when it has stored a comment.
-  tail -n 0 -f "$cluster/guests/logs/gitea.log" > >(grep --line-buffered -oE 'completed (POST|PATCH) [^ ]*/comments[^ ]*' |
-    while IFS= read -r line; do echo "$(now) $line"; done >>"$work/comments") &
+# Writes the time and the path of matching requests to $work/requests. Polling Gitea would take CPU from what is measured.
+follow() { # LOG PATTERN
+  : >"$work/requests"
+  tail -n 0 -f "$1" > >(grep --line-buffered -oE "completed $2" | while IFS= read -r line; do echo "$(now) $line"; done >>"$work/requests") &
   follower=$!
+  sleep 0.2
+}
+unfollow() { kill "$follower"; }
+
+kubectl="$(newest 'kubernetes-client-*/bin/kubectl')"
+gitea="$(newest 'gitea-*/bin/gitea')"
+work="$(mktemp -d)"
+trap 'rm -rf "$work"' EXIT
+. "$here/bench/path/$estate.sh"
+. "$here/bench/path/holdpoint.sh"
+. "$here/bench/path/atlantis.sh"
+trap 'atlantis_down; remove_webhooks; rm -rf "$work"' EXIT
+
+# A copy of the example with a lock file, and with an applied state outside it.
+example() { # FOLDER STATE
+  local state="$2"
+  copy_example "$1"
+  printf 'terraform {\n  backend "local" { path = "%s" }\n}\n' "$state" >"$1/$root/backend_override.tf"
+  "$engine" -chdir="$1/$root" init >/dev/null
+  first_state "$1"
+  rm -r "$1/$root/.terraform"
+}
+
+in_bare() { "$engine" -chdir="$work/bare/$root" "$@" >/dev/null; }
+
+bare_plan() { # NAME COUNT
+  local start
+  rm -rf "$work/bare/$root/.terraform"
+  content "$1" "$2" >"$work/bare/$root/$1.tf"
   start="$(now)"
-  "$kubectl" create -f "$work/$1.yaml" >/dev/null
-  "$kubectl" wait -n "$agents" "ichg/$1" --for=jsonpath='{.status.pullRequest.reviewersRound}'=1 --timeout=180s >/dev/null
-  kill "$follower"
-  # The comment is created while the change is planned, and its first update brings the plan.
-  end="$({ grep -m 1 PATCH "$work/comments" || head -n 1 "$work/comments"; } | cut -d' ' -f1)"
-  comment="$("$kubectl" get -n "$agents" "ichg/$1" -o 'jsonpath={.status.pullRequest.url} {.status.pullRequest.comment}')"
-  curl -fsS --cacert "$cluster/pki/ca.crt" "${comment%%/shop/*}/api/v1/repos/shop/infra/issues/comments/${comment#* }" |
-    grep -F 'terraform_data.bench' >/dev/null || { echo "Holdpoint posted no plan for $1" >&2; exit 1; }
-  echo "$((end - start)) $(since "$start" '/namespaces/holdpoint-runs-plan/jobs[^"]*","verb":"create"')" \
-    "$(since "$start" '/infrastructureplans[^"]*","verb":"create"')"
-  "$kubectl" patch -n "$agents" "ichg/$1" --type=merge -p '{"spec":{"withdrawal":{"reason":"The measurement is over."}}}' >/dev/null
-  sleep 5 # what the attestor started for it ends
-}
-
-# Has runs stand by for this many stacks, and waits for those that the last change left.
-standby() { # STACKS
-  "$kubectl" --kubeconfig "$installer" set env -n holdpoint-system deployment/operator "HOLDPOINT_STANDBY_STACKS=$1" >/dev/null
-  "$kubectl" --kubeconfig "$installer" rollout status -n holdpoint-system deployment/operator --timeout=60s >/dev/null
-  path "bench-first-$(now)" 10 >/dev/null
-}
-
-ready() { # STACKS
-  [ "$1" = 0 ] || for kind in plan render; do
-    until [ -n "$("$kubectl" --kubeconfig "$admin" get pods -n "holdpoint-runs-$kind" -l holdpoint.dev/standby --field-selector status.phase=Running -o name)" ]; do sleep 0.5; done
-  done
-  sleep 3
-}
-
-bare() { # COUNT
-  local folder="$work/bare-$RANDOM" start
-  mkdir "$folder"
-  example "$folder"
-  content "$1" >"$folder/live/staging/bench.tf"
-  start="$(now)"
-  (cd "$folder/live/staging" && "$tofu" init && "$tofu" plan -out plan.tfplan && "$tofu" show -json plan.tfplan) >/dev/null
+  in_bare init
+  in_bare plan -out plan.tfplan
+  in_bare show -json plan.tfplan
   echo $(($(now) - start))
 }
 
+bare_apply() {
+  local start
+  rm -rf "$work/bare/$root/.terraform"
+  start="$(now)"
+  in_bare init
+  in_bare apply plan.tfplan
+  echo $(($(now) - start))
+}
+
+begin_rounds() { : >"$work/engine"; : >"$work/atlantis"; : >"$work/holdpoint"; : >"$work/steps"; }
+
+# Appends a row with the medians of these steps to the table of steps.
+step_row() { # TITLE STEP...
+  local row="| $1 |" step
+  shift
+  for step in prepare plan review comment publish approve verify apply merge; do
+    case " $* " in
+      *" $step "*) row+=" $(awk -v step="$step" '$1 == step {print $2}' "$work/steps" | median) |" ;;
+      *) row+=" |" ;;
+    esac
+  done
+  echo "$row" >>"$work/step-table"
+}
+
+mkdir "$work/bare"
+example "$work/bare" "$work/bare.tfstate"
 atlantis_up
-atlantis_path 10 >/dev/null # as ours, it has worked before
+atlantis_plan "first$(now)" 1 >/dev/null # Like ours, it has worked before.
 
 echo "load average $(cut -d' ' -f1-3 /proc/loadavg), $(nproc) processors, $rounds rounds, medians (and least to most) in ms since the client was started"
 echo
-echo "| resources | bare init + plan + show | Atlantis: comment | pods | plan Job made | plan stored | Holdpoint: comment |"
-echo "|---|---|---|---|---|---|---|"
-column() { awk -v n="$1" '{print $n}' "$work/path" | "${2:-median}"; }
-for stacks in 0 2; do
-  standby "$stacks"
+echo "| resources | bare init + plan + show | Atlantis: comment | pods | plan Job made | plan stored | Holdpoint: comment | times Atlantis |"
+echo "|---|---|---|---|---|---|---|---|"
+for stacks in "${pools[@]}"; do
+  restart "$stacks"
   for count in "${counts[@]}"; do
-    : >"$work/bare"
-    : >"$work/path"
-    : >"$work/atlantis"
+    name="first$(now)"
+    holdpoint_plan "$name" "$count" >/dev/null
+    withdraw "$name"
+    begin_rounds
     for ((i = 1; i <= rounds; i++)); do
+      name="bench$(now)"
       ready "$stacks"
-      bare "$count" >>"$work/bare"
-      atlantis_path "$count" >>"$work/atlantis"
+      bare_plan "$name" "$count" >>"$work/engine"
+      rm "$work/bare/$root/$name.tf"
+      atlantis_plan "$name" "$count" >>"$work/atlantis"
       sleep 2
-      path "bench-$count-$(now)" "$count" >>"$work/path"
+      holdpoint_plan "$name" "$count" >>"$work/holdpoint"
+      steps "$name"
+      withdraw "$name"
     done
     runs=$([ "$stacks" = 0 ] && echo "on demand" || echo "warm pool")
     made=$([ "$stacks" = 0 ] && column 2 || echo "before")
-    echo "| $count | $(median <"$work/bare") | $(spread <"$work/atlantis") | $runs | $made | $(column 3) |" \
-      "$(column 1 spread) |"
+    echo "| $count | $(median <"$work/engine") | $(spread <"$work/atlantis") | $runs | $made | $(column 3) | $(column 1 spread) | $(ratio) |"
+    step_row "$count resources, $runs" prepare plan review comment publish
   done
 done
+
+if [ "$estate" = shop ]; then
+  begin_rounds
+  for ((i = 1; i <= rounds; i++)); do
+    name="bench$(now)"
+    bare_plan "$name" 1 >/dev/null
+    atlantis_plan "$name" 1 >/dev/null
+    holdpoint_plan "$name" 1 >/dev/null
+    sleep 30 # A person reads the review. Meanwhile the attestor renders the plan and the warm pool refills.
+    bare_apply >>"$work/engine"
+    atlantis_apply >>"$work/atlantis"
+    sleep 2
+    holdpoint_apply "$name" >>"$work/holdpoint"
+    sleep "$settle"
+    steps "$name"
+  done
+  echo
+  echo "| bare init + apply | Atlantis: comment to merge | Holdpoint: approval to merge |"
+  echo "|---|---|---|"
+  echo "| $(median <"$work/engine") | $(spread <"$work/atlantis") | $(column 1 spread) |"
+  step_row "approval to merge" verify apply merge
+fi
+
+echo
+echo "| Holdpoint's steps | prepare | plan | review | comment | publish | approve | verify | apply | merge |"
+echo "|---|---|---|---|---|---|---|---|---|---|"
+cat "$work/step-table"
 
 echo
 echo "| role | resident MB, idle | processor, idle, % of one |"

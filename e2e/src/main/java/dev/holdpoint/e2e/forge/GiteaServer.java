@@ -228,7 +228,7 @@ public final class GiteaServer {
                 [queue]
                 TYPE = channel
                 [webhook]
-                ALLOWED_HOST_LIST = loopback
+                ALLOWED_HOST_LIST = loopback, private
                 [actions]
                 ENABLED = false
                 [cron.update_checker]

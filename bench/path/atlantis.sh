@@ -1,5 +1,4 @@
-# Sourced by path.sh: Atlantis on Gitea, both on this machine and as they come, with our engine and our example.
-# Needs `here`, `cache`, `work`, `tofu`, `gitea`, and the functions `now`, `example` and `content`.
+# Sourced by path.sh: Atlantis on Gitea, both on this machine, with the same engine and the same example.
 . "$here/bench/tool.sh"
 atlantis="$cache/tools/atlantis-0.35.0/atlantis"
 peer="$work/peer"
@@ -47,6 +46,9 @@ INI
   "${run[@]}" web >>"$peer/gitea.log" 2>&1 &
   peers+=($!)
   answers "$forge_url/api/healthz" "$peer/gitea.log"
+  "${run[@]}" admin user create --username approver --random-password --must-change-password=false \
+    --email approver@example.org >/dev/null
+  approver_token="$("${run[@]}" admin user generate-access-token --username approver --scopes all --raw | tail -n 1)"
   forge user/repos '{"name": "infra", "default_branch": "main"}'
 }
 
@@ -56,19 +58,20 @@ atlantis_up() {
   gitea_up
   local port
   port="$(free_port)"
-  ln -s "$tofu" "$peer/bin/tofu"
+  ln -s "$engine" "$peer/bin/"
   # It listens on every interface and cannot be told otherwise: without this secret it takes no webhook.
   local secret
-  secret="$(od -An -N16 -tx1 /dev/urandom | tr -d ' \n')"
+  secret="$(random)"
   env "HOME=$peer" "PATH=$peer/bin:$PATH" "ATLANTIS_GITEA_TOKEN=$forge_token" \
     "ATLANTIS_GITEA_WEBHOOK_SECRET=$secret" "$atlantis" server --port "$port" --data-dir "$peer/atlantis" \
     --gitea-base-url "$forge_url" --gitea-user bench --repo-allowlist '127.0.0.1*' \
-    --default-tf-distribution opentofu --tf-download=false --disable-repo-locking >"$peer/atlantis.log" 2>&1 &
+    --default-tf-distribution "$distribution" --tf-download=false --disable-repo-locking \
+    --use-tf-plugin-cache=true --automerge >"$peer/atlantis.log" 2>&1 &
   peers+=($!)
   answers "http://127.0.0.1:$port/healthz" "$peer/atlantis.log"
-  forge repos/bench/infra/hooks "{\"type\": \"gitea\", \"active\": true, \"events\": [\"pull_request_only\"],
+  forge repos/bench/infra/hooks "{\"type\": \"gitea\", \"active\": true, \"events\": [\"pull_request_only\", \"pull_request_comment\"],
     \"config\": {\"url\": \"http://127.0.0.1:$port/events\", \"content_type\": \"json\", \"secret\": \"$secret\"}}"
-  example "$peer/clone"
+  example "$peer/clone" "$peer/terraform.tfstate"
   clone init -q -b main
   clone remote add origin "http://bench:$forge_token@${forge_url#http://}/bench/infra.git"
   clone add -A
@@ -78,27 +81,43 @@ atlantis_up() {
 
 atlantis_down() { [ ${#peers[@]} = 0 ] || { kill "${peers[@]}"; wait "${peers[@]}"; } 2>/dev/null || true; }
 
-# Milliseconds from asking for a pull request until Gitea has taken the comment with its plan. The branch is pushed before.
-atlantis_path() { # COUNT
-  local branch start end log
-  branch="bench-$(now)"
-  clone checkout -q -b "$branch" main
-  content "$1" >"$peer/clone/live/staging/bench.tf"
+# Waits for the request that `follow` looks for, and prints its time.
+requested() {
+  local waited=0
+  until [ -s "$work/requests" ]; do
+    ((waited++ < 1200)) || { echo "Atlantis did not answer:" >&2; tail -n 20 "$peer/atlantis.log" >&2; exit 1; }
+    sleep 0.5
+  done
+  unfollow
+  head -n 1 "$work/requests" | cut -d' ' -f1
+}
+
+# Prints the milliseconds from asking for a pull request until Gitea has the comment with its plan. The branch is pushed before.
+atlantis_plan() { # NAME COUNT
+  local start end
+  clone fetch -q origin
+  clone checkout -q -b "$1" origin/main
+  content "$1" "$2" >"$peer/clone/$root/$1.tf"
   clone add -A
-  clone commit -qm "$branch"
-  push "$branch"
-  sleep 3 # Gitea digests the push
-  # Its log is followed, because asking it again and again would take the processor from what is measured.
-  exec {log}< <(exec timeout 120 tail -n 0 -f "$peer/gitea.log")
-  local follower=$! comment
+  clone commit -qm "$1"
+  push "$1"
+  sleep 3 # Gitea processes the push.
+  follow "$peer/gitea.log" 'POST /api/v1/repos/bench/infra/issues/[0-9]+/comments'
   start="$(now)"
-  forge repos/bench/infra/pulls "{\"base\": \"main\", \"head\": \"$branch\", \"title\": \"Bench\"}"
-  comment="$(grep -m 1 -oE 'completed POST /api/v1/repos/bench/infra/issues/[0-9]+/comments' <&"$log" || true)"
-  end="$(now)"
-  kill "$follower" 2>/dev/null || true
-  exec {log}<&-
-  # An error is a comment, too, and comes sooner.
-  [ -n "$comment" ] && curl -fsS "$forge_url${comment#completed POST }" | grep -F "terraform_data.bench[$(($1 - 1))]" >/dev/null ||
+  forge repos/bench/infra/pulls "{\"base\": \"main\", \"head\": \"$1\", \"title\": \"Bench\"}"
+  end="$(requested)"
+  grep -m 1 -oE 'repos/[^ ]*' "$work/requests" >"$peer/comments"
+  # An error is a comment too, and comes sooner.
+  curl -fsS "$forge_url/api/v1/$(cat "$peer/comments")" | grep -F "$(planned "$1")[$(($2 - 1))]" >/dev/null ||
     { echo "Atlantis posted no plan:" >&2; tail -n 20 "$peer/atlantis.log" >&2; exit 1; }
   echo $((end - start))
+}
+
+# Prints the milliseconds from the comment `atlantis apply` on the last pull request until Gitea has merged it.
+atlantis_apply() {
+  local start
+  follow "$peer/gitea.log" 'POST [^ ]*/pulls/[0-9]+/merge for [^ ]*, 200'
+  start="$(now)"
+  forge_token="$approver_token" forge "$(cat "$peer/comments")" '{"body": "atlantis apply"}'
+  echo $(($(requested) - start))
 }
