@@ -81,6 +81,9 @@ final class EventMetrics implements Telemetry {
                 .withRegistry(registry);
         // Prometheus sees no increase in a series that first appears with the value 1.
         Stream.of("sent", "failed").forEach(result -> notifications.withTag("result", result));
+        Stream.of(ChangeStep.values())
+                .filter(step -> step != ChangeStep.BEGIN)
+                .forEach(step -> steps.withTag("step", step.word()));
         ENDS.forEach(phase -> ended.withTag("phase", phase.name()));
         Stream.of("approved", "rejected").forEach(decision -> timeToDecision.withTag("decision", decision));
         for (TierName tier : TierName.values()) {

@@ -74,6 +74,10 @@ class RoleMetricsTest {
             assertThat(counted("holdpoint_approvals_total"))
                     .containsExactly("{approver=people,tier=" + shop.change().getStatus().tier + "} 1.0");
             assertThat(counted("holdpoint_time_to_decision_seconds_sum")).containsExactly("{decision=approved} 40.0");
+            assertThat(counted("holdpoint_step_duration_seconds_sum")).containsExactly("{step=approve} 40.0");
+            assertThat(counted("holdpoint_step_duration_seconds_count"))
+                    .containsExactlyInAnyOrder(
+                            "{step=plan} 1", "{step=review} 1", "{step=publish} 1", "{step=approve} 1");
         }
     }
 

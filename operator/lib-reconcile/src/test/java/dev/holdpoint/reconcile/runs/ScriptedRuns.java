@@ -28,6 +28,9 @@ public final class ScriptedRuns implements Runs {
     /** What happens before pods are looked for. */
     public Runnable beforePods = () -> {};
 
+    /** What happens when a run has been started, as if its pod were waiting in the warm pool. */
+    public Runnable afterStart = () -> {};
+
     /** Names of Jobs that have ended and were not removed. */
     public final List<String> ended = new ArrayList<>();
 
@@ -52,6 +55,7 @@ public final class ScriptedRuns implements Runs {
                         Optional.of(new Unstarted("")),
                         Optional.empty(),
                         List.of(job)));
+        afterStart.run();
     }
 
     @Override
