@@ -207,8 +207,10 @@ final class ControllerObserver {
         facts.lane = stage == FlowPhase.APPROVED && facts.apply instanceof ApplyRun.NotStarted
                 ? neighbours.lane(context)
                 : StackQueue.atWork(context).orElseGet(QueuePosition.Clear::new);
-        facts.turn = new LazyFact<>(() ->
-                turns.ask(context.change(), stage == FlowPhase.PLANNING && facts.lane instanceof QueuePosition.Clear));
+        facts.turn = new LazyFact<>(() -> turns.ask(
+                context.change(),
+                (stage == FlowPhase.PENDING || stage == FlowPhase.PLANNING)
+                        && facts.lane instanceof QueuePosition.Clear));
         return new ControllerObservation(
                 facts.snapshot(context.change(), successions),
                 facts.context,

@@ -88,7 +88,7 @@ final class PlanTurns {
     /**
      * Joins the queue if necessary.
      *
-     * @param stackFree whether the change is in the phase Planning and no apply of its stack is in the way
+     * @param stackFree whether the change could start its plan now, because no apply of its stack is in the way
      */
     synchronized QueueTurn ask(InfrastructureChange change, boolean stackFree) {
         restore();

@@ -82,9 +82,11 @@ public final class Flow {
         };
     }
 
-    /** Scans, pushes, the pull request and every run follow from these two steps, so only they wait for a turn. */
+    /** Scans, pushes, the pull request and every run follow from these steps, so only they wait for a turn. */
     private static FlowDecision<Step> inTurn(ControllerSnapshot seen, FlowDecision<Step> decision) {
-        boolean costly = decision.step() instanceof Step.BuildBranch || decision.step() instanceof Step.StartPlan;
+        boolean costly = decision.step() instanceof Step.BuildBranch
+                || decision.step() instanceof Step.PlanAndBuildBranch
+                || decision.step() instanceof Step.StartPlan;
         return costly && seen.turn().get() instanceof QueueTurn.Waiting waiting
                 ? decision(new Step.AwaitTurn(), waiting.message(), Actor.HOLDPOINT)
                 : decision;

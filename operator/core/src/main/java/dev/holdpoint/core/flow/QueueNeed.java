@@ -17,6 +17,8 @@ public enum QueueNeed {
             case Step.Accept accept -> KEEP;
             case Step.AwaitTurn wait -> KEEP;
             case Step.BuildBranch build -> KEEP;
+            case Step.PlanAndBuildBranch build -> KEEP;
+            case Step.ReportPlan report -> KEEP;
             case Step.MarkOpen open -> KEEP;
             case Step.Unsplit unsplit -> KEEP;
             case Step.StartPlan start -> KEEP;
