@@ -15,7 +15,7 @@ final class FindingList {
     private FindingList() {}
 
     static List<String> lines(List<Finding> findings) {
-        return findings.stream().map(finding -> "- " + line(finding) + "\n").toList();
+        return new LazyLines<>(findings, finding -> "- " + line(finding) + "\n");
     }
 
     /** The address, what was found, and the rule. */
@@ -48,11 +48,11 @@ final class FindingList {
         // The address is repeated only to tell apart several pieces of advice of one rule.
         Map<String, Long> perRule = groups.values().stream()
                 .collect(Collectors.groupingBy(group -> group.getFirst().rule(), Collectors.counting()));
-        return groups.values().stream()
-                .map(group -> advice(
+        return new LazyLines<>(
+                List.copyOf(groups.values()),
+                group -> advice(
                         group.getFirst(),
-                        group.size() == 1 && perRule.get(group.getFirst().rule()) > 1))
-                .toList();
+                        group.size() == 1 && perRule.get(group.getFirst().rule()) > 1));
     }
 
     private static String advice(Finding finding, boolean named) {

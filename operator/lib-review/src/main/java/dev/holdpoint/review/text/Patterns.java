@@ -1,5 +1,6 @@
 package dev.holdpoint.review.text;
 
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Matcher;
@@ -25,24 +26,49 @@ final class Patterns {
      * Group 1, where there is one, is the part to mask; else all of it. Whoever writes a plan chooses the text: what a part has
      * taken it does not give back ({@code ++}), and none begins again inside of what an earlier try has walked through.
      */
-    private static final List<Pattern> SHAPES = List.of(
-            Pattern.compile("(?:AKIA|ASIA|AROA|AIDA)[0-9A-Z]{12,}"),
-            Pattern.compile("gh[opsur]_[A-Za-z0-9]{20,}|github_pat_[A-Za-z0-9_]{20,}"),
-            Pattern.compile("glpat-[A-Za-z0-9_-]{16,}"),
-            Pattern.compile("xox[abposr]-[A-Za-z0-9-]{10,}"),
-            Pattern.compile("(?<![A-Za-z0-9])(?:sk|pk|rk|tok|whsec)[_-](?:live|test|proj|ant)?[_-]?[A-Za-z0-9_-]{12,}"),
-            Pattern.compile("AIza[0-9A-Za-z_-]{30,}"),
-            Pattern.compile("(?<![A-Za-z0-9_-])(?>[A-Za-z0-9_-]*?(?=eyJ))"
-                    + "(eyJ[A-Za-z0-9_-]{10,}+\\.[A-Za-z0-9_-]{5,}+(?:\\.[A-Za-z0-9_-]*+)?)"),
-            Pattern.compile("-----BEGIN [A-Z ]*PRIVATE KEY-----[\\s\\S]*"),
-            Pattern.compile("://[^/\\s:@]*:([^/\\s@]+)@"),
-            Pattern.compile("(?i)(?:password|passwd|passphrase|(?<!by|com)pass(?![a-z])|pwd|" + NOT_OF_AWS
-                    + "|token|api[_-]?key|access[_-]?key|credential)[A-Za-z0-9_-]{0,64}"
-                    + "[\"']?\\s*+[=:]\\s*+[\"']?([^\\s\"',;&}]{3,})"),
-            Pattern.compile(
+    private static final List<Shape> SHAPES = List.of(
+            new Shape("akia asia aroa aida", "(?:AKIA|ASIA|AROA|AIDA)[0-9A-Z]{12,}"),
+            new Shape(
+                    "gho_ ghp_ ghs_ ghu_ ghr_ github_pat_", "gh[opsur]_[A-Za-z0-9]{20,}|github_pat_[A-Za-z0-9_]{20,}"),
+            new Shape("glpat-", "glpat-[A-Za-z0-9_-]{16,}"),
+            new Shape("xox", "xox[abposr]-[A-Za-z0-9-]{10,}"),
+            new Shape(
+                    "k_ k- whsec",
+                    "(?<![A-Za-z0-9])(?:sk|pk|rk|tok|whsec)[_-](?:live|test|proj|ant)?[_-]?[A-Za-z0-9_-]{12,}"),
+            new Shape("aiza", "AIza[0-9A-Za-z_-]{30,}"),
+            new Shape(
+                    "eyj",
+                    "(?<![A-Za-z0-9_-])(?>[A-Za-z0-9_-]*?(?=eyJ))"
+                            + "(eyJ[A-Za-z0-9_-]{10,}+\\.[A-Za-z0-9_-]{5,}+(?:\\.[A-Za-z0-9_-]*+)?)"),
+            new Shape("-----begin", "-----BEGIN [A-Z ]*PRIVATE KEY-----[\\s\\S]*"),
+            new Shape("://", "://[^/\\s:@]*:([^/\\s@]+)@"),
+            new Shape(
+                    "pass pwd secret token key credential",
+                    "(?i)(?:password|passwd|passphrase|(?<!by|com)pass(?![a-z])|pwd|" + NOT_OF_AWS
+                            + "|token|api[_-]?key|access[_-]?key|credential)[A-Za-z0-9_-]{0,64}"
+                            + "[\"']?\\s*+[=:]\\s*+[\"']?([^\\s\"',;&}]{3,})"),
+            new Shape(
+                    "authorization",
                     "(?i)authorization[\"']?\\s*+[:=]\\s*+[\"']?\\s*+((?:(?:bearer|basic)\\s++)?[^\\s\"']{3,})"));
 
-    private static final Pattern WORD = Pattern.compile("[A-Za-z0-9+/=_-]{20,}");
+    /** @param clues in lower case; every match contains one, and they are much cheaper to search for than the pattern */
+    private record Shape(List<String> clues, Pattern pattern) {
+        Shape(String clues, String pattern) {
+            this(List.of(clues.split(" ")), Pattern.compile(pattern));
+        }
+
+        boolean mayBeIn(String lowerCase) {
+            for (String clue : clues) {
+                if (lowerCase.contains(clue)) {
+                    return true;
+                }
+            }
+            return false;
+        }
+    }
+
+    private static final int SHORTEST_WORD = 20;
+    private static final Pattern WORD = Pattern.compile("[A-Za-z0-9+/=_-]{" + SHORTEST_WORD + ",}");
     private static final Pattern IMAGE_DIGEST = Pattern.compile("@sha256:[0-9a-f]{64}");
     /** Names that AWS gives to things of its own; random, but no secret. */
     private static final Pattern CLOUD_ID = Pattern.compile(
@@ -71,8 +97,12 @@ final class Patterns {
     /** The text without what has the shape of a credential; what is only random stays, as in names that people chose. */
     static String withoutShapes(String text) {
         String out = text;
-        for (Pattern shape : SHAPES) {
-            Matcher matcher = shape.matcher(out);
+        String lowerCase = lowerCase(text);
+        for (Shape shape : SHAPES) {
+            if (!shape.mayBeIn(lowerCase)) {
+                continue;
+            }
+            Matcher matcher = shape.pattern().matcher(out);
             StringBuilder next = new StringBuilder();
             while (matcher.find()) {
                 String found = matcher.group();
@@ -83,11 +113,26 @@ final class Patterns {
             }
             matcher.appendTail(next);
             out = next.toString();
+            lowerCase = lowerCase(out);
         }
         return out;
     }
 
+    /** Of ASCII letters only, as the patterns have it. {@code toLowerCase} takes quadratic time for some other letters. */
+    private static String lowerCase(String text) {
+        char[] letters = text.toCharArray();
+        for (int i = 0; i < letters.length; i++) {
+            if (letters[i] >= 'A' && letters[i] <= 'Z') {
+                letters[i] = (char) (letters[i] + 'a' - 'A');
+            }
+        }
+        return new String(letters);
+    }
+
     private static String randomWords(String text) {
+        if (!hasLongWord(text)) {
+            return text;
+        }
         Matcher matcher = WORD.matcher(text);
         StringBuilder out = new StringBuilder();
         while (matcher.find()) {
@@ -103,11 +148,20 @@ final class Patterns {
         return out.toString();
     }
 
+    /** Whether {@link #WORD} may match. The pattern would walk through each short word once for each of its letters. */
+    private static boolean hasLongWord(String text) {
+        int run = 0;
+        for (int i = 0; i < text.length() && run < SHORTEST_WORD; i++) {
+            run = text.charAt(i) == ' ' || text.charAt(i) == '.' ? 0 : run + 1;
+        }
+        return run == SHORTEST_WORD;
+    }
+
     /** Letters and digits mixed, and hardly any character more frequent than another. */
     private static boolean random(String word) {
         boolean digits = word.chars().anyMatch(c -> c >= '0' && c <= '9');
         boolean letters = word.toLowerCase(Locale.ROOT).chars().anyMatch(c -> c >= 'a' && c <= 'z');
-        boolean hex = word.matches("[0-9a-fA-F]{32,}");
+        boolean hex = word.length() >= 32 && word.chars().allMatch(HexFormat::isHexDigit);
         return hex
                 || (!CLOUD_ID.matcher(word).matches()
                         && digits

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -66,8 +67,12 @@ public final class Review {
             return new Section(title, FindingList.lines(findings), FindingList.names(findings));
         }
 
-        int length() {
-            return lines.stream().mapToInt(String::length).sum();
+        int lengthUpTo(int most) {
+            int length = 0;
+            for (int i = 0; i < lines.size() && length < most; i++) {
+                length += lines.get(i).length();
+            }
+            return Math.min(length, most);
         }
 
         void addTo(LimitedPage page, int room) {
@@ -166,19 +171,21 @@ public final class Review {
         Map<String, List<Finding>> askingOn = left.stream().collect(Collectors.groupingBy(Finding::address));
         Set<Finding> taken = new HashSet<>();
         List<ClassifiedChange> listed = new ArrayList<>();
-        List<String> lines = new ArrayList<>();
+        List<Supplier<String>> lines = new ArrayList<>();
         for (ClassifiedChange one : all) {
             if (alerts.shows(one) || telling(one, refusalsOn).isPresent()) {
                 continue;
             }
             Optional<Finding> finding = telling(one, askingOn).filter(taken::add);
             listed.add(one);
-            lines.add("- " + lost.label(one) + ": "
+            lines.add(() -> "- " + lost.label(one) + ": "
                     + finding.map(it -> FindingList.sentence(it, false)).orElseGet(() -> lost.fate(one)) + "\n");
         }
         left.removeAll(taken);
         return new Section(
-                title + (listed.size() == all.size() ? "" : " (besides the above)"), lines, lost.names(listed));
+                title + (listed.size() == all.size() ? "" : " (besides the above)"),
+                new LazyLines<>(lines, Supplier::get),
+                lost.names(listed));
     }
 
     private Optional<Finding> telling(ClassifiedChange one, Map<String, List<Finding>> byAddress) {
@@ -233,9 +240,7 @@ public final class Review {
 
     /** A section gets all the room that later ones do not need, so the diff is cut before any finding is. */
     private int room(List<Section> later) {
-        int kept = later.stream()
-                .mapToInt(section -> Math.min(LEAST, section.length()))
-                .sum();
+        int kept = later.stream().mapToInt(section -> section.lengthUpTo(LEAST)).sum();
         return Math.max(free() / (1 + later.size()), free() - kept);
     }
 

@@ -18,6 +18,8 @@ import java.util.function.Predicate;
  * @param after the same after the change
  */
 public record ChangedValues(String path, List<Value> before, List<Value> after) {
+    /** A longer text counts as a match: it is parsed once for all checks, but would be searched once for each word. */
+    private static final int LONGEST_SEARCHED = 1 << 20;
     /**
      * Of those attributes alone that may have to do with something: most have not, and to read all documents in them takes long.
      *
@@ -61,7 +63,7 @@ public record ChangedValues(String path, List<Value> before, List<Value> after) 
 
     /** JSON and YAML may spell any letter by its number, behind a backslash. */
     private static boolean mentions(String text, List<String> words) {
-        if (text.indexOf('\\') >= 0) {
+        if (text.length() > LONGEST_SEARCHED || text.indexOf('\\') >= 0) {
             return true;
         }
         // No stream: a list may have a hundred thousand texts.

@@ -50,7 +50,7 @@ public final class VisibilityKeywords {
     private static Predicate<String> oneOf(String words) {
         Predicate<String> has = Pattern.compile("(^|[_-])(" + words + ")([_-]|$)", Pattern.CASE_INSENSITIVE)
                 .asPredicate();
-        return has.and(Pattern.compile("[A-Za-z0-9_-]{1,80}").asMatchPredicate());
+        return Pattern.compile("[A-Za-z0-9_-]{1,80}").asMatchPredicate().and(has);
     }
 
     /** Whether an annotation is one of those: the others are words for people. */

@@ -20,6 +20,7 @@ import java.util.regex.Pattern;
 public final class InferredIngress {
     private static final Set<String> EVERYBODY = Set.of("allusers", "allauthenticatedusers");
 
+    private static final int LONGER_THAN_EVERYBODY = 32;
     private static final Pattern SOURCE = Pattern.compile(
             "source|(^|[._])src|allow|authori[sz]ed|ingress|inbound|white_?list|access_list|cidr|ip_range|ip_rule|ip_filter|remote_ip");
 
@@ -70,7 +71,9 @@ public final class InferredIngress {
     }
 
     private static boolean isEverybody(String word) {
-        return EVERYBODY.contains(word.substring(word.lastIndexOf(':') + 1).toLowerCase(Locale.ROOT));
+        // Only the end counts, and the text may have megabytes.
+        String end = word.substring(Math.max(0, word.length() - LONGER_THAN_EVERYBODY));
+        return EVERYBODY.contains(end.substring(end.lastIndexOf(':') + 1).toLowerCase(Locale.ROOT));
     }
 
     private static Cidrs.Reach reach(String path, Set<String> words) {
