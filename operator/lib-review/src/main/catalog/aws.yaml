@@ -553,7 +553,7 @@ aws_eks_cluster:
   protections: {deletion_protection: {safe: "true"}}
   # With API alone whoever is known by the ConfigMap aws-auth is shut out, and AWS allows no way back.
   standards: {access_config.authentication_mode: {safe: not API}}
-  doors: [{in: vpc_config, sources: public_access_cidrs, when: {endpoint_public_access: ["true", absent]}, unless: [public_access_cidrs]}]
+  doors: [{in: vpc_config, sources: public_access_cidrs, when: {endpoint_public_access: ["true", absent]}, unless: [public_access_cidrs], endpoint: the cluster's public API endpoint}]
   identity: [name]
   restore: nothing; a cluster takes what runs in it along
 aws_eks_node_group: {holds: compute, identity: [cluster_name, node_group_name]}

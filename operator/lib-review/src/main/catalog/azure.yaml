@@ -325,6 +325,7 @@ azurerm_kubernetes_cluster:
     - sources: api_server_access_profile.authorized_ip_ranges
       when: {private_cluster_enabled: ["false", absent]}
       unless: api_server_access_profile.authorized_ip_ranges
+      endpoint: the cluster's public API endpoint
   standards: {local_account_disabled: {safe: "true"}, run_command_enabled: {safe: "false"}}
   privileges: {azure_active_directory_role_based_access_control.admin_group_object_ids: {unsafe: "?*"}}
   identity: [name]

@@ -165,6 +165,7 @@ google_container_cluster:
     - sources: master_authorized_networks_config.cidr_blocks.cidr_block
       when: {private_cluster_config.enable_private_endpoint: ["false", absent]}
       unless: master_authorized_networks_config.gcp_public_cidrs_access_enabled
+      endpoint: the cluster's public API endpoint
   exposures: {control_plane_endpoints_config.dns_endpoint_config.allow_external_traffic: {unsafe: "true"}}
   standards: {database_encryption.state: {safe: ENCRYPTED}, network_policy.enabled: {safe: "true"}, enable_legacy_abac: {safe: "false"}, binary_authorization.evaluation_mode: {safe: not DISABLED}}
   identity: [name]

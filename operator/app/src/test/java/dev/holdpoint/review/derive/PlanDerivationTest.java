@@ -177,7 +177,7 @@ class PlanDerivationTest {
                         new byte[0],
                         state.map(text -> text.getBytes(StandardCharsets.UTF_8)),
                         established,
-                        new StackSource(NO_FILES, Map.of(), Map.of()),
+                        new StackSource(NO_FILES, Map.of(), Map.of(), Set.of()),
                         Optional.of(List.of()),
                         List.of(),
                         ((Tree.Reading.Sound) Tree.read(List.of())).tree(),

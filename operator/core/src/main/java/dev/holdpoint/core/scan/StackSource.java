@@ -9,6 +9,7 @@ import dev.holdpoint.core.text.Frozen;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -18,12 +19,17 @@ import java.util.TreeMap;
  * @param files by module call
  * @param variables of the root module; without secrets and those that have no value
  * @param resources address in the configuration → what stands written there
+ * @param literals the strings and numbers in the configuration from which instance keys are usually made
  */
 public record StackSource(
-        ConfigurationSnapshot files, Map<String, GivenVariable> variables, Map<String, DeclaredResource> resources) {
+        ConfigurationSnapshot files,
+        Map<String, GivenVariable> variables,
+        Map<String, DeclaredResource> resources,
+        Set<String> literals) {
     public StackSource {
         variables = Frozen.map(variables);
         resources = Frozen.map(resources);
+        literals = Frozen.set(literals);
     }
 
     /**
@@ -33,7 +39,7 @@ public record StackSource(
     public StackSource ofElsewhere() {
         SortedMap<String, ConfigurationSnapshot.Module> own = new TreeMap<>(files.modules());
         own.values().removeIf(module -> SharedModules.isShared(module.folder()));
-        return new StackSource(new ConfigurationSnapshot(own), Map.of(), resources);
+        return new StackSource(new ConfigurationSnapshot(own), Map.of(), resources, literals);
     }
 
     /** Reads a tree that the static scan did not refuse. */
@@ -47,7 +53,7 @@ public record StackSource(
                     .filter(value -> !loaded.isComputedInput(variable.label(0)))
                     .ifPresent(value -> variables.put(variable.label(0), new GivenVariable(value, type)));
         });
-        return new StackSource(EngineSnapshot.of(tree, how), variables, BareNames.of(loaded));
+        return new StackSource(EngineSnapshot.of(tree, how), variables, BareNames.of(loaded), LocalLiterals.of(loaded));
     }
 
     /** The JSON form writes a type as a text. */

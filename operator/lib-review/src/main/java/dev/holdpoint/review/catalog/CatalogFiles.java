@@ -116,7 +116,7 @@ public final class CatalogFiles {
         Map<String, Set<String>> when = new LinkedHashMap<>();
         each(parser, place, name -> {
             switch (name) {
-                case "in", "sources", "ports", "protocol", "unless", "of", "to" ->
+                case "in", "sources", "ports", "protocol", "unless", "of", "to", "endpoint" ->
                     lists.put(name, words(parser, place));
                 case "when" -> each(parser, place, path -> when.put(path, Set.copyOf(words(parser, place))));
                 default -> throw new IllegalArgumentException(place + ": a door has no field " + name);
@@ -131,7 +131,8 @@ public final class CatalogFiles {
                 when,
                 lists.getOrDefault("unless", List.of()),
                 String.join("", lists.getOrDefault("of", List.of())),
-                lists.getOrDefault("to", List.of()));
+                lists.getOrDefault("to", List.of()),
+                String.join("", lists.getOrDefault("endpoint", List.of())));
     }
 
     /** One word, or a list of them. */

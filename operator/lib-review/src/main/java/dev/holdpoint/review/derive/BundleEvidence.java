@@ -121,6 +121,6 @@ final class BundleEvidence {
                     .orElseGet(() -> new Expr.Text(0, List.of(new Expr.Part.Chars(value))));
             variables.put(name, new GivenVariable(given, Optional.empty()));
         });
-        return new StackSource(source.files(), variables, source.resources());
+        return new StackSource(source.files(), variables, source.resources(), source.literals());
     }
 }

@@ -205,7 +205,7 @@ public final class PlanDerivation implements Derivation {
 
     private Derived write(CheckInput seen, Verdict raw, Evidence evidence, Set<String> given, String place) {
         Plan masking = BundleEvidence.masking(seen.plan(), SecretParts.ofGiven(given));
-        Redactor redactor = Redactor.of(seen.terms().catalog(), masking, seen.secrets(), seen.known());
+        Redactor redactor = Redactor.of(seen, masking);
         redactor.showInPart(EncodedDiffs.of(evidence, masking, formats, catalog));
         Verdict verdict = redactor.verdict(raw);
         Quorum quorum = evidence.settings().toApply(verdict.tier());

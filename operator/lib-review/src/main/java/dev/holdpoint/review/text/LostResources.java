@@ -76,13 +76,10 @@ final class LostResources {
                 : " Recovery: " + one.facts().restore() + ".";
     }
 
-    /** The resource's name in the cloud; empty if the catalog does not say which attribute that is. */
     private String name(ClassifiedChange one) {
-        return one.facts().identity().stream()
-                .map(path -> one.action().before().at(path).getFirst())
-                .filter(value -> value.plain().isPresent())
-                .map(value -> " (" + MarkdownText.code(redactor.show(value, 80)) + ")")
-                .findFirst()
-                .orElse("");
+        List<String> names = CloudName.of(one, redactor).stream()
+                .map(value -> MarkdownText.code(redactor.show(value, 80)))
+                .toList();
+        return names.isEmpty() ? "" : " (" + String.join(", ", names) + ")";
     }
 }

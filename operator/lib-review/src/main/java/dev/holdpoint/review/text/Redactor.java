@@ -6,6 +6,7 @@ import dev.holdpoint.core.plan.Phrases;
 import dev.holdpoint.core.plan.Plan;
 import dev.holdpoint.core.plan.PlannedAction;
 import dev.holdpoint.core.plan.Value;
+import dev.holdpoint.core.scan.StackSource;
 import dev.holdpoint.core.verdict.Finding;
 import dev.holdpoint.core.verdict.Verdict;
 import dev.holdpoint.core.verdict.catalog.Catalog;
@@ -55,7 +56,7 @@ public final class Redactor {
     private final Catalog documents;
 
     private final Taint taint;
-    private final Set<String> knownKeys = new HashSet<>();
+    private final PublicKeys knownKeys = new PublicKeys();
     private final Map<String, String> computed = new HashMap<>();
     private Phrases places = new Phrases(Set.of());
 
@@ -76,7 +77,13 @@ public final class Redactor {
 
     /** For the plan of a verdict, with the secrets and addresses of its state. */
     public static Redactor of(CheckInput seen) {
-        return of(seen.terms().catalog(), seen.plan(), seen.secrets(), seen.known());
+        return of(seen, seen.plan());
+    }
+
+    /** @param plan the verdict's plan, with more secrets to mask */
+    public static Redactor of(CheckInput seen, Plan plan) {
+        Set<String> written = seen.source().map(StackSource::literals).orElse(Set.of());
+        return of(seen.terms().catalog(), plan, seen.secrets(), seen.known(), written);
     }
 
     /**
@@ -87,6 +94,11 @@ public final class Redactor {
      * @param registered addresses of the registered state: their instance keys may be shown
      */
     public static Redactor of(Catalog documents, Plan plan, Set<String> secrets, Set<String> registered) {
+        return of(documents, plan, secrets, registered, Set.of());
+    }
+
+    private static Redactor of(
+            Catalog documents, Plan plan, Set<String> secrets, Set<String> registered, Set<String> written) {
         Set<String> all = new HashSet<>(plan.words().secrets());
         all.addAll(secrets);
         plan.actions().forEach(action -> all.addAll(Marks.replacedSecrets(action.before(), action.after())));
@@ -101,6 +113,7 @@ public final class Redactor {
                         .ifPresent(all::addAll));
         Redactor redactor = new Redactor(documents, plan, new Taint(all));
         redactor.knownKeys.addAll(plan.words().literals());
+        redactor.knownKeys.addAll(written);
         registered.forEach(address -> redactor.knownKeys.addAll(Address.keys(address)));
         // In the order of the plan, which engines have sorted: to sort them once more then costs next to nothing.
         Set<String> changed = new LinkedHashSet<>();
@@ -109,6 +122,7 @@ public final class Redactor {
             action.previousAddress().ifPresent(changed::add);
             redactor.noteShort(action);
         }
+        plan.actions().forEach(redactor::noteName);
         changed.addAll(plan.prior());
         // The longest first, so that hidden keys are counted in the same order each time.
         changed.stream()
@@ -178,10 +192,19 @@ public final class Redactor {
                         .add(secret));
     }
 
-    /**
-     * An address. The names in it stand in Git, whatever else is called so; instance keys are shown only where they stand literally
-     * in the configuration, in its variables or in the registered state.
-     */
+    /** A key that is also the resource's name is no secret if the diff shows that name. */
+    private void noteName(PlannedAction action) {
+        if (action.address().contains("[\"")
+                && action.after() instanceof Value.Fields(var fields)
+                && fields.get("name") instanceof Value.Text(var name)
+                && Address.keys(action.address()).contains(name)
+                && !shortOnes.getOrDefault(action.address(), Set.of()).contains(name)
+                && string(name).equals(name)) {
+            knownKeys.addAll(Set.of(name));
+        }
+    }
+
+    /** An address. Its names are in Git, so they are never masked. Only the instance keys in {@link PublicKeys} are shown. */
     public String address(String address) {
         return Address.withKeys(address, this::key);
     }

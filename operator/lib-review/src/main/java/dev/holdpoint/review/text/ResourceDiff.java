@@ -189,16 +189,35 @@ record ResourceDiff(String shown, String collapsed) {
             }
         }
 
-        /** The old values of a destroyed resource would stay in Git for good, so only its name is shown, and the
+        /** The old values of a destroyed resource would stay in Git for good, so only its name and id are shown, and the
          * access that ends with a rule, route or role. */
         private void destroyed(List<String> names) {
+            boolean showsId = CloudName.id(one, redactor)
+                    .filter(id -> names.stream()
+                            .noneMatch(name -> isName(name) && old(name).equals(id)))
+                    .isPresent();
             for (String name : names) {
-                if (isName(name) || (keys.isAccess(name) && !one.facts().holds().stateful())) {
+                Value label = label(name);
+                if (isName(name)
+                        || (showsId && name.equals("id"))
+                        || (keys.isAccess(name) && !one.facts().holds().stateful())) {
                     put(visible, name, render(name));
+                } else if (!label.isEmpty()) {
+                    put(visible, name, AttributeDiff.of(name, label, Value.nothing(), false, causes, redactor));
                 } else {
                     unchanged++;
                 }
             }
+        }
+
+        /** The part of an attribute that names the resource, such as the tag {@code Name}; nothing if it has none. */
+        private Value label(String name) {
+            if (old(name) instanceof Value.Fields(var entries)) {
+                Map<String, Value> naming = new TreeMap<>(entries);
+                naming.keySet().removeIf(key -> !CloudName.LABELS.contains(name + "." + key));
+                return Value.Fields.of(naming);
+            }
+            return CloudName.LABELS.contains(name) ? old(name) : Value.nothing();
         }
 
         private void changes(List<String> names) {

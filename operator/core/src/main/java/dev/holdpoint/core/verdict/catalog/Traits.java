@@ -100,6 +100,7 @@ public record Traits(
      * @param unless where no source is set, everybody may come in, unless one of these is; none where no source lets nobody in
      * @param of attribute that names what the thing is a part of, so that several are one door together; empty for none
      * @param to attributes of the thing that say for which others it is a door; none set for all
+     * @param endpoint what the sources reach, for people, if that is one endpoint and no range of ports; otherwise empty
      */
     public record Ingress(
             String in,
@@ -109,7 +110,8 @@ public record Traits(
             Map<String, Set<String>> when,
             List<String> unless,
             String of,
-            List<String> to) {
+            List<String> to,
+            String endpoint) {
         public Ingress {
             sources = List.copyOf(sources);
             ports = List.copyOf(ports);

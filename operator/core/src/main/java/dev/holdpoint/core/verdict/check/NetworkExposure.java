@@ -63,7 +63,7 @@ final class NetworkExposure implements Check {
             Value after = seen.chosen(one);
             IngressRules old = IngressRules.before(effort, traits.ingresses(), one.stood(), after);
             IngressRules now = IngressRules.of(effort, traits.ingresses(), after);
-            String opened = saw(now, old);
+            String opened = saw(traits, now, old);
             if (!opened.isEmpty()) {
                 found.add(open(one, opened));
             } else {
@@ -176,6 +176,7 @@ final class NetworkExposure implements Check {
     /** Rules that are harmless alone and open the world together. */
     private static List<Finding> together(ComparisonBudget effort, List<Part> parts) {
         String opened = saw(
+                parts.getFirst().one().facts().traits(),
                 IngressRules.together(effort, parts.stream().map(Part::after).toList()),
                 IngressRules.together(effort, parts.stream().map(Part::before).toList()));
         return opened.isEmpty()
@@ -187,28 +188,47 @@ final class NetworkExposure implements Check {
     }
 
     /** Who may come in from now on, and where; empty when nobody new may. */
-    private static String saw(IngressRules now, IngressRules old) {
+    private static String saw(Traits traits, IngressRules now, IngressRules old) {
         return now.wider(old)
-                .map(opened -> saw(now, opened))
+                .map(opened -> saw(traits, now, opened))
                 .orElse("the plan has too many firewall rules to compare; read this one to see whom it admits");
     }
 
-    private static String saw(IngressRules now, List<IngressRules.Opening> opened) {
+    private static String saw(Traits traits, IngressRules now, List<IngressRules.Opening> opened) {
         return Stream.of(
-                        told("the whole Internet", opened, one -> one.isKnown() && now.toEverybody(one)),
-                        told("a large part of the Internet", opened, one -> one.isKnown() && !now.toEverybody(one)),
-                        told("sources known only after apply", opened, one -> !one.isKnown()))
+                        told(traits, "the whole Internet", opened, one -> one.isKnown() && now.toEverybody(one)),
+                        told(
+                                traits,
+                                "a large part of the Internet",
+                                opened,
+                                one -> one.isKnown() && !now.toEverybody(one)),
+                        told(traits, "sources known only after apply", opened, one -> !one.isKnown()))
                 .filter(words -> !words.isEmpty())
                 .collect(Collectors.joining("; "));
     }
 
-    private static String told(String who, List<IngressRules.Opening> opened, Predicate<IngressRules.Opening> which) {
+    private static String told(
+            Traits traits, String who, List<IngressRules.Opening> opened, Predicate<IngressRules.Opening> which) {
         List<String> where = opened.stream()
                 .filter(which)
                 .map(IngressRules.Opening::what)
                 .distinct()
                 .toList();
-        return where.isEmpty() ? "" : "opens " + FindingPhrases.first(where) + " to " + who;
+        if (where.isEmpty()) {
+            return "";
+        }
+        if (traits.ingresses().stream()
+                .anyMatch(ingress ->
+                        !ingress.ports().isEmpty() || !ingress.protocol().isEmpty())) {
+            return "opens " + FindingPhrases.first(where) + " to " + who;
+        }
+        // An allow list of a database or an API says nothing about ports.
+        Traits.Ingress list = traits.ingresses().getFirst();
+        String setting =
+                (list.in().isEmpty() ? "" : list.in() + ".") + list.sources().getFirst();
+        return list.endpoint().isEmpty()
+                ? "allows access from " + who
+                : "opens " + list.endpoint() + " to " + who + "; `" + setting + "` limits who can reach it";
     }
 
     private static Finding open(ClassifiedChange one, String saw) {

@@ -8,6 +8,7 @@ import dev.holdpoint.core.verdict.Rule;
 import dev.holdpoint.core.verdict.Tier;
 import dev.holdpoint.core.verdict.input.CheckInput;
 import java.util.List;
+import java.util.regex.Pattern;
 
 /** Refuses failed plans: an engine writes a plan file even after an error. */
 final class PlanIncomplete implements Check {
@@ -18,6 +19,8 @@ final class PlanIncomplete implements Check {
             "refuse; ask, normal, if nothing is listed; note for Terraform 1.5, whose JSON does not say whether"
                     + " planning failed",
             "An incomplete plan shows less than what would happen.");
+
+    private static final Pattern OLDER = Pattern.compile("(0\\.[0-9]+|1\\.[0-4])\\..*");
 
     @Override
     public Rule rule() {
@@ -33,12 +36,19 @@ final class PlanIncomplete implements Check {
                             + "whether planning failed (Terraform 1.5 does not record it in the JSON).")
                     .requester("Check the exit code of `terraform plan`. Terraform does not apply a failed plan."));
         }
-        if (health.errored() != Plan.Said.NO) {
-            String saw = health.errored() == Plan.Said.YES
-                    ? "planning stopped with an error, so this plan is incomplete."
-                    : "the plan does not say whether planning failed.";
+        if (health.errored() == Plan.Said.NOTHING) {
+            // Older engines never record it, and are refused as unsupported.
+            return OLDER.matcher(seen.plan().engine().version()).matches()
+                    ? List.of()
+                    : List.of(
+                            RULE.refuse(Tier.HIGH)
+                                    .saw("the plan does not say whether planning failed.")
+                                    .requester(
+                                            "Give the unedited output of `terraform show -json` for a saved plan, not for a state."));
+        }
+        if (health.errored() == Plan.Said.YES) {
             return List.of(RULE.refuse(Tier.HIGH)
-                    .saw(saw)
+                    .saw("planning stopped with an error, so this plan is incomplete.")
                     .requester(
                             "Run plan again and read the engine's error: it names the file and the line.",
                             "If it is `prevent_destroy`, keep that line and revert the edit that would destroy the resource.",

@@ -1,0 +1,52 @@
+package dev.holdpoint.review.text;
+
+import dev.holdpoint.core.plan.Value;
+import dev.holdpoint.core.verdict.input.ClassifiedChange;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The name and the id by which people find an existing resource in its cloud's console. */
+final class CloudName {
+    /** Where resources without a name of their own usually have one. */
+    static final List<String> LABELS = List.of("display_name", "tags.Name", "tags.name", "labels.name");
+
+    private static final int LONGEST_ID = 1_000;
+
+    private CloudName() {}
+
+    /** The name that the catalog states; otherwise the resource's usual name, if it has one, and its id. */
+    static List<Value> of(ClassifiedChange one, Redactor redactor) {
+        // In an identity such as [metadata.namespace, metadata.name], the name says most.
+        Optional<Value> stated = first(
+                one,
+                one.facts().identity().stream()
+                        .sorted(Comparator.comparing(path -> !path.equals("name") && !path.endsWith(".name"))));
+        if (stated.isPresent()) {
+            return List.of(stated.get());
+        }
+        Optional<Value> usual = first(one, Stream.concat(Stream.of("name"), LABELS.stream()));
+        return Stream.concat(usual.stream(), id(one, redactor).stream())
+                .distinct()
+                .toList();
+    }
+
+    /** Empty where the id would be masked, or can be the secret itself, as that of a {@code random_string} or a token is. */
+    static Optional<Value> id(ClassifiedChange one, Redactor redactor) {
+        String type = one.action().type();
+        return type.startsWith("random_") || one.facts().traits().credential() || Patterns.secretName(type)
+                ? Optional.empty()
+                : first(one, Stream.of("id"))
+                        .filter(id -> id.plain()
+                                .filter(text -> text.length() <= LONGEST_ID
+                                        && redactor.string(text).equals(text))
+                                .isPresent());
+    }
+
+    private static Optional<Value> first(ClassifiedChange one, Stream<String> paths) {
+        return paths.flatMap(path -> one.action().before().at(path).stream().limit(1))
+                .filter(value -> value.plain().filter(text -> !text.isEmpty()).isPresent())
+                .findFirst();
+    }
+}
