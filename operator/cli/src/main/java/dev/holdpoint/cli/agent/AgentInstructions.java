@@ -20,7 +20,7 @@ final class AgentInstructions {
             - If the change is refused, read the findings, correct the files, and propose again. `holdpoint why NAME` says what a change is waiting for.
             - If a reviewer rejects it, `holdpoint status NAME` quotes their comments. Correct the files and propose again; the pull request stays the same.
             - Never apply, destroy, import or edit state yourself, and never delete through a cloud's CLI. Use `import`, `moved` and `removed` blocks.
-            - Never approve a change or merge its pull request. People approve, and Holdpoint merges.
+            - Never approve a change, allow its plan, sign settings or merge its pull request, also not with the user's login. People approve, and Holdpoint merges.
             """ + END;
 
     private AgentInstructions() {}

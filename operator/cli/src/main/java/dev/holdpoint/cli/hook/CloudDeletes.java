@@ -4,9 +4,11 @@ import static dev.holdpoint.cli.hook.GuardedTools.deny;
 import static dev.holdpoint.cli.hook.ProgramArguments.at;
 
 import dev.holdpoint.cli.hook.HookDenial.Kind;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /** Recognises deletes in the CLIs of AWS, Google Cloud and Azure. */
 final class CloudDeletes {
@@ -26,7 +28,27 @@ final class CloudDeletes {
     /** As the first group, these change only the workstation. Deeper down they are resources: {@code az vm extension}. */
     private static final Set<String> LOCAL_GROUPS = Set.of("config", "components", "extension", "alias", "cache");
 
+    private static final String ENDPOINT = "--endpoint-url";
+    private static final Pattern LOCAL_ENDPOINT = Pattern.compile(
+            "https?://(([a-z0-9-]+\\.)?localhost(\\.localstack\\.cloud)?|127(\\.[0-9]{1,3}){3}|\\[::1]|host\\.docker\\.internal)(:[0-9]+)?/?");
+
+    /** The hints of unknown values that are folders of the workstation. */
+    private static final Pattern LOCAL_FOLDER =
+            Pattern.compile(".(HOME|PWD|OLDPWD|TMPDIR|RUNNER_TEMP|_*pwd_*|_*mktemp\\w*)(/.*)?");
+
     private CloudDeletes() {}
+
+    /** The words of a command, with the endpoint that an assignment before {@code aws} gives it as its first option. */
+    static List<String> withEndpoint(List<String> words, List<String> environment) {
+        List<String> all = words;
+        for (String assignment : environment.reversed()) {
+            if (at(words, 0).equals("aws") && assignment.startsWith("AWS_ENDPOINT_URL=")) {
+                all = new ArrayList<>(all);
+                all.add(1, assignment.replace("AWS_ENDPOINT_URL", ENDPOINT));
+            }
+        }
+        return all;
+    }
 
     private static boolean takesValue(String option) {
         return !SWITCHES.contains(option) && !option.startsWith("--no-");
@@ -35,7 +57,8 @@ final class CloudDeletes {
     static Optional<HookDenial> aws(ProgramArguments arguments) {
         List<String> operands = arguments.operands(CloudDeletes::takesValue);
         if (arguments.has("--dry-run", "--dryrun", "--generate-cli-skeleton")
-                || at(operands, 2).equals("help")) {
+                || at(operands, 2).equals("help")
+                || LOCAL_ENDPOINT.matcher(arguments.value(ENDPOINT).orElse("")).matches()) {
             return Optional.empty();
         }
         // A variable before the service usually contains options, such as the profile.
@@ -74,7 +97,7 @@ final class CloudDeletes {
         };
     }
 
-    /** {@code gcloud} and {@code az} take any number of groups, and then a verb. */
+    /** {@code gcloud}, {@code az} and their like take any number of groups, and then a verb. */
     static Optional<HookDenial> byVerb(String program, ProgramArguments arguments) {
         if (arguments.has("--dry-run", "--dryrun", "--what-if", "--validate-only")) {
             return Optional.empty();
@@ -115,6 +138,8 @@ final class CloudDeletes {
     }
 
     private static boolean mayBeRemote(String destination) {
-        return destination.contains("://") || ShellVariables.startsUnknown(destination);
+        return destination.contains("://")
+                || (ShellVariables.startsUnknown(destination)
+                        && !LOCAL_FOLDER.matcher(destination).matches());
     }
 }

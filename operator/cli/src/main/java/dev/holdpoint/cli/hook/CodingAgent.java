@@ -24,9 +24,20 @@ public enum CodingAgent {
         return this == CURSOR ? "{\"permission\":\"allow\"}\n" : "";
     }
 
+    /** Like {@link #pass}, with a line for the user. */
+    String passWithNotice(String notice) {
+        return this == CURSOR
+                ? "{\"permission\":\"allow\",\"user_message\":" + quoted(notice) + "}\n"
+                : "{\"systemMessage\":" + quoted(notice) + "}\n";
+    }
+
+    private static String quoted(String text) {
+        return '"' + new String(JsonStringEncoder.getInstance().quoteAsString(text)) + '"';
+    }
+
     /** Codex ignores an answer that has an unknown field, so these have none to spare. */
     String deny(String reason) {
-        String text = '"' + new String(JsonStringEncoder.getInstance().quoteAsString(reason)) + '"';
+        String text = quoted(reason);
         return switch (this) {
             case CLAUDE, CODEX ->
                 "{\"hookSpecificOutput\":{\"hookEventName\":\"PreToolUse\",\"permissionDecision\":\"deny\","

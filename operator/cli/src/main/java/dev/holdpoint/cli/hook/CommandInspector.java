@@ -4,28 +4,53 @@ import dev.holdpoint.cli.hook.CommandWrappers.Script;
 import dev.holdpoint.cli.hook.CommandWrappers.Somewhere;
 import dev.holdpoint.cli.hook.CommandWrappers.Started;
 import dev.holdpoint.cli.hook.CommandWrappers.Words;
+import dev.holdpoint.cli.hook.HookDenial.Kind;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.BiPredicate;
 
-/** Follows a command line through shells and wrappers, and returns the first reason to deny it. */
+/** Follows a command line through shells, functions and wrappers, and returns the first reason to deny it. */
 final class CommandInspector {
     private static final int DEEPEST = 16;
-
+    private static final int MOST_COMMANDS = 200_000;
     /** How many words of a launcher such as {@code docker run} are tried as the program. */
     private static final int FURTHEST = 200;
 
-    private final ShellVariables variables = new ShellVariables();
+    private final BiPredicate<HookDenial, List<String>> exempt;
+    private ShellVariables variables;
+    private int commands;
+    /** Whether the current text is a quoted argument, which may be prose. */
+    private boolean guessing;
 
-    private CommandInspector() {}
+    private CommandInspector(BiPredicate<HookDenial, List<String>> exempt) {
+        this.exempt = exempt;
+    }
 
-    static Optional<HookDenial> inspect(String commandLine) {
-        return new CommandInspector().script(commandLine, 0);
+    /** @param exempt whether a denied command, given as its words, may run all the same */
+    static Optional<HookDenial> inspect(String commandLine, BiPredicate<HookDenial, List<String>> exempt) {
+        CommandInspector inspector = new CommandInspector(exempt);
+        int combinations = 1;
+        for (int combination = 0; combination < combinations; combination++) {
+            inspector.variables = new ShellVariables(combination);
+            Optional<HookDenial> denial = inspector.script(commandLine, 0);
+            if (denial.isPresent()) {
+                return denial;
+            }
+            combinations = Math.max(combinations, inspector.variables.combinations());
+        }
+        return Optional.empty();
     }
 
     private Optional<HookDenial> script(String text, int depth) {
         for (SimpleCommand command : ShellParser.parse(text, variables)) {
-            Optional<HookDenial> denial = command(command.words, command.visibleInput(), depth);
+            Optional<HookDenial> denial = unlessExempt(StateFiles.written(">", command.overwritten), command.words)
+                    .or(() -> command(
+                            CloudDeletes.withEndpoint(command.words, command.environment),
+                            command.visibleInput(),
+                            depth))
+                    // Each call of the function is inspected with its arguments.
+                    .filter(found -> !command.inFunction || found.kind() != Kind.UNKNOWN_SUBCOMMAND);
             if (denial.isPresent()) {
                 return denial;
             }
@@ -40,40 +65,84 @@ final class CommandInspector {
         if (depth > DEEPEST) {
             throw new UnreadableCall("the command nests more than " + DEEPEST + " shells or wrappers");
         }
+        if (++commands > MOST_COMMANDS) {
+            throw new UnreadableCall("the command has more than " + MOST_COMMANDS + " parts");
+        }
         String program = programName(words.getFirst());
         List<String> args = ProgramArguments.startingAt(words, 1);
-        Optional<HookDenial> denial = GuardedTools.check(program, args);
-        for (Started started : CommandWrappers.startedBy(program, args, input)) {
-            if (denial.isEmpty()) {
-                denial = started(started, input, depth + 1);
-            }
+        Optional<HookDenial> denial = GuardedTools.check(program, args, input);
+        if (denial.isPresent() && exempt.test(denial.get(), words)) {
+            return Optional.empty();
         }
-        // An unknown first word may be empty or a wrapper, as in `$SUDO terraform apply`.
-        boolean mayWrap = program.isEmpty() || ShellVariables.startsUnknown(program);
-        return denial.isEmpty() && mayWrap ? somewhere(args, input, depth + 1) : denial;
+        denial = denial.or(() -> variables.call(words.getFirst(), args, body -> script(body, depth + 1)));
+        Optional<List<Started>> known = CommandWrappers.startedBy(program, args, input);
+        for (Started started : known.orElse(
+                guessing && !ShellVariables.startsUnknown(program) ? List.of() : List.of(new Somewhere(words)))) {
+            denial = denial.or(() -> started(started, words, input, depth + 1));
+        }
+        return denial;
     }
 
-    private Optional<HookDenial> started(Started started, List<String> input, int depth) {
+    private Optional<HookDenial> started(Started started, List<String> outer, List<String> input, int depth) {
         return switch (started) {
             case Words inner -> command(inner.words(), input, depth);
             case Script inner -> script(inner.text(), depth);
-            case Somewhere inner -> somewhere(inner.words(), input, depth);
+            case Somewhere inner -> somewhere(inner.words(), outer, input, depth);
         };
     }
 
     /** A word that looks like a tool may be a folder or a container's name, so only a denied subcommand counts. */
-    private Optional<HookDenial> somewhere(List<String> words, List<String> input, int depth) {
+    private Optional<HookDenial> somewhere(List<String> words, List<String> outer, List<String> input, int depth) {
+        boolean isText = false;
         for (int i = 0; i < Math.min(words.size(), FURTHEST); i++) {
-            String program = programName(words.get(i));
-            Optional<HookDenial> denial = CommandWrappers.isShell(program)
-                    ? command(ProgramArguments.startingAt(words, i), input, depth)
-                    : GuardedTools.check(program, ProgramArguments.startingAt(words, i + 1))
-                            .filter(found -> found.kind() != HookDenial.Kind.UNKNOWN_SUBCOMMAND);
-            if (denial.isPresent()) {
-                return denial;
+            String word = words.get(i);
+            String program = programName(word);
+            List<String> rest = ProgramArguments.startingAt(words, i);
+            Optional<HookDenial> denial = Optional.empty();
+            if (word.strip().contains(" ") && !isText && !(i > 0 && TextArguments.follow(words.get(i - 1)))) {
+                denial = quoted(word, depth);
             }
+            if (denial.isEmpty() && CommandWrappers.isShell(program)) {
+                denial = command(rest, input, depth);
+            } else if (denial.isEmpty() && TextArguments.mayBeCall(program, ProgramArguments.at(rest, 1))) {
+                // Editors and linters also take a script's name.
+                boolean byName = i == 0 || words.get(i - 1).matches("--|python3?") || !program.contains(".");
+                denial = GuardedTools.check(program, ProgramArguments.startingAt(rest, 1), input)
+                        .filter(found ->
+                                found.kind() != Kind.UNKNOWN_SUBCOMMAND && (byName || found.kind() != Kind.TASK));
+                if (denial.isPresent() && exempt.test(denial.get(), rest)) {
+                    return Optional.empty();
+                }
+            }
+            if (denial.isPresent()) {
+                return unlessExempt(denial, outer);
+            }
+            isText = !word.equals("--") && (isText || TextArguments.areQuotedText(program));
         }
-        return Optional.empty();
+        // No other program has this flag, so the words start an engine under another name.
+        return words.contains("-auto-approve") && !isText
+                ? unlessExempt(GuardedTools.deny(Kind.CHANGE, "... -auto-approve"), outer)
+                : Optional.empty();
+    }
+
+    /** An argument with blanks may be a command, as for {@code sops exec-env}. Text that no shell could read is none. */
+    private Optional<HookDenial> quoted(String text, int depth) {
+        boolean before = guessing;
+        guessing = true;
+        try {
+            return script(text, depth).filter(found -> found.kind() != Kind.UNKNOWN_SUBCOMMAND);
+        } catch (UnreadableCall e) {
+            if (commands > MOST_COMMANDS) {
+                throw e;
+            }
+            return Optional.empty();
+        } finally {
+            guessing = before;
+        }
+    }
+
+    private Optional<HookDenial> unlessExempt(Optional<HookDenial> denial, List<String> words) {
+        return denial.filter(found -> !exempt.test(found, words));
     }
 
     /** Drops the folder, {@code .exe}, and a version such as {@code @2}, {@code :1.9} or {@code _1.5.7}. */

@@ -5,6 +5,7 @@ import static dev.holdpoint.cli.hook.ProgramArguments.startingAt;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /** Finds the commands that a program such as {@code sudo}, {@code xargs} or {@code bash -c} starts. */
@@ -22,7 +23,7 @@ final class CommandWrappers {
     record Somewhere(List<String> words) implements Started {}
 
     private static final Set<String> SHELLS = Set.of("sh", "bash", "zsh", "dash", "ksh", "ash");
-    private static final Set<String> RUN_VERBS = Set.of("run", "exec", "x", "dlx", "develop", "shell");
+    private static final Set<String> RUN_VERBS = Set.of("run", "run-script", "exec", "x", "dlx", "develop", "shell");
     private static final Set<String> FIND_ACTIONS = Set.of("-exec", "-execdir", "-ok", "-okdir");
 
     private CommandWrappers() {}
@@ -31,57 +32,80 @@ final class CommandWrappers {
         return SHELLS.contains(program);
     }
 
-    /** @param input the program's standard input, as far as the command line shows it */
-    static List<Started> startedBy(String program, List<String> args, List<String> input) {
+    /**
+     * Empty for a program that is not known, which may be a wrapper too.
+     *
+     * @param input the program's standard input, as far as the command line shows it
+     */
+    static Optional<List<Started>> startedBy(String program, List<String> args, List<String> input) {
         if (isShell(program)) {
-            return shell(args, input);
+            return Optional.of(shell(args, input));
         }
-        return switch (program) {
-            case "nohup", "setsid", "builtin", "noglob", "unbuffer", "chronic", "busybox" -> words(after(args, ""));
-            case "command" -> at(args, 0).matches("-p?[vV]") ? List.of() : words(after(args, ""));
-            case "exec" -> words(after(args, "-a"));
-            case "time" -> words(after(args, "-f -o --format --output"));
-            case "nice", "ionice" -> words(after(args, "-n -c --adjustment --class"));
-            case "stdbuf" -> words(after(args, "-i -o -e"));
-            case "caffeinate" -> words(after(args, "-t -w"));
-            case "sudo", "doas" -> words(after(args, "-u -g -h -p -C -D -R -T -U --user --group --chdir --prompt"));
-            case "timeout", "gtimeout" -> words(startingAt(after(args, "-s -k --signal --kill-after"), 1));
-            case "env" ->
-                wordsOrScript(args, after(args, "-u -C -S --unset --chdir --split-string"), "-S", "--split-string");
-            case "flock" -> wordsOrScript(args, after(startingAt(after(args, "-w -E --timeout"), 1), "-c"), "-c");
-            case "npx", "bunx", "pnpx" -> wordsOrScript(args, after(args, "-p -c --package --call"), "-c", "--call");
-            case "su", "script", "fish" -> valueOf(args, "-c", "-qc", "-qec", "-lc", "--command");
-            case "nix-shell" -> valueOf(args, "--run", "--command");
-            case "eval" -> script(args);
-            case "trap" -> List.of(new Script(at(afterOptions(args, ""), 0)));
-            case "watch" -> script(afterOptions(args, "-n --interval"));
-            case "ssh" -> ssh(args, input);
-            case "xargs" -> xargs(args);
-            case "find" -> find(args);
-            case "yarn", "pnpm", "bun", "parallel", "dotenv", "envchain", "saml2aws" -> List.of(new Somewhere(args));
-            case "docker",
-                    "docker-compose",
-                    "podman",
-                    "kubectl",
-                    "npm",
-                    "uv",
-                    "poetry",
-                    "pipenv",
-                    "bundle",
-                    "aws-vault",
-                    "op",
-                    "doppler",
-                    "chamber",
-                    "infisical",
-                    "direnv",
-                    "mise",
-                    "asdf",
-                    "devbox",
-                    "nix",
-                    "terramate" -> afterVerb(args);
-            case "terragrunt" -> args.contains("exec") ? words(startingAt(args, args.indexOf("--") + 1)) : List.of();
-            default -> List.of();
-        };
+        return Optional.ofNullable(
+                switch (program) {
+                    case "nohup", "setsid", "builtin", "noglob", "unbuffer", "chronic", "busybox" ->
+                        words(after(args, ""));
+                    case "command" -> at(args, 0).matches("-p?[vV]") ? List.of() : words(after(args, ""));
+                    case "exec" -> words(after(args, "-a"));
+                    case "time" -> words(after(args, "-f -o --format --output"));
+                    case "nice", "ionice" -> words(after(args, "-n -c --adjustment --class"));
+                    case "stdbuf" -> words(after(args, "-i -o -e"));
+                    case "caffeinate" -> words(after(args, "-t -w"));
+                    case "sudo", "doas" ->
+                        words(after(args, "-u -g -h -p -C -D -R -T -U --user --group --chdir --prompt"));
+                    case "timeout", "gtimeout" -> words(startingAt(after(args, "-s -k --signal --kill-after"), 1));
+                    case "env" ->
+                        wordsOrScript(
+                                args, after(args, "-u -C -S --unset --chdir --split-string"), "-S", "--split-string");
+                    case "flock" ->
+                        wordsOrScript(args, after(startingAt(after(args, "-w -E --timeout"), 1), "-c"), "-c");
+                    case "npx", "bunx", "pnpx" ->
+                        wordsOrScript(args, after(args, "-p -c --package --call"), "-c", "--call");
+                    case "su", "script", "fish" -> valueOf(args, "-c", "-qc", "-qec", "-lc", "--command");
+                    case "nix-shell" -> valueOf(args, "--run", "--command");
+                    case "eval" -> script(args);
+                    case "trap" -> List.of(new Script(at(afterOptions(args, ""), 0)));
+                    case "watch" -> script(afterOptions(args, "-n --interval"));
+                    case "ssh" -> ssh(args, input);
+                    case "xargs" -> xargs(args);
+                    case "find" -> find(args);
+                    case "source", "." -> words(args);
+                    case "git" -> git(args);
+                    case "gcloud" -> args.contains("ssh") ? List.of(new Somewhere(args)) : List.of();
+                    case "docker",
+                            "docker-compose",
+                            "podman",
+                            "kubectl",
+                            "npm",
+                            "uv",
+                            "poetry",
+                            "pipenv",
+                            "bundle",
+                            "aws-vault",
+                            "op",
+                            "doppler",
+                            "chamber",
+                            "infisical",
+                            "direnv",
+                            "mise",
+                            "asdf",
+                            "devbox",
+                            "nix",
+                            "terramate" -> afterVerb(args);
+                    case "terragrunt" ->
+                        args.contains("exec") ? words(startingAt(args, args.indexOf("--") + 1)) : List.of();
+                    default -> TextArguments.startNothing(program) ? List.<Started>of() : null;
+                });
+    }
+
+    private static List<Started> git(List<String> args) {
+        for (int i = 1; i < args.size(); i++) {
+            String pair = args.get(i - 1) + " " + args.get(i);
+            if (pair.equals("submodule foreach") || pair.equals("bisect run")) {
+                return List.of(new Somewhere(startingAt(args, i + 1)));
+            }
+        }
+        return args.contains("rebase") ? valueOf(args, "-x", "--exec") : List.of();
     }
 
     /** The words after the leading options and assignments. */
@@ -125,7 +149,7 @@ final class CommandWrappers {
         if (inline) {
             return List.of(new Script(at(args, next)));
         }
-        return readsInput || next >= args.size() ? scripts(input) : List.of();
+        return readsInput || next >= args.size() ? scripts(input) : words(startingAt(args, next));
     }
 
     private static List<Started> ssh(List<String> args, List<String> input) {

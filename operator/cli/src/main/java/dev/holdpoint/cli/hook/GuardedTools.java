@@ -7,10 +7,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Decides about one call of an infrastructure tool. {@link CloudDeletes} has the rules for the clouds' own CLIs. */
+/** Decides about one call of an infrastructure tool. The rules for other tools than the engines are in classes of their own. */
 final class GuardedTools {
     /** Subcommands that pass. Listing them keeps an argument, as in {@code output destroy}, from being taken for one. */
-    private static final Set<String> TERRAFORM_PASSES = Set.of(("init validate plan console fmt get login logout"
+    private static final Set<String> TERRAFORM_PASSES = Set.of(("validate plan console fmt get login logout"
                     + " metadata modules output providers query show test version help hcl hclfmt hclvalidate render"
                     + " render-json find list info dag catalog scaffold generate clean plan-all output-all")
             .split(" "));
@@ -25,7 +25,7 @@ final class GuardedTools {
     private GuardedTools() {}
 
     /** @param program the program's name, without its folder and version */
-    static Optional<HookDenial> check(String program, List<String> words) {
+    static Optional<HookDenial> check(String program, List<String> words, List<String> input) {
         ProgramArguments arguments = new ProgramArguments(words);
         if (arguments.has("-h", "-help", "--help")) {
             return Optional.empty();
@@ -35,11 +35,30 @@ final class GuardedTools {
             case "cdk", "aws-cdk", "cdktf", "cdktf-cli" -> cdk(program, arguments);
             case "pulumi" -> pulumi(arguments);
             case "aws" -> CloudDeletes.aws(arguments);
-            case "gcloud", "az" -> CloudDeletes.byVerb(program, arguments);
+            case "gcloud", "az", "eksctl", "kops", "doctl", "hcloud", "oci", "scw", "openstack", "argocd", "velero" ->
+                CloudDeletes.byVerb(program, arguments);
             case "gsutil", "bq" -> CloudDeletes.googleStorage(program, arguments);
-            case "holdpoint", "kubectl-holdpoint" -> holdpoint(at(words, 0));
-            case "kubectl" -> at(words, 0).equals("holdpoint") ? holdpoint(at(words, 1)) : Optional.empty();
-            default -> ShellVariables.startsUnknown(program) ? unknownProgram(program, arguments) : Optional.empty();
+            case "atmos", "terraspace", "sam", "serverless", "sls", "azd" -> framework(program, arguments);
+            case "holdpoint", "kubectl-holdpoint" -> PersonalActions.holdpoint(arguments);
+            case "kubectl", "oc", "k" ->
+                at(words, 0).equals("holdpoint")
+                        ? PersonalActions.holdpoint(new ProgramArguments(ProgramArguments.startingAt(words, 1)))
+                        : ClusterDeletes.kubectl(program, arguments);
+            case "helm", "helmfile", "flux" -> ClusterDeletes.releases(program, arguments);
+            case "gh", "glab", "tea" -> PersonalActions.forge(program, arguments, input);
+            case "curl" -> PersonalActions.request(program, arguments, input);
+            case "ssh-keygen" -> PersonalActions.sshKeygen(arguments);
+            case "git" -> git(arguments);
+            case "rm", "unlink", "shred", "trash", "truncate", "remove-item", "del" ->
+                StateFiles.deleted(program, arguments);
+            case "mv", "cp", "tee" -> StateFiles.replaced(program, arguments);
+            case "find" -> StateFiles.find(arguments);
+            case "make", "gmake", "just", "task", "rake", "mage", "invoke" -> ProjectTasks.runner(program, arguments);
+            case "npm", "yarn", "pnpm", "bun", "mise" -> ProjectTasks.packageScript(program, arguments);
+            default ->
+                ShellVariables.startsUnknown(program)
+                        ? unknownProgram(program, arguments)
+                        : ProjectTasks.script(program, arguments);
         };
     }
 
@@ -48,7 +67,7 @@ final class GuardedTools {
     }
 
     /** Terragrunt's {@code run}, {@code run-all}, {@code stack run} and {@code graph} are skipped like any other word. */
-    private static Optional<HookDenial> terraform(String program, ProgramArguments arguments) {
+    static Optional<HookDenial> terraform(String program, ProgramArguments arguments) {
         List<String> operands =
                 arguments.operands(option -> TERRAGRUNT_VALUES.contains(option.substring(option.lastIndexOf('-') + 1)));
         boolean unknown = false;
@@ -66,11 +85,19 @@ final class GuardedTools {
                             ? Optional.empty()
                             : stateCommand(program, verb, at(operands, i + 1));
                 }
+                case "init" -> {
+                    return arguments.has("-migrate-state", "--migrate-state", "-force-copy", "--force-copy")
+                            ? deny(Kind.STATE, program, "init -migrate-state")
+                            : Optional.empty();
+                }
                 default -> unknown |= ShellVariables.startsUnknown(verb);
             }
             if (TERRAFORM_PASSES.contains(verb) || (verb.equals("exec") && !unknown)) {
                 return Optional.empty();
             }
+        }
+        if (arguments.has("-auto-approve")) {
+            return deny(Kind.CHANGE, program, "-auto-approve");
         }
         return unknown ? deny(Kind.UNKNOWN_SUBCOMMAND, program) : Optional.empty();
     }
@@ -112,16 +139,31 @@ final class GuardedTools {
         };
     }
 
-    private static Optional<HookDenial> holdpoint(String verb) {
-        return Set.of("approve", "allow", "skip-staging", "guard").contains(verb)
-                ? deny(Kind.APPROVAL, "holdpoint", verb)
-                : Optional.empty();
+    /** Tools that run an engine or CloudFormation under verbs of their own. */
+    private static Optional<HookDenial> framework(String program, ProgramArguments arguments) {
+        Set<String> verbs = switch (program) {
+            case "atmos" -> Set.of("deploy");
+            case "terraspace", "azd" -> Set.of("up", "down", "provision");
+            default -> Set.of("delete", "remove");
+        };
+        return arguments.operands(option -> false).stream()
+                .limit(2)
+                .filter(verbs::contains)
+                .findFirst()
+                .flatMap(verb -> deny(Kind.CHANGE, program, verb));
+    }
+
+    private static Optional<HookDenial> git(ProgramArguments arguments) {
+        List<String> operands = arguments.operands(Set.of("-C", "-c", "-m")::contains);
+        return at(operands, 0).equals("rm") && !arguments.has("--cached")
+                ? StateFiles.deleted("git rm", arguments)
+                : PersonalActions.git(operands, arguments);
     }
 
     /** For {@code $TF destroy} and {@code $(which tofu) apply}. Other programs in variables are everyday commands. */
     private static Optional<HookDenial> unknownProgram(String placeholder, ProgramArguments arguments) {
         for (String hint : placeholder.substring(1).split("_", -1)) {
-            Optional<HookDenial> denial = check(hint, arguments.words());
+            Optional<HookDenial> denial = check(hint, arguments.words(), List.of());
             if (denial.isPresent() && denial.get().kind() != Kind.UNKNOWN_SUBCOMMAND) {
                 return denial;
             }

@@ -4,8 +4,10 @@ import dev.holdpoint.cli.Exit;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.function.Supplier;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -44,15 +46,22 @@ public final class HookCommand implements Callable<Integer> {
 
     /** The text for standard output. Every failure is a denial. */
     public static String answer(CodingAgent agent, InputStream call) {
+        // Claude Code starts the hook in the folder to which the agent last changed.
+        return answer(
+                agent, call, () -> HookExceptions.of(Path.of(System.getenv().getOrDefault("CLAUDE_PROJECT_DIR", "."))));
+    }
+
+    static String answer(CodingAgent agent, InputStream call, Supplier<HookExceptions> exceptions) {
         String cause;
         try {
+            Exemptions exemptions = new Exemptions(exceptions);
             for (String command : HookInput.commands(call)) {
-                Optional<HookDenial> denial = CommandInspector.inspect(command);
+                Optional<HookDenial> denial = CommandInspector.inspect(command, exemptions);
                 if (denial.isPresent()) {
-                    return agent.deny(denial.get().message());
+                    return agent.deny(denial.get().message() + exemptions.problem());
                 }
             }
-            return agent.pass();
+            return exemptions.notice().map(agent::passWithNotice).orElse(agent.pass());
         } catch (UnreadableCall e) {
             cause = e.getMessage();
         } catch (StackOverflowError | OutOfMemoryError e) {

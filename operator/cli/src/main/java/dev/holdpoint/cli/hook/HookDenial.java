@@ -9,8 +9,11 @@ record HookDenial(Kind kind, String subject) {
     enum Kind {
         CHANGE,
         STATE,
+        STATE_FILE,
+        TASK,
         DELETE,
-        APPROVAL,
+        CLUSTER,
+        PERSON,
         UNKNOWN_SUBCOMMAND,
         UNREADABLE
     }
@@ -18,6 +21,14 @@ record HookDenial(Kind kind, String subject) {
     private static final String PROPOSE = "Edit the configuration and run `holdpoint propose`, or call the MCP tool"
             + " `propose_change`. Holdpoint plans the change, and applies it once it is approved.";
     private static final String NO_DETOUR = " Do not run the command in another way; if it is needed, ask the user.";
+
+    /** Whether a repository can exempt the command. */
+    boolean allowsException() {
+        return switch (kind) {
+            case CHANGE, STATE, STATE_FILE, TASK, DELETE, CLUSTER -> true;
+            case PERSON, UNKNOWN_SUBCOMMAND, UNREADABLE -> false;
+        };
+    }
 
     String message() {
         String denied = "Holdpoint denied `" + subject + "`: ";
@@ -28,9 +39,20 @@ record HookDenial(Kind kind, String subject) {
                         + " `holdpoint propose`; to replace a resource, add `--replace ADDRESS`."
                         + " Locks and whole states are for an administrator." + NO_DETOUR;
             case DELETE -> denied + "it deletes cloud resources or data without a review. " + PROPOSE + NO_DETOUR;
-            case APPROVAL ->
-                denied + "only a person may sign this. Give the user the URL of the pull request that"
-                        + " `holdpoint propose` printed, and wait for their decision.";
+            case STATE_FILE ->
+                denied + "it deletes or overwrites a state file, which may be the only record of what exists."
+                        + NO_DETOUR;
+            case TASK ->
+                denied + "judging by its name, it changes infrastructure without a review. " + PROPOSE + NO_DETOUR;
+            case CLUSTER ->
+                denied + "it deletes objects in a cluster, and maybe their data, without a review. If "
+                        + HookExceptions.FILE
+                        + " on the default branch lists the cluster's context, name that in the command."
+                        + " Otherwise ask the user.";
+            case PERSON ->
+                denied
+                        + "only a person may do this. Tell the user what is needed, give them the URL of the pull request"
+                        + " if there is one, and wait for their decision.";
             case UNKNOWN_SUBCOMMAND ->
                 denied + "its subcommand comes from a variable or another command, so the hook cannot tell whether it"
                         + " changes infrastructure. Write the subcommand out. To make a change, run"

@@ -19,7 +19,7 @@ import java.util.StringJoiner;
 final class HookInput {
     private static final int MOST_BYTES = 8 << 20;
     private static final Set<String> SHELL_TOOLS =
-            Set.of("", "Bash", "Shell", "shell", "local_shell", "exec_command", "run_shell_command");
+            Set.of("", "Bash", "PowerShell", "Shell", "shell", "local_shell", "exec_command", "run_shell_command");
 
     private final List<String> commands = new ArrayList<>();
     private String tool = "";
@@ -49,7 +49,12 @@ final class HookInput {
             throw new UnreadableCall("the hook's input has no text in `command` or `tool_input.command`");
         }
         // Codex sends the text of a file edit as this tool's command.
-        return input.tool.equals("apply_patch") ? List.of() : input.commands;
+        if (input.tool.equals("apply_patch")) {
+            return List.of();
+        }
+        return input.tool.equals("PowerShell")
+                ? input.commands.stream().map(PowerShellText::asBash).toList()
+                : input.commands;
     }
 
     private void object(JsonParser json, boolean top) throws IOException {

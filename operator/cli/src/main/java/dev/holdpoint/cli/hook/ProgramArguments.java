@@ -2,6 +2,7 @@ package dev.holdpoint.cli.hook;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 
 /** The arguments of a program. */
@@ -14,6 +15,25 @@ record ProgramArguments(List<String> words) {
             }
         }
         return false;
+    }
+
+    /** The last value of one of the options, given as {@code OPTION VALUE}, {@code OPTION=VALUE} or {@code -oVALUE}. */
+    Optional<String> value(String... options) {
+        for (int i = words.size() - 1; i >= 0; i--) {
+            String word = words.get(i);
+            for (String option : options) {
+                if (word.equals(option)) {
+                    return Optional.of(at(words, i + 1));
+                }
+                if (word.startsWith(option + "=")) {
+                    return Optional.of(word.substring(option.length() + 1));
+                }
+                if (option.length() == 2 && word.startsWith(option)) {
+                    return Optional.of(word.substring(2));
+                }
+            }
+        }
+        return Optional.empty();
     }
 
     /** The words that are neither options nor values of options. */

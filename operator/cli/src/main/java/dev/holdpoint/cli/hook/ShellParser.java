@@ -24,11 +24,13 @@ final class ShellParser {
     private final List<String> assignments = new ArrayList<>();
     private SimpleCommand current = new SimpleCommand();
     private int openCases;
+    private final ShellFunctions functions;
 
     private ShellParser(ShellCursor in, ShellVariables variables, List<SimpleCommand> found) {
         this.in = in;
         this.variables = variables;
         this.found = found;
+        this.functions = new ShellFunctions(in, variables, found);
         this.words = new ShellWordReader(in, variables, this);
     }
 
@@ -71,6 +73,8 @@ final class ShellParser {
                     endCommand();
                 }
                 hereDocuments(inSubstitution);
+            } else if (current.words.size() == 1 && (in.take("()") || in.take("( )"))) {
+                functions.named(current.words.removeFirst());
             } else if (in.take("(")) {
                 endCommand();
                 subshells++;
@@ -121,6 +125,7 @@ final class ShellParser {
             assignments.add(String.join(" ", fields) + (in.take("(") ? String.join(" ", wordsUntil(")")) : ""));
         } else if (source.equals("{") && current.words.equals(List.of("time"))) {
             endCommand();
+            functions.keyword(source);
         } else if (!first || !keyword(source)) {
             current.words.addAll(fields);
         }
@@ -129,13 +134,10 @@ final class ShellParser {
     private boolean keyword(String source) {
         switch (source) {
             case "[[" -> wordsUntil("]]");
-            case "function" -> operand();
+            case "function" -> functions.named(operand());
             case "for", "select" -> {
-                String name = operand();
-                if (ShellVariables.isAssignment(name + "=")) {
-                    variables.assign(name + "=" + ShellVariables.unknown(name));
-                }
-                current.words.add(source);
+                current.words.add("for");
+                current.words.add(operand());
             }
             case "case" -> {
                 wordsUntil("in");
@@ -144,6 +146,7 @@ final class ShellParser {
             }
             case "esac" -> openCases--;
             default -> {
+                functions.keyword(source);
                 return KEYWORDS.contains(source);
             }
         }
@@ -195,7 +198,10 @@ final class ShellParser {
         }
         for (String operator : REDIRECTIONS) {
             if (in.take(operator)) {
-                operand();
+                String target = operand();
+                if (operator.equals(">") || operator.equals(">|") || operator.equals("&>")) {
+                    current.overwritten.add(target);
+                }
                 return true;
             }
         }
@@ -236,12 +242,22 @@ final class ShellParser {
     }
 
     private void endCommand() {
+        String program = ProgramArguments.at(current.words, 0);
+        switch (program) {
+            case "local" -> assignments.forEach(variables::forget);
+            case "shift" -> variables.shift();
+            case "for" ->
+                variables.loop(ProgramArguments.at(current.words, 1), ProgramArguments.startingAt(current.words, 3));
+            default -> {}
+        }
         // An assignment before a program sets only that program's environment.
-        if (current.words.isEmpty() || DECLARATIONS.contains(current.words.getFirst())) {
+        if (current.words.isEmpty() || DECLARATIONS.contains(program)) {
             assignments.forEach(variables::assign);
+        } else {
+            current.environment.addAll(assignments);
         }
         assignments.clear();
-        if (!current.words.isEmpty()) {
+        if (!current.words.isEmpty() || !current.overwritten.isEmpty()) {
             found.add(current);
         }
         current = new SimpleCommand();

@@ -87,7 +87,8 @@ final class ShellWordReader {
         if (in.peek() == '$' || in.peek() == '`') {
             int start = in.position();
             String value = expansion();
-            word.append(in.since(start).endsWith("[@]}") ? split(value) : value);
+            word.append(
+                    in.since(start).endsWith("[@]}") || in.since(start).matches("\\$(@|\\{@})") ? split(value) : value);
         } else if (in.take("\\")) {
             if (!in.take("\n")) {
                 word.append("$`\"\\".indexOf(in.peek()) >= 0 ? in.next() : '\\');
@@ -125,7 +126,7 @@ final class ShellWordReader {
             return variables.valueOf(braced(start));
         }
         if ("@*#?$!-".indexOf(in.peek()) >= 0) {
-            return ShellVariables.unknown(String.valueOf(in.next()));
+            return variables.valueOf(String.valueOf(in.next()));
         }
         while (ShellVariables.isNamePart(in.peek())) {
             in.next();

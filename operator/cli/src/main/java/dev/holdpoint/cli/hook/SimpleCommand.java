@@ -10,6 +10,15 @@ final class SimpleCommand {
     /** Here-documents and here-strings. A here-document is read only after the line of its command has ended. */
     final List<String> input = new ArrayList<>();
 
+    /** The assignments before the program. */
+    final List<String> environment = new ArrayList<>();
+
+    /** The targets of {@code >}. */
+    final List<String> overwritten = new ArrayList<>();
+
+    /** Whether the command is in a function's definition, where its arguments are not known yet. */
+    boolean inFunction;
+
     /** The command before this one in a pipeline, or null. */
     SimpleCommand pipedFrom;
 

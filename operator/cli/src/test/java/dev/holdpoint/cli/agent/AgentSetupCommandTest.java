@@ -76,6 +76,34 @@ class AgentSetupCommandTest {
     }
 
     @Test
+    void every_shell_tool_of_claude_code_reaches_the_hook() throws IOException {
+        put("CLAUDE.md", "# Mail\n");
+        assertThat(setup("--for=claude").exit()).isZero();
+        String settings = text(".claude/settings.json");
+        assertThat(at(".claude/settings.json", "/hooks").findValuesAsText("matcher"))
+                .containsExactly("Bash|Monitor|PowerShell");
+
+        put(".claude/settings.json", settings.replace("|Monitor|PowerShell", ""));
+        assertThat(setup().exit()).isZero();
+        assertThat(text(".claude/settings.json")).isEqualTo(settings);
+    }
+
+    @Test
+    void another_hook_in_the_same_group_keeps_its_matcher() throws IOException {
+        put(".claude/settings.json", """
+        {"hooks": {"PreToolUse": [{"matcher": "Bash", "hooks": [{"command": "lint"}, {"command": "mise x -- holdpoint hook claude"}]}]}}
+        """);
+
+        assertThat(setup().exit()).isZero();
+
+        assertThat(at(".claude/settings.json", "/hooks").findValuesAsText("matcher"))
+                .containsExactly("Bash", "Monitor|PowerShell");
+        assertThat(at(".claude/settings.json", "/hooks/PreToolUse/1").findValuesAsText("command"))
+                .containsExactly("mise x -- holdpoint hook claude");
+        assertThat(setup().output()).contains("nothing changed");
+    }
+
+    @Test
     void the_server_is_added_and_only_a_new_kubeconfig_changes_it() throws IOException {
         put(".codex/config.toml", "# mine\n[mcp_servers.other]\nargs = []");
         assertThat(setup(ALL).exit()).isZero();

@@ -6,9 +6,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.holdpoint.testing.ProjectFolders;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -17,6 +19,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class HookCommandTest {
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -61,7 +65,7 @@ class HookCommandTest {
 
     /** The reason of a denial. Fails unless the answer has exactly the fields that the agent expects. */
     private static Optional<String> reason(CodingAgent agent, byte[] call) throws IOException {
-        String answer = HookCommand.answer(agent, new ByteArrayInputStream(call));
+        String answer = HookCommand.answer(agent, new ByteArrayInputStream(call), () -> HookExceptions.NONE);
         if (answer.equals(agent == CodingAgent.CURSOR ? "{\"permission\":\"allow\"}\n" : "")) {
             return Optional.empty();
         }
@@ -154,6 +158,68 @@ class HookCommandTest {
     }
 
     @Test
+    void a_monitor_is_a_shell_if_it_has_a_command() throws IOException {
+        assertThat(claude(call(CodingAgent.CLAUDE, "terraform apply").replace("Bash", "Monitor")))
+                .isPresent();
+        assertThat(claude("{\"tool_name\": \"Monitor\", \"tool_input\": {\"description\": \"events\"}}"))
+                .isEmpty();
+    }
+
+    private static Optional<String> powerShell(String command) throws IOException {
+        return claude(call(CodingAgent.CLAUDE, command).replace("Bash", "PowerShell"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                ".\\terraform.exe apply",
+                "& 'C:\\Program Files\\terraform.exe' apply",
+                "terraform `\r\n  apply",
+                "cd \"C:\\infra\\\"; $out = terraform apply",
+                "ls | ForEach-Object {terraform -chdir=$_ apply}",
+                "if ($?) { Invoke-Expression 'terraform apply' }",
+                "<# it's time #> cmd /c terraform apply"
+            })
+    void a_command_is_found_in_powershell(String command) throws IOException {
+        assertThat(powerShell(command).orElse("passed")).contains("`terraform apply`");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "terraform plan `\n  -destroy # it's safe",
+                "Write-Host \"Never `\"terraform apply`\"`n\"",
+                "git commit -m @'\nDon't\nterraform apply\n'@",
+                "Get-ChildItem \"C:\\infra\\\" | select Name"
+            })
+    void harmless_powershell_passes(String command) throws IOException {
+        assertThat(powerShell(command)).isEmpty();
+    }
+
+    /** A new command must be denied, or be listed here. */
+    @Test
+    void every_command_of_ours_is_for_people_or_for_agents() throws IOException {
+        List<String> all = Files.readAllLines(ProjectFolders.ROOT.resolve("docs/reference/cli-reference.md")).stream()
+                .filter(line -> line.startsWith("## holdpoint "))
+                .map(line -> line.substring("## holdpoint ".length()))
+                .toList();
+        List<String> passing = new ArrayList<>();
+        for (String command : all) {
+            if (all.stream().noneMatch(other -> other.startsWith(command + " "))
+                    && claude(call(CodingAgent.CLAUDE, "holdpoint " + command)).isEmpty()) {
+                passing.add(command);
+            }
+        }
+
+        assertThat(passing)
+                .containsExactlyInAnyOrder(
+                        ("adopt,agent setup,notifications test,doctor,propose,status,wait,list,cancel,output,why,console,"
+                                        + "settings verify,settings release,state list,state show,state diff,state unlock,policies,check,review,scan,verify,"
+                                        + "vote verify,mcp,hook,completion,version")
+                                .split(","));
+    }
+
+    @Test
     void a_command_may_be_a_list_of_arguments() throws IOException {
         assertThat(claude("{\"tool_input\": {\"command\": [\"bash\", \"-lc\", \"cd x; tofu destroy\"]}}")
                         .orElseThrow())
@@ -170,7 +236,8 @@ class HookCommandTest {
             String command = head.substring(0, random.nextInt(head.length() + 1))
                     + tail.substring(random.nextInt(tail.length() + 1));
             byte[] call = call(CodingAgent.CURSOR, command).getBytes(UTF_8);
-            assertThat(HookCommand.answer(CodingAgent.CURSOR, new ByteArrayInputStream(call)))
+            assertThat(HookCommand.answer(
+                            CodingAgent.CURSOR, new ByteArrayInputStream(call), () -> HookExceptions.NONE))
                     .as(command)
                     .doesNotContain("the hook failed", "too large");
         }

@@ -1,0 +1,149 @@
+package dev.holdpoint.cli.hook;
+
+import static dev.holdpoint.cli.hook.GuardedTools.deny;
+import static dev.holdpoint.cli.hook.ProgramArguments.at;
+
+import dev.holdpoint.cli.hook.HookDenial.Kind;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Recognises commands by which an agent would act as its person: in Holdpoint, on the forge, or with their key. */
+final class PersonalActions {
+    private static final Set<String> PEOPLE_ONLY = Set.of(
+            "approve",
+            "reject",
+            "withdraw",
+            "allow",
+            "skip-staging",
+            "guard",
+            "init",
+            "install",
+            "recover",
+            "settings sign",
+            "settings edit",
+            "state import",
+            "state restore",
+            "state pull",
+            "state open",
+            "agent kubeconfig",
+            "notifications on",
+            "notifications off");
+
+    /** Only a comment's first line is a command. In the hint of a {@code $(cat <<EOF …)}, each sign is an underscore. */
+    private static final Pattern PERMISSION = Pattern.compile(
+            "(?i)(?:^(?:-[bm])?|(?:body|message)\\W{1,5})\\s*/holdpoint\\s+(?:allow|plan\\s(?:[^\\n]{0,999}\\s)?(?:[0-9a-f]{40}|\uE000))"
+                    + "|\uE000_+(?:cat_+[a-z]+|echo|printf)_+holdpoint_(?:allow|plan_[0-9a-f]{40})");
+
+    private static final Pattern APPROVAL_PATH = Pattern.compile("merge_requests/[^/]+/approve\\b");
+    private static final Pattern REVIEW_PATH = Pattern.compile("pulls/[^/]+/reviews|(?:add|submit)PullRequestReview");
+    private static final Pattern APPROVAL_EVENT = Pattern.compile("event\\W{1,5}APPROVED?\\b");
+    private static final Pattern MERGE_PATH = Pattern.compile("(?:pulls|merge_requests)/[^/]+/merge\\b");
+    private static final Pattern PROTECTION_PATH =
+            Pattern.compile("/branches/.{1,255}/protection|/rulesets|/branch_protections|/protected_branches");
+    private static final Set<String> FORGE_VALUES = Set.of("-R", "--repo", "--hostname", "-l", "--login");
+
+    private PersonalActions() {}
+
+    static Optional<HookDenial> holdpoint(ProgramArguments arguments) {
+        String verb = at(arguments.words(), 0);
+        String both = verb + " " + at(arguments.words(), 1);
+        if (verb.equals("install") && arguments.has("--dry-run")) {
+            return Optional.empty();
+        }
+        boolean unlocks = both.equals("state unlock")
+                && (arguments.value("--fence").isPresent() || arguments.has("--force", "--cancel"));
+        if (unlocks || PEOPLE_ONLY.contains(both)) {
+            return deny(Kind.PERSON, "holdpoint", both);
+        }
+        return PEOPLE_ONLY.contains(verb) ? deny(Kind.PERSON, "holdpoint", verb) : Optional.empty();
+    }
+
+    /** For {@code gh}, {@code glab} and {@code tea}. */
+    static Optional<HookDenial> forge(String program, ProgramArguments arguments, List<String> input) {
+        List<String> operands = arguments.operands(FORGE_VALUES::contains);
+        String group = at(operands, 0);
+        String verb = at(operands, 1);
+        if (group.equals("api")) {
+            return request(program + " api", arguments, input);
+        }
+        if (group.equals("repo") && verb.equals("delete")) {
+            return deny(Kind.PERSON, program, group, verb);
+        }
+        if (Set.of("pr", "mr", "pull", "pulls").contains(group)) {
+            if (verb.equals("approve") || verb.equals("lgtm")) {
+                return deny(Kind.PERSON, program, group, verb);
+            }
+            if (verb.equals("review") && arguments.has("--approve", "-a", "-ab", "-aF")) {
+                return deny(Kind.PERSON, program, group, "review --approve");
+            }
+            if (verb.equals("merge") && arguments.has("--admin")) {
+                return deny(Kind.PERSON, program, group, "merge --admin");
+            }
+        }
+        boolean comments =
+                group.equals("comment") || Set.of("comment", "note", "review").contains(verb);
+        return comments && mentions(PERMISSION, arguments, input)
+                ? deny(Kind.PERSON, "/holdpoint allow")
+                : Optional.empty();
+    }
+
+    /** For a call of the forge's API, as by {@code gh api} or {@code curl}. */
+    static Optional<HookDenial> request(String program, ProgramArguments arguments, List<String> input) {
+        if (mentions(PERMISSION, arguments, input)
+                && arguments.words().stream().anyMatch(word -> word.matches("(?s).*(/comments|/notes|graphql).*"))) {
+            return deny(Kind.PERSON, "/holdpoint allow");
+        }
+        if (mentions(APPROVAL_PATH, arguments, List.of())
+                || (mentions(REVIEW_PATH, arguments, input) && mentions(APPROVAL_EVENT, arguments, input))) {
+            return deny(Kind.PERSON, program, "... approve");
+        }
+        boolean writes = arguments
+                .value("-X", "--method", "--request")
+                .map(method -> !method.equalsIgnoreCase("GET"))
+                .orElseGet(() ->
+                        arguments.value("-d", "--data", "--json", "--input").isPresent()
+                                || (program.endsWith(" api")
+                                        && arguments
+                                                .value("-f", "-F", "--field", "--raw-field")
+                                                .isPresent()));
+        // The API merges with an administrator's rights without being asked to.
+        if (writes && mentions(MERGE_PATH, arguments, List.of())) {
+            return deny(Kind.PERSON, program, "... merge");
+        }
+        return writes && mentions(PROTECTION_PATH, arguments, List.of())
+                ? deny(Kind.PERSON, program, "... branch protection")
+                : Optional.empty();
+    }
+
+    /** Votes are signed tags, and the hook's exceptions come from a remote-tracking branch. */
+    static Optional<HookDenial> git(List<String> operands, ProgramArguments arguments) {
+        String verb = at(operands, 0);
+        if (verb.equals("tag")
+                && arguments.has("-s", "--sign", "-sm", "-u")
+                && operands.stream().anyMatch(word -> word.startsWith("holdpoint/"))) {
+            return deny(Kind.PERSON, "git tag -s holdpoint/...");
+        }
+        boolean moves = (verb.equals("update-ref") || (verb.equals("symbolic-ref") && operands.size() > 2))
+                ? operands.stream().anyMatch(word -> word.startsWith("refs/remotes/origin/"))
+                : verb.equals("remote") && at(operands, 1).equals("set-head") && operands.size() > 3;
+        return moves ? deny(Kind.PERSON, "git", verb, "... origin") : Optional.empty();
+    }
+
+    static Optional<HookDenial> sshKeygen(ProgramArguments arguments) {
+        return arguments.value("-Y").equals(Optional.of("sign"))
+                        && arguments
+                                .value("-n")
+                                .filter(name -> name.startsWith("holdpoint"))
+                                .isPresent()
+                ? deny(Kind.PERSON, "ssh-keygen -Y sign")
+                : Optional.empty();
+    }
+
+    private static boolean mentions(Pattern pattern, ProgramArguments arguments, List<String> input) {
+        return Stream.concat(arguments.words().stream(), input.stream())
+                .anyMatch(text -> pattern.matcher(text).find());
+    }
+}

@@ -1,0 +1,48 @@
+package dev.holdpoint.cli.hook;
+
+import java.util.Set;
+
+/** Tells text from commands in the arguments of a program. A program that is not listed here may start any of its arguments. */
+final class TextArguments {
+    private static final Set<String> START_NOTHING =
+            Set.of(("echo printf cat tee head tail less grep egrep fgrep rg ag ack"
+                            + " sed awk cut tr sort uniq wc diff jq yq ls tree cd pushd mkdir rmdir touch cp mv ln rm chmod chown tar zip"
+                            + " which type whereis man test [ : for select read export local declare alias brew apt apt-get dnf yum apk"
+                            + " pip pip3 pytest curl wget logger gh glab tea terraform tofu opentofu kubectl-holdpoint"
+                            + " aws az gsutil bq helm pulumi cdk write-host write-output select-string sls findstr"
+                            // LocalStack's wrappers reach no cloud.
+                            + " tflocal awslocal cdklocal pulumilocal holdpoint")
+                    .split(" "));
+
+    private static final Set<String> TAKE_CODE = Set.of(
+            "python python3 node ruby perl php go jest vitest psql mysql sqlite3 claude codex gemini git".split(" "));
+
+    private static final Set<String> TEXT_OPTIONS =
+            Set.of(("-m -t -s -b -p -k -q --message --title --body --reason --description"
+                            + " --text --summary --subject --prompt --query --grep --filter --search --name")
+                    .split(" "));
+
+    private TextArguments() {}
+
+    static boolean startNothing(String program) {
+        return START_NOTHING.contains(program);
+    }
+
+    /** Whether the program's arguments with blanks are prose or another language's code. */
+    static boolean areQuotedText(String program) {
+        return START_NOTHING.contains(program) || TAKE_CODE.contains(program);
+    }
+
+    /** Whether prose follows this option. */
+    static boolean follow(String option) {
+        return TEXT_OPTIONS.contains(option);
+    }
+
+    /** In {@code pytest tests/terraform -k destroy} the word is a folder, since no engine has such an option. */
+    static boolean mayBeCall(String program, String firstArgument) {
+        return !Set.of("terraform", "tofu", "opentofu", "tf", "infra").contains(program)
+                || !firstArgument.startsWith("-")
+                || firstArgument.equals("--")
+                || firstArgument.startsWith("-chdir");
+    }
+}
