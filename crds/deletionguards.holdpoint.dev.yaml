@@ -417,6 +417,8 @@ spec:
         type: object
         required:
         - spec
+    selectableFields:
+    - jsonPath: .spec.stack
     served: true
     storage: true
     subresources:

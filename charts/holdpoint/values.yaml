@@ -14,6 +14,8 @@ concurrentPlans: 8
 # How many megabytes of the cluster's etcd (2 GB unless you gave it more) states and plans may take, 20 at least. Plans get half of it,
 # and none is made while they have that. States are always stored, and deleted only by a policy's stateRetention; `holdpoint doctor` says when four fifths are taken.
 custodyMegabytes: 200
+# Days after which a finished change is deleted from the cluster, 30 at least. The ledger keeps its record. 0 keeps them all; `holdpoint init` writes 90.
+finishedChangeDays: 0
 # Fingerprint of the first roster, 64 hexadecimal digits; `holdpoint settings verify` prints it.
 rosterPin: ""
 # User names that may install and upgrade, exactly as the API server knows them. Never empty.

@@ -238,6 +238,7 @@ spec:
         - {name: HOLDPOINT_LOG_LEVEL, value: info}
         - {name: HOLDPOINT_LOG_FORMAT, value: text}
         - {name: HOLDPOINT_CUSTODY_MEGABYTES, value: "${custodyMegabytes}"}
+        - {name: HOLDPOINT_FINISHED_CHANGE_DAYS, value: "0"}
         ports:
         - {name: probes, containerPort: 8080}
         livenessProbe: {httpGet: {path: /livez, port: probes}, periodSeconds: 20, timeoutSeconds: 5}

@@ -419,6 +419,8 @@ spec:
         type: object
         required:
         - spec
+    selectableFields:
+    - jsonPath: .spec.stack
     served: true
     storage: true
     subresources:

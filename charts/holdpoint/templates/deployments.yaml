@@ -253,6 +253,7 @@ spec:
         - {name: HOLDPOINT_LOG_LEVEL, value: {{ .Values.logLevel | default "info" | quote }}}
         - {name: HOLDPOINT_LOG_FORMAT, value: {{ .Values.logFormat | default "text" | quote }}}
         - {name: HOLDPOINT_CUSTODY_MEGABYTES, value: "{{ .Values.custodyMegabytes }}"}
+        - {name: HOLDPOINT_FINISHED_CHANGE_DAYS, value: {{ .Values.finishedChangeDays | default 0 | quote }}}
         ports:
         - {name: probes, containerPort: 8080}
         livenessProbe: {httpGet: {path: /livez, port: probes}, periodSeconds: 20, timeoutSeconds: 5}

@@ -11,6 +11,11 @@ rules:
   resources: [leases]
   resourceNames: [holdpoint-operator]
   verbs: [get, update, patch]
+# Records how far the role has followed each forge, for its next start.
+- apiGroups: [coordination.k8s.io]
+  resources: [leases]
+  resourceNames: [holdpoint-operator-forges]
+  verbs: [get, update]
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
@@ -30,6 +35,11 @@ rules:
   resources: [leases]
   resourceNames: [holdpoint-attestor]
   verbs: [get, update, patch]
+# Records how far the role has followed each forge, for its next start.
+- apiGroups: [coordination.k8s.io]
+  resources: [leases]
+  resourceNames: [holdpoint-attestor-forges]
+  verbs: [get, update]
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding

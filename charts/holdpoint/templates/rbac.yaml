@@ -559,7 +559,8 @@ metadata: {annotations: {helm.sh/resource-policy: keep}, name: holdpoint-retenti
 rules:
 - apiGroups: [holdpoint.dev]
   resources: [infrastructurechanges]
-  verbs: [get, list]
+  # With finishedChangeDays. Policy D8 lets it delete only changes whose end the ledger has.
+  verbs: [get, list, delete]
 # What is granted is needed.
 - apiGroups: [rbac.authorization.k8s.io]
   resources: [roles]

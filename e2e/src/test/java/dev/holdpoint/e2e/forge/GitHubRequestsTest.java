@@ -102,17 +102,41 @@ class GitHubRequestsTest extends OnForge {
         repository.github.resetLimits();
         repository.github.latency = FakeGitHub.LATENCY;
         hosted.advance(Duration.ofMinutes(1));
+        restart("Both roles start without a checkpoint");
+    }
+
+    private void restart(String what) {
         Forge operator = hosted.forge("operator");
         Forge attestor = hosted.forge("attestor");
         measure(
-                "Both roles restart",
+                what,
                 () -> {
                     roles.start(any -> operator, any -> attestor);
+                    // As in a cluster, the attestor says in each status that it is rendering.
+                    roles.poll();
                     roles.names().forEach(roles::render);
                     roles.poll();
                     roles.poll();
                 },
                 EVENT);
+    }
+
+    @Test
+    void a_restart_reads_only_the_pull_requests_that_changed_meanwhile() {
+        startWith(3);
+        run(Duration.ofMinutes(1));
+        hosted.review("carl", number("change-2"), ReviewAction.APPROVE);
+        hosted.advance(Duration.ofMinutes(1));
+        int before = hosted.requests().size();
+
+        restart("Both roles restart");
+
+        assertThat(roles.status("change-2").phase).isEqualTo(Phase.Approved);
+        assertThat(hosted.requests().stream().skip(before))
+                .anyMatch(it -> it.contains("/pulls/" + number("change-2")))
+                .noneMatch(it ->
+                        it.matches(".*/(pulls|issues)/(" + number("change-0") + "|" + number("change-1") + ")\\b.*"))
+                .noneMatch(it -> it.contains("state=open"));
     }
 
     private long number(String change) {
@@ -146,6 +170,7 @@ class GitHubRequestsTest extends OnForge {
             assertThat(roles.status(name).phase).isEqualTo(Phase.AwaitingApproval);
             assertThat(roles.status(name).pullRequest.problem).isNull();
         });
+        restart("Both roles restart");
         measure(
                 "One new change, until it awaits approval",
                 () -> {

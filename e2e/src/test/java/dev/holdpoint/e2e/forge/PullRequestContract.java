@@ -23,6 +23,7 @@ import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
@@ -168,8 +169,8 @@ abstract class PullRequestContract extends OnForge {
         shop().published().approve("carl");
         shop.roles.attest();
         Set<String> woken = new HashSet<>();
-        ForgePoller poller =
-                new ForgePoller(change -> woken.add(change.getMetadata().getName()), Clock.systemUTC());
+        ForgePoller poller = new ForgePoller(
+                change -> woken.add(change.getMetadata().getName()), Clock.systemUTC(), Optional.empty());
         poller.watch(shop.roles.change(), hosted.forge("operator"), 1);
         Wait.until("the poller is quiet", Duration.ofSeconds(30), () -> {
             woken.clear();

@@ -60,6 +60,9 @@ class ChartTest {
             Map.entry(
                     "CONCURRENT_PLANS, value: \"8\"",
                     "CONCURRENT_PLANS, value: {{ .Values.concurrentPlans | default 8 | quote }}"),
+            Map.entry(
+                    "CHANGE_DAYS, value: \"0\"",
+                    "CHANGE_DAYS, value: {{ .Values.finishedChangeDays | default 0 | quote }}"),
             Map.entry("${standbyStacks}", "{{ .Values.standbyStacks }}"),
             Map.entry("${custodyMegabytes}", "{{ .Values.custodyMegabytes }}"),
             Map.entry("${rosterPin}", "{{ required \"rosterPin: the first roster's fingerprint\" .Values.rosterPin }}"),

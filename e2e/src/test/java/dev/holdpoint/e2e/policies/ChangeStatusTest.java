@@ -8,12 +8,14 @@ import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.VoteStatus;
 import dev.holdpoint.e2e.cluster.ClusterExtension;
 import dev.holdpoint.e2e.cluster.TestCluster;
+import dev.holdpoint.reconcile.ChangeConditions;
 import io.fabric8.kubernetes.client.ConfigBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.fabric8.kubernetes.client.utils.Serialization;
+import java.time.Instant;
 import java.util.List;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.BeforeEach;
@@ -247,6 +249,17 @@ class ChangeStatusTest {
                         cast.mallory(),
                         "/apis/holdpoint.dev/v1alpha1/namespaces/holdpoint-agents/infrastructurechanges")
                 .mustBeDeniedBy("holdpoint-d8");
+    }
+
+    @Test
+    void retention_deletes_a_change_only_after_the_ledger_has_its_end() {
+        Attempt.of(() -> cast.retention().resource(change).dryRun().delete()).mustBeDeniedBy("holdpoint-d8");
+        toPlanning();
+        walk(controller, ChangeStates.phase(Phase.Expired));
+        Attempt.of(() -> cast.retention().resource(change).dryRun().delete()).mustBeDeniedBy("holdpoint-d8");
+
+        walk(controller, status -> ChangeConditions.recorded(status, 1L, Instant.now()));
+        Attempt.of(() -> cast.retention().resource(change).dryRun().delete()).mustPass();
     }
 
     @Test

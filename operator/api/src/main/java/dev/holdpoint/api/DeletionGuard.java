@@ -1,6 +1,7 @@
 package dev.holdpoint.api;
 
 import io.fabric8.crd.generator.annotation.AdditionalPrinterColumn;
+import io.fabric8.crd.generator.annotation.AdditionalSelectableField;
 import io.fabric8.kubernetes.client.CustomResource;
 import io.fabric8.kubernetes.model.annotation.Group;
 import io.fabric8.kubernetes.model.annotation.Plural;
@@ -12,6 +13,7 @@ import io.fabric8.kubernetes.model.annotation.Version;
 @Version(Holdpoint.VERSION)
 @Plural("deletionguards")
 @ShortNames("dguard")
+@AdditionalSelectableField(jsonPath = ".spec.stack")
 @AdditionalPrinterColumn(name = "Stack", jsonPath = ".spec.stack")
 @AdditionalPrinterColumn(name = "Covered", jsonPath = ".status.covered")
 @AdditionalPrinterColumn(name = "In force", jsonPath = ".status.inForce")

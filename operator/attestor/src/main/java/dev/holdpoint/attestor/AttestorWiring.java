@@ -34,6 +34,7 @@ import dev.holdpoint.reconcile.round.RoundReader;
 import dev.holdpoint.reconcile.runs.RunApiDependencies;
 import dev.holdpoint.reconcile.runs.RunReports;
 import dev.holdpoint.reconcile.watch.ChangePoller;
+import dev.holdpoint.reconcile.watch.ForgeCheckpoints;
 import dev.holdpoint.reconcile.watch.GroupWakes;
 import dev.holdpoint.reconcile.watch.PollSources;
 import dev.holdpoint.settings.PendingSettings;
@@ -68,7 +69,12 @@ public final class AttestorWiring {
         RenderCache renders = new RenderCache();
         RunReports reports = new RunReports();
         RoundReader rounds = new RoundReader(ports, renders);
-        this.reviews = new ReviewReader(parts.forges(), changes, this::wake, ports.steady());
+        this.reviews = new ReviewReader(
+                parts.forges(),
+                changes,
+                this::wake,
+                ports.steady(),
+                new ForgeCheckpoints(parts.client(), "attestor", ports.clock()));
         AttestObserver observer = new AttestObserver(
                 ports,
                 new AttestorDependencies(branches, rounds, reports, new RoundJudge(parts.signatures())),
@@ -148,6 +154,7 @@ public final class AttestorWiring {
                 this::wake,
                 housekeeping,
                 parts.watchInterval());
+        watch.wakeAfterMerge(branches.interests()::concerns);
     }
 
     private void wake(InfrastructureChange change) {

@@ -18,6 +18,7 @@ import dev.holdpoint.reconcile.Changes;
 import dev.holdpoint.reconcile.context.ChangeContext;
 import dev.holdpoint.reconcile.pullrequest.PlanHeads;
 import dev.holdpoint.reconcile.round.RoundReviews;
+import dev.holdpoint.reconcile.watch.ForgeCheckpoints;
 import dev.holdpoint.reconcile.watch.ForgePoller;
 import dev.holdpoint.review.derive.RoundDerivation;
 import java.time.Clock;
@@ -40,7 +41,12 @@ final class ReviewReader {
 
     private record Remembered(int round, Sha256 settings, Reading reading) {}
 
-    ReviewReader(Forges forges, Changes changes, Consumer<InfrastructureChange> wake, Clock clock) {
+    ReviewReader(
+            Forges forges,
+            Changes changes,
+            Consumer<InfrastructureChange> wake,
+            Clock clock,
+            ForgeCheckpoints checkpoints) {
         this.forges = forges;
         this.changes = changes;
         this.poller = new ForgePoller(
@@ -48,7 +54,8 @@ final class ReviewReader {
                     updated.put(change.getMetadata().getUid(), true);
                     wake.accept(change);
                 },
-                clock);
+                clock,
+                Optional.of(checkpoints));
     }
 
     /** Wakes the changes whose pull requests were updated. */
@@ -93,6 +100,9 @@ final class ReviewReader {
                 readings.put(
                         context.uid(),
                         new Remembered(plan.getSpec().round, context.settings().digest(), reading));
+                if (reading.reviews().latest().isEmpty()) {
+                    poller.settle(context.change(), state(context, plan));
+                }
             }
             return reading;
         } catch (Unavailable | Stalled e) {
@@ -107,7 +117,29 @@ final class ReviewReader {
                 .filter(last -> last.round() == plan.getSpec().round
                         && last.settings().equals(context.settings().digest()))
                 .filter(last -> poller.isQuiet(context.change()))
-                .map(Remembered::reading);
+                .map(Remembered::reading)
+                .or(() -> unreviewed(context, plan));
+    }
+
+    /** The reading of a pull request that had no reviews before a restart, and no update since. */
+    private Optional<Reading> unreviewed(ChangeContext context, InfrastructurePlan plan) {
+        try {
+            return context.dependsOnForge()
+                            && poller.resume(
+                                    context.change(),
+                                    forges.of(context.settings().repository()),
+                                    state(context, plan))
+                    ? Optional.of(new Reading(RoundReviews.live(List.of(), plan), Optional.empty()))
+                    : Optional.empty();
+        } catch (Unavailable | Stalled e) {
+            // The caller reads the forge next, which reports this.
+            return Optional.empty();
+        }
+    }
+
+    private static String state(ChangeContext context, InfrastructurePlan plan) {
+        return plan.getSpec().round + " " + context.settings().digest() + " "
+                + Optional.ofNullable(context.change().getStatus().pullRequest).map(pull -> pull.number);
     }
 
     /** The number in the status is the controller's word, so the pull request must prove to be that of this change's branch. */

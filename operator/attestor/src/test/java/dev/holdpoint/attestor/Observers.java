@@ -5,6 +5,7 @@ import dev.holdpoint.ports.Forges;
 import dev.holdpoint.ports.Ledger;
 import dev.holdpoint.reconcile.Lister;
 import dev.holdpoint.reconcile.ShopWorld;
+import dev.holdpoint.reconcile.watch.ForgeCheckpoints;
 import java.util.List;
 import java.util.function.Function;
 
@@ -22,7 +23,12 @@ final class Observers {
 
     static AttestObserver withoutForge(ShopWorld world, AttestorDependencies parts) {
         ReviewReader reviews = new ReviewReader(
-                Forges.NONE, world.changes(), change -> {}, world.ports().steady());
+                Forges.NONE,
+                world.changes(),
+                change -> {},
+                world.ports().steady(),
+                new ForgeCheckpoints(
+                        world.kube.client(), "attestor", world.ports().clock()));
         return new AttestObserver(world.ports(), parts, reviews, world.changes());
     }
 }

@@ -34,10 +34,12 @@ import dev.holdpoint.reconcile.round.RoundReader;
 import dev.holdpoint.reconcile.runs.RunApiDependencies;
 import dev.holdpoint.reconcile.runs.RunReports;
 import dev.holdpoint.reconcile.watch.ChangePoller;
+import dev.holdpoint.reconcile.watch.ForgeCheckpoints;
 import dev.holdpoint.reconcile.watch.ForgePoller;
 import dev.holdpoint.reconcile.watch.GroupWakes;
 import dev.holdpoint.reconcile.watch.PollSources;
 import dev.holdpoint.reconcile.watch.SkipUnchanged;
+import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
@@ -83,7 +85,10 @@ public final class ControllerWiring {
         EventRecorder eventRecorder = new EventRecorder(parts.client(), ports.clock(), parts.beside());
         StatusWriter reporter = new StatusWriter(parts.client(), ports.clock(), eventRecorder::announce);
         UnappliedChanges unapplied = new UnappliedChanges(parts.client(), new ChangeContextLoader(parts.ports()));
-        this.poller = new ForgePoller(this::wakePullRequest, ports.steady());
+        this.poller = new ForgePoller(
+                this::wakePullRequest,
+                ports.steady(),
+                Optional.of(new ForgeCheckpoints(parts.client(), "operator", ports.clock())));
         PullRequestRole pullRequestRole = new PullRequestRole(
                 parts,
                 ports,
@@ -153,6 +158,7 @@ public final class ControllerWiring {
                 this::wake,
                 housekeeping,
                 parts.watchInterval());
+        watch.wakeAfterMerge(branches.interests()::concerns);
     }
 
     private void wake(InfrastructureChange change) {

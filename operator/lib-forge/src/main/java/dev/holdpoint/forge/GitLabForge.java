@@ -190,6 +190,11 @@ public final class GitLabForge implements Forge {
     }
 
     @Override
+    public boolean remembersStatuses() {
+        return true;
+    }
+
+    @Override
     public void keepStatuses() {
         statuses.follow();
     }

@@ -8,6 +8,8 @@ import dev.holdpoint.api.InfrastructureStack;
 import dev.holdpoint.ports.SettingsSource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.net.HttpURLConnection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -15,6 +17,9 @@ import java.util.Optional;
 /** Settings as the API server has them at this moment. */
 public final class KubeSettings implements SettingsSource {
     private final KubernetesClient client;
+
+    /** Kubernetes 1.30 cannot select custom resources by a field. */
+    private volatile boolean selectsByStack = true;
 
     public KubeSettings(KubernetesClient client) {
         this.client = client;
@@ -37,10 +42,28 @@ public final class KubeSettings implements SettingsSource {
 
     @Override
     public List<DeletionGuard> guards(String stack) {
-        return all(DeletionGuard.class).stream()
+        return selected(stack).orElseGet(() -> all(DeletionGuard.class)).stream()
                 .filter(guard -> guard.getSpec().stack.equals(stack))
                 .sorted(Comparator.comparing(guard -> guard.getMetadata().getName()))
                 .toList();
+    }
+
+    /** Empty if the API server cannot select them, so that all must be listed. */
+    private Optional<List<DeletionGuard>> selected(String stack) {
+        try {
+            return selectsByStack
+                    ? Optional.of(client.resources(DeletionGuard.class)
+                            .withField("spec.stack", stack)
+                            .list()
+                            .getItems())
+                    : Optional.empty();
+        } catch (KubernetesClientException e) {
+            if (e.getCode() != HttpURLConnection.HTTP_BAD_REQUEST) {
+                throw KubeFailure.of("list DeletionGuard objects", e);
+            }
+            selectsByStack = false;
+            return Optional.empty();
+        }
     }
 
     @Override

@@ -105,6 +105,11 @@ public interface Forge {
     /** Sets statuses again where the forge no longer shows them, or could not show them yet. Call it with each poll. */
     default void keepStatuses() {}
 
+    /** Whether {@link #keepStatuses} knows only the statuses that this process has set, so that a restart must set them all again. */
+    default boolean remembersStatuses() {
+        return false;
+    }
+
     /** Whether polls count against a rate limit that is nearly used up. Sends no request. */
     default boolean isRateLimitLow() {
         return false;

@@ -2,7 +2,6 @@ package dev.holdpoint.reconcile;
 
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.ports.Lagging;
-import dev.holdpoint.ports.Pages;
 import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.ports.Unavailable;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -38,7 +37,7 @@ import org.slf4j.LoggerFactory;
  * exception, with no limit on the attempts.
  */
 @ControllerConfiguration(
-        informer = @Informer(itemStore = PrunedItemStore.class, informerListLimit = Pages.SIZE),
+        informer = @Informer(itemStore = PrunedItemStore.class),
         generationAwareEventProcessing = false,
         maxReconciliationInterval = @MaxReconciliationInterval(interval = 10, timeUnit = TimeUnit.MINUTES))
 @GradualRetry(maxAttempts = -1, initialInterval = 3_000, intervalMultiplier = 2, maxInterval = 300_000)

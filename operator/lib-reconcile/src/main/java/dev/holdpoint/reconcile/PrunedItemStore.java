@@ -20,6 +20,28 @@ import java.util.stream.Stream;
  */
 public final class PrunedItemStore extends TransformingItemStore<InfrastructureChange> {
 
+    /** All that {@link #of} reads. {@link OutlineLists} drops the rest before it is parsed. */
+    static final List<String> FIELDS = List.of(
+            "apiVersion",
+            "kind",
+            "metadata.namespace",
+            "metadata.name",
+            "metadata.uid",
+            "metadata.resourceVersion",
+            "metadata.generation",
+            "metadata.creationTimestamp",
+            "metadata.deletionTimestamp",
+            "spec.stacks",
+            "spec.requester",
+            "spec.source.pullRequest.parent.requester",
+            "status.phase",
+            "status.nextActor",
+            "status.queue",
+            "status.pullRequest.state",
+            "status.conditions.type",
+            "status.conditions.status",
+            "status.conditions.lastTransitionTime");
+
     public PrunedItemStore() {
         super(PrunedItemStore::of);
     }

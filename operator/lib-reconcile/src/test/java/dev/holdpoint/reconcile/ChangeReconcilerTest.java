@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.holdpoint.api.ChangeSpec;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.ports.Lagging;
-import dev.holdpoint.ports.Pages;
 import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.ports.Unavailable;
 import dev.holdpoint.testing.KubeServer;
@@ -277,7 +276,6 @@ class ChangeReconcilerTest {
             change.getMetadata().setName("change-" + i);
             kube.client().resource(change).create();
         }
-        kube.longestAnswer();
         ChangeReconciler reconciler = new ChangeReconciler(idle, new Changes(kube.client()));
         Operator operator = new Operator(o -> o.withKubernetesClient(kube.client())
                 .withCloseClientOnStop(false)
@@ -289,7 +287,6 @@ class ChangeReconcilerTest {
             assertThat(known).hasSize(many);
             assertThat(known.getLast().getSpec().stacks).containsExactly("shop");
             assertThat(kube.client().getKubernetesSerialization().asJson(known)).hasSizeLessThan(many * 1000);
-            assertThat(kube.longestAnswer()).isLessThan(2 * large * (int) Pages.SIZE + large);
         } finally {
             operator.stop();
         }

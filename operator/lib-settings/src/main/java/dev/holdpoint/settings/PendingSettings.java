@@ -70,8 +70,9 @@ public final class PendingSettings {
             SettingsDocument document = texts.document(object);
             Optional<SettingsDocument> before =
                     history.settings(document.id().kind(), document.id().name());
-            Standing standing = SignaturePolicy.settings(document, before, inForce.get());
-            note(document, before, standing, due);
+            if (before.filter(it -> SignaturePolicy.sameText(document, it)).isEmpty()) {
+                note(document, before, SignaturePolicy.settings(document, before, inForce.get()), due);
+            }
         }
         return List.copyOf(due);
     }

@@ -6,12 +6,17 @@ import dev.holdpoint.core.approval.SettingsDocument;
 import dev.holdpoint.core.ledger.Proven;
 import dev.holdpoint.core.ledger.SettingsRecorded;
 import dev.holdpoint.ports.Stalled;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.WeakHashMap;
 
 /** A signed version of a stack, as a ledger recorded it. */
 public record RecordedStack(String name, long version, StackSpec spec) {
+    /** Every reconcile asks for all stacks. Documents are compared by identity, and the specs must not be modified. */
+    private static final Map<SettingsDocument, RecordedStack> PARSED = Collections.synchronizedMap(new WeakHashMap<>());
     /**
      * The last version of each stack among these entries, by name. A ledger does not record that a stack was deleted.
      *
@@ -31,6 +36,10 @@ public record RecordedStack(String name, long version, StackSpec spec) {
 
     /** @throws Stalled if it cannot be read */
     public static RecordedStack read(SettingsDocument document) {
+        return PARSED.computeIfAbsent(document, RecordedStack::parse);
+    }
+
+    private static RecordedStack parse(SettingsDocument document) {
         return switch (new CanonicalSettings().stack(document)) {
             case Parsed.Ok<StackSpec>(var spec) ->
                 new RecordedStack(document.id().name(), document.id().version(), spec);

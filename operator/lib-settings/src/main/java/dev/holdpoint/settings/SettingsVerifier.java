@@ -141,6 +141,15 @@ public final class SettingsVerifier {
                 .orElseGet(() -> SignaturePolicy.settings(document, before, roster));
     }
 
+    /** Whether the ledger has exactly this document, which is then in force whoever has signed the object. */
+    public boolean isRecorded(HasMetadata object, SettingsHistory history) {
+        SettingsDocument document = texts.document(object);
+        Optional<SettingsDocument> before =
+                history.last(object.getKind(), object.getMetadata().getName());
+        return Takeovers.superseded(document, before).isEmpty()
+                && before.filter(it -> SignaturePolicy.sameText(document, it)).isPresent();
+    }
+
     private Sha256 digest(List<HasMetadata> all, Roster roster) {
         return SettingsDigest.of(all.stream().map(texts::document).toList(), roster.isSolo());
     }

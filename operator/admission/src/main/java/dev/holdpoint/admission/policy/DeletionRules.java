@@ -226,12 +226,17 @@ final class DeletionRules {
                 "deleting a change while its order is out",
                 List.of(new Resources(Cel.GROUP, List.of("infrastructurechanges"), List.of("DELETE"))),
                 List.of(),
-                List.of(new Validation(
-                        "!(oldObject.?status.?phase.orValue('') in ['Approved', 'Applying'])"
-                                + " && (oldObject.?status.?phase.orValue('') != 'Applied'"
-                                + " || oldObject.?status.?outcome.?merged.orValue('') != '')",
-                        "holdpoint/D8: this change is Approved or Applying, or Applied and not merged yet: its stack would"
-                                + " wait for it for ever. Withdraw it (spec.withdrawal) or wait for its end; an applied one"
-                                + " that cannot be merged is merged by hand")));
+                List.of(
+                        new Validation(
+                                "!(oldObject.?status.?phase.orValue('') in ['Approved', 'Applying'])"
+                                        + " && (oldObject.?status.?phase.orValue('') != 'Applied'"
+                                        + " || oldObject.?status.?outcome.?merged.orValue('') != '')",
+                                "holdpoint/D8: this change is Approved or Applying, or Applied and not merged yet: its stack would"
+                                        + " wait for it for ever. Withdraw it (spec.withdrawal) or wait for its end; an applied one"
+                                        + " that cannot be merged is merged by hand"),
+                        new Validation(
+                                "!(" + Cel.account("retention")
+                                        + ") || oldObject.?status.?conditions.orValue([]).exists(c, c.type == 'Recorded' && c.status == 'True')",
+                                "holdpoint/D8: retention deletes a change only after the ledger has its end; wait for the condition Recorded")));
     }
 }

@@ -26,6 +26,7 @@ import dev.holdpoint.ports.SteadyClock;
 import dev.holdpoint.providercache.CacheClient;
 import dev.holdpoint.providercache.CacheServer;
 import dev.holdpoint.reconcile.ChangeReconciler;
+import dev.holdpoint.reconcile.OutlineLists;
 import dev.holdpoint.reconcile.PrunedItemStore;
 import dev.holdpoint.reconcile.RoleDependencies;
 import dev.holdpoint.reconcile.RunningTasks;
@@ -107,6 +108,7 @@ public abstract class RoleCommand implements Callable<Integer> {
                         .withHttpClientFactory(new JdkHttpClientFactory())
                         .withHttpClientBuilderConsumer(http -> http.addOrReplaceInterceptor("time", time)
                                 .addOrReplaceInterceptor("election", election)
+                                .addOrReplaceInterceptor("outlines", new OutlineLists())
                                 .addOrReplaceInterceptor("metrics", metrics.apiRequests()))
                         .build()) {
             probes.metrics(metrics::scrape);

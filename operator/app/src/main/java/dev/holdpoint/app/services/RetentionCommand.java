@@ -4,6 +4,7 @@ import dev.holdpoint.app.metrics.ProcessMetrics;
 import dev.holdpoint.app.process.PeriodicRunner;
 import dev.holdpoint.kubernetes.storage.StorageUsage;
 import dev.holdpoint.ports.Installation;
+import dev.holdpoint.retention.FinishedChanges;
 import dev.holdpoint.retention.KubeRetention;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
@@ -48,18 +49,24 @@ public final class RetentionCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         long budget = Installation.stateStore(System.getenv());
+        Optional<Duration> age = Installation.finishedChangeAge(System.getenv());
         new PeriodicRunner("retention", EVERY, SOON).run(metrics(last::get), client -> {
             KubeRetention retention = new KubeRetention(client, Clock.systemUTC(), budget);
-            return () -> look(retention);
+            Optional<FinishedChanges> finished = age.map(it -> new FinishedChanges(client, Clock.systemUTC(), it));
+            return () -> look(retention, finished);
         });
         return 0;
     }
 
     /** True: a custody that is nearly full is the same in half a minute. */
-    private boolean look(KubeRetention retention) {
+    private boolean look(KubeRetention retention, Optional<FinishedChanges> finished) {
         StorageUsage room = retention.look();
-        last.set(new Look(Instant.now(), Optional.of(room), retention.deleted()));
+        last.set(new Look(
+                Instant.now(),
+                Optional.of(room),
+                retention.deleted() + finished.map(FinishedChanges::deleted).orElse(0L)));
         room.trouble().ifPresent(why -> LOG.error("role=retention alarm={}", why));
+        finished.ifPresent(FinishedChanges::sweep);
         return true;
     }
 

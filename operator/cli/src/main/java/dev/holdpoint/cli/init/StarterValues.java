@@ -136,6 +136,7 @@ final class StarterValues {
         values.put("hardening", own.path("profile").asText().equals("static") ? "Enforce" : "Audit");
         cluster.values().forEach((name, list) -> values.set(name, SettingsYaml.tree(list)));
         cluster.concurrentPlans().ifPresent(plans -> values.put("concurrentPlans", plans));
+        values.put("finishedChangeDays", 90);
         values.putObject("console").put("enabled", true);
         ObjectNode given = own.deepCopy();
         values.properties().stream()

@@ -72,7 +72,7 @@ class StarterValuesTest {
         assertThat(values.toString().replace('"', '\''))
                 .isEqualTo(
                         "{'image':'" + IMAGE
-                                + "','installers':['ada'],'hardening':'Audit','schedulers':['found'],'concurrentPlans':24,"
+                                + "','installers':['ada'],'hardening':'Audit','schedulers':['found'],'concurrentPlans':24,'finishedChangeDays':90,"
                                 + "'console':{'enabled':true},'replicas':1,"
                                 + "'webhooks':{'operator':true,'attestor':true},'joiners':['a','b=c'],'metrics':{'dashboard':{'labels':{'example.com/x':'007'}}}}");
     }

@@ -8,15 +8,14 @@ import dev.holdpoint.core.ledger.PlanApproved;
 import dev.holdpoint.core.scan.InputPaths;
 import dev.holdpoint.ports.SettingsSource;
 import dev.holdpoint.ports.StateStore;
-import dev.holdpoint.reconcile.BoundedCache;
 import dev.holdpoint.reconcile.Changes;
 import dev.holdpoint.reconcile.commits.PullRequestCommits;
 import dev.holdpoint.reconcile.commits.ThreeWayMerge;
 import dev.holdpoint.reconcile.context.ChangeContext;
 import dev.holdpoint.reconcile.context.StateView;
 import dev.holdpoint.reconcile.edits.PullRequestAuthors;
+import dev.holdpoint.reconcile.edits.StackPaths;
 import dev.holdpoint.review.scan.StackScope;
-import dev.holdpoint.review.scan.StaticScan;
 import dev.holdpoint.settings.RecordedStack;
 import dev.holdpoint.settings.StagingSettings;
 import java.util.ArrayList;
@@ -32,7 +31,7 @@ import java.util.stream.Collectors;
 /** Finds the stacks whose inputs a pull request edits. Stacks come from the ledger, so only signed versions count. */
 final class AffectedStacks {
     private final SettingsSource settings;
-    private final BoundedCache<InputPaths> inputs = new BoundedCache<>();
+    private final StackPaths paths = new StackPaths();
 
     AffectedStacks(SettingsSource settings) {
         this.settings = settings;
@@ -173,11 +172,6 @@ final class AffectedStacks {
     }
 
     private InputPaths used(ChangeContext context, RecordedStack stack, String commit) {
-        String key = stack.name() + " " + stack.version() + " " + commit;
-        InputPaths used = inputs.get(key)
-                .orElseGet(() -> StaticScan.inputs(path -> context.repository().tree(commit, path), stack.spec())
-                        .used());
-        inputs.put(key, used);
-        return used;
+        return paths.used(context.repository(), stack, commit);
     }
 }

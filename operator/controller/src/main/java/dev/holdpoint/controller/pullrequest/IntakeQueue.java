@@ -11,6 +11,7 @@ import dev.holdpoint.reconcile.context.ChangeContext;
 import dev.holdpoint.reconcile.context.ChangeContextLoader;
 import dev.holdpoint.reconcile.edits.PullRequestAuthors;
 import dev.holdpoint.reconcile.housekeeping.Throttle;
+import dev.holdpoint.reconcile.watch.ForgePoller;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.time.Duration;
 import java.time.Instant;
@@ -140,10 +141,16 @@ final class IntakeQueue {
                 Forge forge = forge(context);
                 String base = context.settings().repository().getSpec().baseBranch;
                 followed.mergeQueue = Optional.of(() -> forge.mergeQueue(base));
-                parts.poller().subscribe(name, forge, update -> {
+                Supplier<ForgePoller.Progress> progress =
+                        () -> new ForgePoller.Progress(followed.versions, Set.copyOf(followed.pending.keySet()));
+                Attempt all = followed.pending.get(ALL);
+                boolean resumed = parts.poller().subscribe(name, forge, progress, update -> {
                     (update.all() ? Set.of(ALL) : update.changed())
                             .forEach(number -> followed.pending.put(number, new Attempt()));
                 });
+                if (resumed) {
+                    followed.pending.remove(ALL, all);
+                }
                 followed.renewal = now.plus(RENEW);
             });
         }

@@ -116,6 +116,19 @@ public final class PullRequestRole implements Role {
             return RequeueIntervals.IDLE;
         }
         Forge forge = parts.forges().of(context.settings().repository());
+        Optional<String> state = ShownState.of(change, parts.client().getKubernetesSerialization());
+        if (state.filter(it -> poller.resume(change, forge, it)).isPresent()) {
+            return RequeueIntervals.IDLE;
+        }
+        Duration again = sync(context, forge, known);
+        state.filter(any -> again.equals(RequeueIntervals.IDLE)).ifPresent(it -> poller.settle(change, it));
+        return again;
+    }
+
+    /** @param known the pull request, once it has a number */
+    private Duration sync(ChangeContext context, Forge forge, Optional<PullRequestStatus> known) {
+        InfrastructureChange change = context.change();
+        boolean ended = Phases.stage(change.getStatus().phase).isEnd();
         if (PlanHeads.isOnSource(change)) {
             return sources.reconcile(context, forge);
         }

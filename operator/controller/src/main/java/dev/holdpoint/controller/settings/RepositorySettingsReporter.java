@@ -105,6 +105,11 @@ final class RepositorySettingsReporter {
     }
 
     private void judge(HasMetadata object, Ground ground) {
+        // Spares two signature checks for each of thousands of objects.
+        if (ports.settingsVerifier().isRecorded(object, ground.history()::settings)) {
+            write(object, inForce(object, ground), ground);
+            return;
+        }
         switch (ports.settingsVerifier().standing(object, ground.roster(), ground.history()::settings)) {
             case Standing.InForce in -> write(object, inForce(object, ground), ground);
             case Standing.NotInForce not ->

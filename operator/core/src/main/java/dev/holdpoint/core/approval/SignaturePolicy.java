@@ -87,7 +87,7 @@ public final class SignaturePolicy {
     }
 
     /** It came into force earlier, under the roster of that time; people who left since do not undo it. */
-    private static boolean sameText(SettingsDocument document, SettingsDocument before) {
+    public static boolean sameText(SettingsDocument document, SettingsDocument before) {
         return document.id().equals(before.id()) && document.fingerprint().equals(before.fingerprint());
     }
 

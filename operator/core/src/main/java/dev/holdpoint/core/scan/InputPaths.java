@@ -28,6 +28,12 @@ public final class InputPaths {
                                 && read.selects().test(path)));
     }
 
+    /** Whether a path is at, above or below anything that was read, even if no file there would be selected. */
+    public boolean isNear(String path) {
+        return reads.stream()
+                .anyMatch(read -> RepoPath.isWithin(read.path(), path) || RepoPath.isWithin(path, read.path()));
+    }
+
     /** The paths of both. */
     InputPaths and(InputPaths other) {
         return new InputPaths(

@@ -187,6 +187,11 @@ public final class ChangeBranch {
         }
     }
 
+    /** The paths of the base branch that the branches checked so far depend on. */
+    public BaseInterests interests() {
+        return checks.interests;
+    }
+
     /** What a new branch would hold, on the base branch as it is now. */
     public EditsOfChange.Building fresh(ChangeContext context) {
         return edits.build(context, context.baseHead());

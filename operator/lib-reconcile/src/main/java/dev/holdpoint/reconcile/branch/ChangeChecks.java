@@ -30,6 +30,7 @@ final class ChangeChecks {
     private final Baselines baselines = new Baselines(scanned);
     private final CapabilityBaselines capabilities = new CapabilityBaselines(scanned);
     private final OtherStacks others;
+    final BaseInterests interests = new BaseInterests();
 
     ChangeChecks(SettingsSource settings, RoundDerivation rounds) {
         this.rounds = rounds;
@@ -46,6 +47,7 @@ final class ChangeChecks {
     /** Checks a commit that is known to have exactly the edits. */
     Found standing(ChangeContext context, EditsOfChange.Building.Ready ready, Commits commits) {
         ChangeDiff diff = diff(context, commits.base(), commits.change());
+        interests.note(context.uid(), diff);
         if (inputsMoved(context, diff)) {
             return Found.only(
                     new SourceStatus.Moved("the base branch changed files of the stack since the change was made"));

@@ -24,7 +24,7 @@ public final class OtherStacks {
     private static final int MAX_CACHED = 1000;
 
     private final SettingsSource settings;
-    private final Cache<String, InputPaths> used = Caches.ofSize(MAX_CACHED).build();
+    private final StackPaths used = new StackPaths();
     private final Cache<String, List<Objection>> secretChanges =
             Caches.ofSize(MAX_CACHED).build();
 
@@ -41,12 +41,7 @@ public final class OtherStacks {
     }
 
     private InputPaths paths(ChangeContext context, RecordedStack stack, String commit) {
-        String key = key(stack, commit);
-        InputPaths paths = Optional.ofNullable(used.getIfPresent(key))
-                .orElseGet(() -> StaticScan.inputs(path -> context.repository().tree(commit, path), stack.spec())
-                        .used());
-        used.put(key, paths);
-        return paths;
+        return used.used(context.repository(), stack, commit);
     }
 
     /**

@@ -13,6 +13,7 @@ import dev.holdpoint.reconcile.RunningTasks;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -24,6 +25,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -58,6 +60,11 @@ public final class ChangePoller implements Runnable {
     /** For each ref that moved, the changes that it concerns; empty if these may be any. Filled by the fetching threads. */
     private final Queue<Optional<Set<String>>> moved = new ConcurrentLinkedQueue<>();
 
+    /** For each advance of a base branch, the paths that it touched. */
+    private final Queue<Set<String>> merged = new ConcurrentLinkedQueue<>();
+
+    private volatile BiPredicate<InfrastructureChange, Set<String>> dependsOn = (change, touched) -> true;
+
     private final Semaphore requests = new Semaphore(0);
     private volatile Predicate<Boolean> due = hasOpenChange -> true;
     private String settings = "";
@@ -68,6 +75,7 @@ public final class ChangePoller implements Runnable {
 
     private final Set<String> names = new HashSet<>();
     private final Set<String> stacks = new HashSet<>();
+    private final List<Set<String>> merges = new ArrayList<>();
 
     /**
      * What it looks through.
@@ -146,6 +154,11 @@ public final class ChangePoller implements Runnable {
         due = pace::isDue;
     }
 
+    /** From now on, a merge wakes only the changes that depend on the paths which it touched. */
+    public void wakeAfterMerge(BiPredicate<InfrastructureChange, Set<String>> concerned) {
+        dependsOn = concerned;
+    }
+
     /** True also if that cannot be read: the next poll reports why. */
     private boolean hasOpenChange() {
         try {
@@ -168,18 +181,24 @@ public final class ChangePoller implements Runnable {
         while (!moved.isEmpty()) {
             moved.remove().ifPresentOrElse(names::addAll, () -> all = true);
         }
-        if (all || !names.isEmpty() || !stacks.isEmpty()) {
+        while (!merged.isEmpty()) {
+            merges.add(merged.remove());
+        }
+        if (all || !names.isEmpty() || !stacks.isEmpty() || !merges.isEmpty()) {
             eyes.changes().get().stream().filter(this::concerns).forEach(wake);
         }
         all = false;
         names.clear();
         stacks.clear();
+        merges.clear();
     }
 
     private boolean concerns(InfrastructureChange change) {
         String name =
                 change.getMetadata().getNamespace() + "/" + change.getMetadata().getName();
-        boolean concerned = all || change.getSpec().stacks.stream().anyMatch(stacks::contains);
+        boolean concerned = all
+                || change.getSpec().stacks.stream().anyMatch(stacks::contains)
+                || merges.stream().anyMatch(touched -> dependsOn.test(change, touched));
         return names.contains(name) || (concerned && !eyes.over().test(change));
     }
 
@@ -192,7 +211,8 @@ public final class ChangePoller implements Runnable {
             Optional<Refs> before = Optional.ofNullable(refs.get(uid));
             before.ifPresentOrElse(
                     seen -> differing(seen.byName(), fresh.byName())
-                            .forEach(ref -> moved.add(concerned(ref, git, seen, fresh))),
+                            .forEach(ref -> merge(repository, ref, git, seen, fresh)
+                                    .ifPresentOrElse(merged::add, () -> moved.add(concerned(ref, git, seen, fresh)))),
                     () -> {
                         moved.add(Optional.empty());
                         // A finished change that still has refs was not cleaned up.
@@ -207,6 +227,19 @@ public final class ChangePoller implements Runnable {
                     repository.getMetadata().getName(),
                     e.getMessage());
         }
+    }
+
+    /** The touched paths, if this ref is the base branch and only gained commits. */
+    private static Optional<Set<String>> merge(
+            ChangeRepository repository, String ref, Repository git, Refs before, Refs fresh) {
+        if (!ref.equals("refs/heads/" + repository.getSpec().baseBranch)) {
+            return Optional.empty();
+        }
+        return before.at(ref)
+                .flatMap(old -> fresh.at(ref)
+                        .filter(now -> git.contains(now, old))
+                        .map(now -> git.touched(old, now).keySet()))
+                .filter(touched -> touched.size() <= Repository.MAX_TOUCHED);
     }
 
     private static Optional<Set<String>> concerned(String ref, Repository git, Refs before, Refs fresh) {

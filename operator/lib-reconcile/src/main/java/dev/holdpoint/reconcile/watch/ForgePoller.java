@@ -11,6 +11,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +23,7 @@ import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -43,10 +45,11 @@ public final class ForgePoller implements Runnable {
 
     private final Consumer<InfrastructureChange> wake;
     private final Clock clock;
+    private final Optional<ForgeCheckpoints> checkpoints;
     private final RepositoryTasks<Forge> tasks;
     private final Map<String, Watched> watched = new ConcurrentHashMap<>();
     private final Map<String, Subscriber> subscribers = new ConcurrentHashMap<>();
-    private final Map<Forge, Feed> feeds = new ConcurrentHashMap<>();
+    private final Map<Forge, ForgeFeed> feeds = new ConcurrentHashMap<>();
     private final Lock polling = new ReentrantLock();
     private final AtomicBoolean requested = new AtomicBoolean();
     private final Lock requestedPoll = new ReentrantLock();
@@ -58,6 +61,14 @@ public final class ForgePoller implements Runnable {
      * @param changed the numbers of pull requests, new ones included
      */
     public record Update(boolean all, Set<Long> changed) {}
+
+    /**
+     * How far a subscriber is.
+     *
+     * @param state differs when it must see all pull requests again
+     * @param pending the pull requests that it was told of and has not handled
+     */
+    public record Progress(String state, Set<Long> pending) {}
 
     private static final class Watched {
         final InfrastructureChange change;
@@ -78,6 +89,7 @@ public final class ForgePoller implements Runnable {
         final Set<Long> undelivered = new HashSet<>();
         boolean isNew = true;
         volatile Consumer<Update> consumer;
+        volatile Supplier<Progress> progress;
         volatile Instant until;
 
         Subscriber(Forge forge) {
@@ -85,17 +97,9 @@ public final class ForgePoller implements Runnable {
         }
     }
 
-    /** The state of polling one forge. */
-    private static final class Feed {
-        Optional<Instant> cursor = Optional.empty();
-        Optional<Instant> failingSince = Optional.empty();
-        Instant nextReread = Instant.MIN;
-
-        /** Until then, a change without an update counts as unchanged. */
-        volatile Instant trustedUntil = Instant.MIN;
-    }
-
-    public ForgePoller(Consumer<InfrastructureChange> wake, Clock clock) {
+    /** @param checkpoints without them, a new poller has every pull request read */
+    public ForgePoller(Consumer<InfrastructureChange> wake, Clock clock, Optional<ForgeCheckpoints> checkpoints) {
+        this.checkpoints = checkpoints;
         this.wake = wake;
         this.clock = clock;
         this.tasks = new RepositoryTasks<>("forges", forge -> forge, clock);
@@ -103,11 +107,56 @@ public final class ForgePoller implements Runnable {
 
     /** Call this before reading the pull request, so that no later update is missed. A change can have several. */
     public void watch(InfrastructureChange change, Forge forge, long number) {
+        ForgeFeed feed = feed(forge);
+        synchronized (feed) {
+            feed.settled.remove(change.getMetadata().getUid());
+            register(change, forge, Set.of(number));
+        }
+    }
+
+    /**
+     * Notes that the change's pull requests were read after {@link #watch}, and that nothing is left to do.
+     *
+     * @param state all that this result depends on, apart from the forge
+     */
+    public void settle(InfrastructureChange change, String state) {
+        find(change).ifPresent(one -> {
+            ForgeFeed feed = feed(one.forge);
+            synchronized (feed) {
+                if (!one.updated && feed.isFollowed(clock.instant())) {
+                    feed.settled.put(change.getMetadata().getUid(), state, one.numbers);
+                }
+            }
+        });
+    }
+
+    /** Whether the change was settled in this state, even before a restart, and no update is known. If so it is watched from now on. */
+    public boolean resume(InfrastructureChange change, Forge forge, String state) {
+        ForgeFeed feed = feed(forge);
+        synchronized (feed) {
+            Optional<Set<Long>> numbers = feed.settled
+                    .find(change.getMetadata().getUid(), state)
+                    .filter(any -> feed.isFollowed(clock.instant()));
+            numbers.ifPresent(it -> register(change, forge, it));
+            return numbers.isPresent();
+        }
+    }
+
+    private ForgeFeed feed(Forge forge) {
+        return feeds.computeIfAbsent(
+                forge, any -> new ForgeFeed(checkpointsOf(forge).flatMap(it -> it.read(forge)), clock.instant()));
+    }
+
+    private Optional<ForgeCheckpoints> checkpointsOf(Forge forge) {
+        return checkpoints.filter(any -> !forge.remembersStatuses());
+    }
+
+    private void register(InfrastructureChange change, Forge forge, Set<Long> numbers) {
         Instant now = clock.instant();
         watched.compute(change.getMetadata().getUid(), (uid, known) -> {
             Watched one =
                     known != null && known.forge.equals(forge) ? known : new Watched(PrunedItemStore.of(change), forge);
-            one.numbers.add(number);
+            one.numbers.addAll(numbers);
             one.until = now.plus(WATCHED_FOR);
             one.read = now;
             one.updated = false;
@@ -138,7 +187,14 @@ public final class ForgePoller implements Runnable {
     }
 
     public void forget(InfrastructureChange change) {
-        watched.remove(change.getMetadata().getUid());
+        String uid = change.getMetadata().getUid();
+        Optional.ofNullable(watched.remove(uid))
+                .map(one -> feeds.get(one.forge))
+                .ifPresent(feed -> {
+                    synchronized (feed) {
+                        feed.settled.remove(uid);
+                    }
+                });
     }
 
     private Optional<Watched> find(InfrastructureChange change) {
@@ -149,14 +205,27 @@ public final class ForgePoller implements Runnable {
      * Reports all activity of a repository. A subscription lapses unless this is called again within half an hour.
      *
      * @param consumer gets the same update again at the next poll if it throws
+     * @return whether the subscription now continues one from before a restart, so that it gets only what it has missed
      */
-    public void subscribe(String key, Forge forge, Consumer<Update> consumer) {
-        subscribers.compute(key, (same, known) -> {
-            Subscriber one = known != null && known.forge.equals(forge) ? known : new Subscriber(forge);
+    public boolean subscribe(String key, Forge forge, Supplier<Progress> progress, Consumer<Update> consumer) {
+        ForgeFeed feed = feed(forge);
+        synchronized (feed) {
+            Optional<Subscriber> known =
+                    Optional.ofNullable(subscribers.get(key)).filter(it -> it.forge.equals(forge));
+            Optional<Set<Long>> missed = known.isPresent()
+                    ? Optional.empty()
+                    : feed.resume(key, progress.get().state());
+            Subscriber one = known.orElseGet(() -> new Subscriber(forge));
+            missed.ifPresent(numbers -> {
+                one.isNew = false;
+                one.undelivered.addAll(numbers);
+            });
             one.consumer = consumer;
+            one.progress = progress;
             one.until = clock.instant().plus(WATCHED_FOR);
-            return one;
-        });
+            subscribers.put(key, one);
+            return missed.isPresent();
+        }
     }
 
     /** Starts a poll in the background. Calls that arrive within the next second share one more poll. */
@@ -192,14 +261,14 @@ public final class ForgePoller implements Runnable {
             watched.values().forEach(one -> forges.add(one.forge));
             subscribers.values().forEach(one -> forges.add(one.forge));
             feeds.keySet().retainAll(forges);
-            tasks.run(forges, forge -> poll(forge, feeds.computeIfAbsent(forge, any -> new Feed())));
+            tasks.run(forges, forge -> poll(forge, feed(forge)));
         } finally {
             polling.unlock();
         }
     }
 
-    /** All changes are woken at the first poll, and when the forge fails or recovers, so that their status says so. */
-    private void poll(Forge forge, Feed feed) {
+    /** All changes are woken at the first poll without a checkpoint, and when the forge fails or recovers, so that their status says so. */
+    private void poll(Forge forge, ForgeFeed feed) {
         Forge.Activity activity;
         try {
             activity = forge.activity(feed.cursor);
@@ -209,21 +278,32 @@ public final class ForgePoller implements Runnable {
         }
         boolean first = feed.cursor.isEmpty();
         boolean recovered = feed.failingSince.isPresent();
-        // Listed after the request: a change that came during it may have an update in its response.
-        List<Watched> changes = changesOf(forge);
-        Optional<Watched> due = dueForReread(changes, feed);
-        Predicate<Watched> updated = one ->
-                first || due.equals(Optional.of(one)) || one.numbers.stream().anyMatch(activity.changed()::contains);
-        changes.stream().filter(updated).forEach(one -> one.updated = true);
-        feed.cursor = Optional.of(activity.cursor());
-        feed.failingSince = Optional.empty();
-        feed.trustedUntil = clock.instant().plus(RequeueIntervals.IDLE);
-        changes.stream().filter(one -> recovered || updated.test(one)).forEach(one -> wake.accept(one.change));
+        List<Watched> woken;
+        synchronized (feed) {
+            // Listed after the request: a change that came during it may have an update in its response.
+            List<Watched> changes = changesOf(forge);
+            Optional<Watched> due = dueForReread(changes, feed);
+            Predicate<Watched> updated = one -> first
+                    || due.equals(Optional.of(one))
+                    || one.numbers.stream().anyMatch(activity.changed()::contains);
+            changes.stream().filter(updated).forEach(one -> {
+                one.updated = true;
+                feed.settled.remove(one.change.getMetadata().getUid());
+            });
+            feed.polled(activity, watched.keySet(), clock.instant());
+            woken = changes.stream()
+                    .filter(one -> recovered || updated.test(one))
+                    .toList();
+        }
+        woken.forEach(one -> wake.accept(one.change));
         subscribers.forEach((key, subscriber) -> {
             if (subscriber.forge.equals(forge)) {
                 deliver(key, subscriber, activity.changed());
             }
         });
+        checkpointsOf(forge)
+                .filter(any -> feed.isSaveDue(clock.instant()))
+                .ifPresent(store -> feed.save(checkpoint(forge, feed), clock.instant(), it -> store.write(forge, it)));
         try {
             forge.keepStatuses();
         } catch (Unavailable | Stalled e) {
@@ -231,7 +311,28 @@ public final class ForgePoller implements Runnable {
         }
     }
 
-    private void failed(Forge forge, Feed feed, RuntimeException failure) {
+    /** A change that is not settled may end without any activity on the forge, and its pull request is examined again then. */
+    private ForgeCheckpoints.Checkpoint checkpoint(Forge forge, ForgeFeed feed) {
+        synchronized (feed) {
+            Set<Long> unfinished = new HashSet<>();
+            changesOf(forge).stream()
+                    .filter(one -> !feed.settled.has(one.change.getMetadata().getUid()))
+                    .forEach(one -> unfinished.addAll(one.numbers));
+            Map<String, String> states = new HashMap<>();
+            subscribers.forEach((key, one) -> {
+                if (one.forge.equals(forge) && !one.isNew) {
+                    Progress progress = one.progress.get();
+                    states.put(key, ForgeCheckpoints.digest(progress.state()));
+                    unfinished.addAll(progress.pending());
+                    unfinished.addAll(one.undelivered);
+                }
+            });
+            return new ForgeCheckpoints.Checkpoint(
+                    feed.cursor.orElseThrow().toString(), feed.settled.saved(), states, unfinished);
+        }
+    }
+
+    private void failed(Forge forge, ForgeFeed feed, RuntimeException failure) {
         Instant now = clock.instant();
         boolean began = feed.failingSince.isEmpty();
         if (began) {
@@ -240,9 +341,12 @@ public final class ForgePoller implements Runnable {
         }
         boolean lasts = failure instanceof Stalled
                 || !now.isBefore(feed.failingSince.orElseThrow().plus(SHORT_OUTAGE));
-        boolean distrusted = lasts && !feed.trustedUntil.equals(Instant.MIN);
-        if (distrusted) {
-            feed.trustedUntil = Instant.MIN;
+        boolean distrusted;
+        synchronized (feed) {
+            distrusted = lasts && (feed.isFollowed(now) || !feed.trustedUntil.equals(Instant.MIN));
+            if (distrusted) {
+                feed.distrust();
+            }
         }
         if (began || distrusted) {
             changesOf(forge).forEach(one -> wake.accept(one.change));
@@ -253,7 +357,7 @@ public final class ForgePoller implements Runnable {
         return watched.values().stream().filter(one -> one.forge.equals(forge)).toList();
     }
 
-    private Optional<Watched> dueForReread(List<Watched> changes, Feed feed) {
+    private Optional<Watched> dueForReread(List<Watched> changes, ForgeFeed feed) {
         Instant now = clock.instant();
         if (now.isBefore(feed.nextReread)) {
             return Optional.empty();

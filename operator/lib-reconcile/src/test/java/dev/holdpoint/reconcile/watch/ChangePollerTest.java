@@ -76,6 +76,7 @@ class ChangePollerTest {
         repository.getMetadata().setUid("uid-of-" + name);
         repository.setSpec(new RepositorySpec());
         repository.getSpec().url = name;
+        repository.getSpec().baseBranch = "trunk";
         return repository;
     }
 
@@ -95,7 +96,11 @@ class ChangePollerTest {
                 (proxy, method, arguments) -> switch (method.getName()) {
                     case "fetch" ->
                         remotes.getOrDefault(url, () -> refs(Map.of())).get();
+                    case "contains" -> !arguments[0].equals("rewritten");
                     case "touched" -> {
+                        if (arguments[1].equals("merged")) {
+                            yield new TreeMap<>(Map.of("two/main.tf", TreeEntry.REGULAR));
+                        }
                         if (added.isEmpty()) {
                             throw new Stalled("it holds no commit " + arguments[0]);
                         }
@@ -129,6 +134,23 @@ class ChangePollerTest {
         remotes.put("a", () -> refs(Map.of("refs/heads/holdpoint/agents/two", "left")));
         watch.look();
         assertThat(woken).containsExactly("two");
+    }
+
+    @Test
+    void a_merge_wakes_the_changes_that_depend_on_its_paths_and_a_rewritten_base_wakes_all() {
+        watch.wakeAfterMerge(
+                (change, touched) -> touched.contains(change.getMetadata().getName() + "/main.tf"));
+        remotes.put("a", () -> refs(Map.of("refs/heads/trunk", "old")));
+        lookOnce();
+
+        remotes.put("a", () -> refs(Map.of("refs/heads/trunk", "merged")));
+        watch.look();
+        assertThat(woken).containsExactly("two");
+
+        woken.clear();
+        remotes.put("a", () -> refs(Map.of("refs/heads/trunk", "rewritten")));
+        watch.look();
+        assertThat(woken).containsExactly("one", "two");
     }
 
     private void lookOnce() {

@@ -17,6 +17,7 @@ import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -27,7 +28,7 @@ class ForgePollerTest {
     private final MovingClock clock = new MovingClock();
     private final List<String> woken = new ArrayList<>();
     private final ForgePoller poller =
-            new ForgePoller(change -> woken.add(change.getMetadata().getName()), clock);
+            new ForgePoller(change -> woken.add(change.getMetadata().getName()), clock, Optional.empty());
     private final InfrastructureChange first = change("first");
     private final InfrastructureChange second = change("second");
     private final Semaphore polls = new Semaphore(0);
@@ -149,15 +150,15 @@ class ForgePollerTest {
     void a_subscriber_shares_the_request_and_loses_no_update_when_it_fails() {
         settle();
         List<ForgePoller.Update> updates = new ArrayList<>();
-        poller.subscribe("infra", forge, updates::add);
+        poller.subscribe("infra", forge, () -> new ForgePoller.Progress("", Set.of()), updates::add);
         polls.drainPermits();
         poll();
         poll();
-        poller.subscribe("infra", forge, update -> {
+        poller.subscribe("infra", forge, () -> new ForgePoller.Progress("", Set.of()), update -> {
             throw new Unavailable("busy");
         });
         poll(8L);
-        poller.subscribe("infra", forge, updates::add);
+        poller.subscribe("infra", forge, () -> new ForgePoller.Progress("", Set.of()), updates::add);
         poll(9L);
 
         assertThat(updates)
