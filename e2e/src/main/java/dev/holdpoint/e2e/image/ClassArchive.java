@@ -10,9 +10,15 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
 
 /**
  * The classes that the roles and run pods load, as one archive that the JVM maps instead of parsing the jar. It holds for
@@ -24,6 +30,14 @@ final class ClassArchive {
     private static final Duration PATIENCE = Duration.ofMinutes(10);
     private static final String REHEARSAL = "dev.holdpoint.app.main.CdsTraining";
 
+    /**
+     * Archived whether or not the training run loads them. That run has no cluster and no Git server, so it reaches little of
+     * what the roles and an apply pod's gate do.
+     */
+    private static final Pattern ALWAYS = Pattern.compile(
+            "(dev/holdpoint/(?!cli/|console/|mcp/)"
+                    + "|org/eclipse/jgit/(transport/(http/|TransportHttp|Http|BasePack|Side)|revwalk/|internal/storage/file/)).*\\.class");
+
     private final Cache cache;
     private final Progress progress;
 
@@ -34,7 +48,8 @@ final class ClassArchive {
 
     /** @param flags of the JVM as the image starts it */
     Path of(Path runtime, Path jar, List<String> flags) {
-        String key = Digest.of(Digest.of(jar) + runtime.getFileName() + flags).substring(0, 16);
+        String key = Digest.of(Digest.of(jar) + runtime.getFileName() + flags + ALWAYS)
+                .substring(0, 16);
         Path folder = cache.folder("images").resolve("classes-" + key);
         if (!Files.isDirectory(folder)) {
             progress.step("making the archive of classes", () -> make(folder, runtime, jar, flags));
@@ -48,13 +63,14 @@ final class ClassArchive {
         try {
             Files.createDirectories(unfinished);
             Path copy = Files.copy(jar, unfinished.resolve("holdpoint.jar"));
-            Layers.touch(copy);
+            ImageTime.set(copy);
             String classes = unfinished.resolve("classes").toString();
             java(
                     runtime,
                     flags,
                     List.of("-Xshare:off", "-XX:DumpLoadedClassList=" + classes, "-cp", copy.toString()),
                     List.of(REHEARSAL, "all"));
+            addUnloaded(Path.of(classes), copy);
             java(
                     runtime,
                     flags,
@@ -69,6 +85,21 @@ final class ClassArchive {
             Files.move(unfinished, folder, StandardCopyOption.ATOMIC_MOVE);
         } catch (IOException e) {
             throw new UncheckedIOException("cannot make " + folder, e);
+        }
+    }
+
+    private static void addUnloaded(Path list, Path jar) throws IOException {
+        Set<String> loaded = Files.readAllLines(list).stream()
+                .map(line -> line.split(" ", -1)[0])
+                .collect(Collectors.toSet());
+        try (ZipFile zip = new ZipFile(jar.toFile())) {
+            List<String> more = zip.stream()
+                    .map(ZipEntry::getName)
+                    .filter(ALWAYS.asMatchPredicate())
+                    .map(file -> file.substring(0, file.length() - ".class".length()))
+                    .filter(name -> !loaded.contains(name) && !name.endsWith("package-info"))
+                    .toList();
+            Files.write(list, more, StandardOpenOption.APPEND);
         }
     }
 

@@ -16,7 +16,7 @@ import java.util.List;
  * The part of this machine's JDK that the jar needs, cut out by jlink. Its files have the time that an image layer gives
  * them, because the JVM maps an archive of classes only beside files of the very time that it was made beside.
  */
-final class JavaRuntime {
+public final class JavaRuntime {
     /** What {@code jdeps} finds in the jar without the optional java.desktop, and what is found at run time only. */
     private static final List<String> MODULES = List.of(
             "java.base",
@@ -36,13 +36,13 @@ final class JavaRuntime {
     private final Cache cache;
     private final Progress progress;
 
-    JavaRuntime(Cache cache, Progress progress) {
+    public JavaRuntime(Cache cache, Progress progress) {
         this.cache = cache;
         this.progress = progress;
     }
 
     /** Folder with {@code bin/java}. */
-    Path folder() {
+    public Path folder() {
         Path folder = cache.folder("images").resolve("java-" + Runtime.version() + "-2");
         if (!Files.isDirectory(folder)) {
             progress.step("cutting the Java runtime with jlink", () -> link(folder));
@@ -65,7 +65,7 @@ final class JavaRuntime {
                 .within(Duration.ofMinutes(5))
                 .run();
         FileTree.delete(unfinished.resolve("legal"));
-        Layers.touch(unfinished);
+        ImageTime.set(unfinished);
         try {
             Files.move(unfinished, folder, StandardCopyOption.ATOMIC_MOVE);
         } catch (IOException e) {

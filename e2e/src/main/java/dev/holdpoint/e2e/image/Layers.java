@@ -7,10 +7,8 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.FileTime;
-import java.util.stream.Stream;
 
-/** Image layers from files of this machine; times are constant (Jib's epoch plus one second), owners are root. */
+/** Image layers from files of this machine; times are {@link ImageTime#OF_FILES}, owners are root. */
 final class Layers {
     private static final FilePermissions PROGRAM = FilePermissions.fromOctalString("755");
     private static final FilePermissions DATA = FilePermissions.fromOctalString("644");
@@ -21,7 +19,7 @@ final class Layers {
     static FileEntriesLayer file(String layer, Path source, String target) {
         return FileEntriesLayer.builder()
                 .setName(layer)
-                .addEntry(source, AbsoluteUnixPath.get(target), permissions(source))
+                .addEntry(source, AbsoluteUnixPath.get(target), permissions(source), ImageTime.OF_FILES)
                 .build();
     }
 
@@ -30,21 +28,14 @@ final class Layers {
         try {
             return FileEntriesLayer.builder()
                     .setName(layer)
-                    .addEntryRecursive(source, AbsoluteUnixPath.get(target), (file, inImage) -> permissions(file))
+                    .addEntryRecursive(
+                            source,
+                            AbsoluteUnixPath.get(target),
+                            (file, inImage) -> permissions(file),
+                            (file, inImage) -> ImageTime.OF_FILES)
                     .build();
         } catch (IOException e) {
             throw new UncheckedIOException("cannot read " + source, e);
-        }
-    }
-
-    /** Gives a file, or all files of a folder, the time that they have in an image. */
-    static void touch(Path source) {
-        try (Stream<Path> all = Files.walk(source)) {
-            for (Path file : all.filter(Files::isRegularFile).toList()) {
-                Files.setLastModifiedTime(file, FileTime.from(FileEntriesLayer.DEFAULT_MODIFICATION_TIME));
-            }
-        } catch (IOException e) {
-            throw new UncheckedIOException("cannot set the time of " + source, e);
         }
     }
 

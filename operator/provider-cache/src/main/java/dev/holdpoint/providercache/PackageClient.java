@@ -1,5 +1,6 @@
 package dev.holdpoint.providercache;
 
+import dev.holdpoint.ports.PackageHash;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.EOFException;
@@ -17,7 +18,10 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 
-/** Copies packages from a {@link PackageServer} into a run pod's volume. */
+/**
+ * Copies packages from a {@link PackageServer} into a run pod's volume, which only the sidecar can write. A folder there
+ * has the hash that is its name, so nothing else in the pod hashes it again.
+ */
 final class PackageClient {
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
@@ -40,10 +44,14 @@ final class PackageClient {
         }
     }
 
-    /** The package appears whole or not at all. Does nothing if it is there already or the server does not have it. */
-    synchronized void copy(String name) throws IOException {
+    /**
+     * The package appears whole and verified, or not at all.
+     *
+     * @return false if it was there already, or the server does not have it
+     */
+    synchronized boolean copy(String name) throws IOException {
         if (Files.isDirectory(volume.resolve(name))) {
-            return;
+            return false;
         }
         Path partial = volume.resolve("partial");
         Folders.delete(partial);
@@ -51,7 +59,7 @@ final class PackageClient {
             DataInputStream in = ask(connection, PackageServer.PACKAGE, name);
             int files = in.readInt();
             if (files < 0) {
-                return;
+                return false;
             }
             Files.createDirectories(partial);
             ByteBuffer buffer = ByteBuffer.allocateDirect(1 << 20);
@@ -63,7 +71,20 @@ final class PackageClient {
                 receive(connection, partial.resolve(path), in.readLong(), buffer);
             }
         }
+        if (!PackageHash.folderName(PackageHash.of(partial)).equals(name)) {
+            Folders.delete(partial);
+            throw new IOException("the copy does not match its pinned hash");
+        }
         Files.move(partial, volume.resolve(name), StandardCopyOption.ATOMIC_MOVE);
+        return true;
+    }
+
+    /** Renames it first, so that a crash leaves no incomplete package under its hash. */
+    synchronized void remove(String name) throws IOException {
+        Path partial = volume.resolve("partial");
+        Folders.delete(partial);
+        Files.move(volume.resolve(name), partial, StandardCopyOption.ATOMIC_MOVE);
+        Folders.delete(partial);
     }
 
     private DataInputStream ask(SocketChannel connection, String kind, String name) throws IOException {

@@ -13,13 +13,15 @@ import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.file.Files;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * A {@link RunClient} that returns an assignment only after copying its providers and programs from the cache into the pod. While
- * the pod waits, it prefetches the packages that its stack used last, which are nearly always the right ones.
+ * the pod waits, it prefetches and verifies the packages that its stack used last, which are nearly always the right ones.
  */
 public final class PackageRunClient implements RunClient {
     private static final Duration ASK_AGAIN = Duration.ofMillis(500);
@@ -27,6 +29,9 @@ public final class PackageRunClient implements RunClient {
     private final RunClient line;
     private final PackageClient packages;
     private final ProgramLinks links;
+    /** Copied by this process without an assignment. Any other package may be in use, if the sidecar was restarted. */
+    private final Set<String> prefetched = new HashSet<>();
+
     private volatile boolean assigned;
     private volatile ProgramLock programs = ProgramLock.NONE;
 
@@ -43,27 +48,40 @@ public final class PackageRunClient implements RunClient {
         }
         String role = URI.create(environment.get(RunPaths.DESK)).getHost();
         PackageRunClient wrapped = new PackageRunClient(line, new InetSocketAddress(role, PackageServer.PORT), paths);
-        Thread.ofPlatform().daemon().start(() -> wrapped.prefetch(environment.get(RunLabels.STACK_ENV)));
+        Thread.ofPlatform().daemon().start(() -> wrapped.prefetchUntilAssigned(environment.get(RunLabels.STACK_ENV)));
         return wrapped;
     }
 
-    /** Returns when it has copied the stack's packages, or when the assignment has made that needless. */
-    void prefetch(String stack) {
+    /** A render pod thus gets a new provider version while its plan is still being made. */
+    private void prefetchUntilAssigned(String stack) {
         try {
-            List<String> names = packages.usedBy(stack);
-            while (names.isEmpty() && !assigned) {
+            while (!assigned) {
+                prefetch(stack);
                 Thread.sleep(ASK_AGAIN);
-                names = packages.usedBy(stack);
-            }
-            for (String name : names) {
-                if (!assigned) {
-                    packages.copy(name);
-                }
             }
         } catch (IOException e) {
             System.err.println("prefetch=failed why=\"" + e + "\"");
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
+        }
+    }
+
+    /** Copies the packages that the stack used last, in place of those that it used before. */
+    void prefetch(String stack) throws IOException {
+        List<String> names = packages.usedBy(stack);
+        // Under the client's lock, so that the assignment never finds a package that is about to be removed.
+        synchronized (packages) {
+            for (String name : List.copyOf(prefetched)) {
+                if (!assigned && !names.contains(name)) {
+                    packages.remove(name);
+                    prefetched.remove(name);
+                }
+            }
+            for (String name : names) {
+                if (!assigned && packages.copy(name)) {
+                    prefetched.add(name);
+                }
+            }
         }
     }
 

@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Serves unpacked packages to run pods. It is read-only and starts no download. The connection is plain TCP, so that the
- * kernel copies a gigabyte without the JVM; the engine checks each package against the round's {@code h1}.
+ * kernel copies a gigabyte without the JVM; the sidecar checks each package against the round's {@code h1}.
  *
  * <p>A request is two strings. {@code package NAME} is answered with the number of files, or -1, and each file's path,
  * size and bytes. {@code stack NAME} is answered with one string: the packages that the stack used last.

@@ -89,6 +89,43 @@ class PackageRunClientTest implements RunClient {
     }
 
     @Test
+    void a_prefetched_package_is_not_copied_again() throws IOException {
+        store.used("shop", List.of(PackageHash.folderName(h1)));
+        line.prefetch("shop");
+        Files.writeString(cachedProgram(), "a second copy would fail");
+
+        assertThat(line.assignment()).isPresent();
+        assertThat(PackageHash.of(inPod)).isEqualTo(h1);
+    }
+
+    @Test
+    void a_waiting_pod_drops_a_package_that_its_stack_stopped_using_and_an_assigned_one_does_not() throws IOException {
+        store.used("shop", List.of(PackageHash.folderName(h1)));
+        line.prefetch("shop");
+        line.prefetch("a-stack-without-packages");
+        assertThat(inPod.getParent()).isEmptyDirectory();
+
+        line.prefetch("shop");
+        line.assignment();
+        line.prefetch("a-stack-without-packages");
+        assertThat(inPod).isDirectory();
+    }
+
+    @Test
+    void a_provider_that_differs_from_its_pin_never_reaches_the_engine() throws IOException {
+        Files.writeString(cachedProgram(), "another program");
+
+        assertThatThrownBy(line::assignment)
+                .isInstanceOf(Unavailable.class)
+                .hasMessageContainingAll("acme/dns", "does not match");
+        assertThat(inPod.getParent()).isEmptyDirectory();
+    }
+
+    private Path cachedProgram() {
+        return store.use(PackageHash.folderName(h1)).orElseThrow().resolve("terraform-provider-dns");
+    }
+
+    @Test
     void without_the_cache_there_is_no_assignment() throws IOException {
         server.close();
 

@@ -90,7 +90,7 @@ class ProgramLinksTest implements RunClient {
 
         assertThatThrownBy(line::assignment)
                 .isInstanceOf(Unavailable.class)
-                .hasMessageContaining("does not match terraform 1.0.0");
+                .hasMessageContainingAll("terraform 1.0.0", "does not match");
         assertThat(paths.downloads()).isEmptyDirectory();
     }
 

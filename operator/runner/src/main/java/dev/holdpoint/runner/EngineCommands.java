@@ -47,18 +47,22 @@ final class EngineCommands {
         try {
             Engine.Options options = unit.render(runConfig.options());
             unit.hooks("before init");
-            WrapperResult init = init(folder, process, engine.init(options), end);
+            Mirror mirror = new Mirror(paths, folder);
+            WrapperResult init = init(mirror, process, engine.init(options), end);
             if (!init.well()) {
                 return init;
             }
+            Mirror used = mirror.pruned();
+            used.install(paths.data());
             unit.hooks("after init");
             unit.hooks("before plan");
             WrapperResult plan = phase(PLAN, process, engine.plan(paths.plan(), options), end);
             if (plan.well()) {
+                used.pin();
                 unit.hooks("after plan");
             }
             unit.removeGenerated();
-            return plan;
+            return plan.well() ? plan : refusedPackage(used).orElse(plan);
         } catch (TerragruntFailure e) {
             Files.writeString(EngineProcess.errors(EngineFiles.output(paths, "init")), e.asError());
             return WrapperResult.by("init", 1);
@@ -76,14 +80,14 @@ final class EngineCommands {
         long end =
                 System.nanoTime() + Duration.ofSeconds(runConfig.limitSeconds()).toNanos();
         Mirror mirror = new Mirror(paths, folder);
-        // No init: show checks each package's hash itself, and hashing a large provider takes seconds.
-        Optional<String> missing = mirror.install(folder.resolve(".data"));
+        Optional<String> missing = mirror.missing();
         if (missing.isPresent()) {
             return WrapperResult.stalled("init", missing.get());
         }
         if (!isPlan(runConfig)) {
             return otherPlan();
         }
+        mirror.installForSavedPlan(folder.resolve(".data"));
         WrapperResult shown = phase("show", process, engine.show(paths.plan()), end);
         return shown.well() ? shown : refusedPackage(mirror).orElse(shown);
     }
@@ -111,21 +115,23 @@ final class EngineCommands {
         Path folder = WorkDir.stack(paths, runConfig.stackPath());
         EngineProcess process = process(folder, paths.data(), runConfig, runConfig.environment());
         Mirror mirror = new Mirror(paths, folder);
-        Optional<String> missing = mirror.lay();
+        Optional<String> missing = mirror.missing();
         if (missing.isPresent()) {
             return WrapperResult.stalled("init", missing.get());
         }
         Engine.Options options = unit.forApply(runConfig.options());
         unit.hooks("before init");
+        mirror.layPlaceholders();
         int init = process.start(engine.initWithoutBackend(options), EngineFiles.output(paths, "init"))
                 .waitFor();
         if (init != 0) {
-            return refusedPackage(mirror).orElse(WrapperResult.by("init", init));
+            return WrapperResult.by("init", init);
         }
-        missing = mirror.restore(paths.data());
-        if (missing.isPresent()) {
-            return WrapperResult.stalled("init", missing.get());
+        if (!isPlan(runConfig)) {
+            return otherPlan();
         }
+        // Not pruned: this init saw no state, and destroying a provider's last resource needs that provider.
+        mirror.installForSavedPlan(paths.data());
         unit.hooks("after init");
         unit.hooks("before apply");
         if (!isPlan(runConfig)) {
@@ -137,19 +143,17 @@ final class EngineCommands {
                         .waitFor());
     }
 
-    /** Sets the engine up with the packages of its lock; where it refuses them, its words are replaced by clear ones. */
-    private WrapperResult init(Path folder, EngineProcess process, List<String> arguments, long end)
+    private WrapperResult init(Mirror mirror, EngineProcess process, List<String> arguments, long end)
             throws IOException, InterruptedException {
-        Mirror mirror = new Mirror(paths, folder);
-        Optional<String> missing = mirror.lay();
+        Optional<String> missing = mirror.missing();
         if (missing.isPresent()) {
             return WrapperResult.stalled("init", missing.get());
         }
-        WrapperResult init = phase("init", process, arguments, end);
-        return init.well() ? init : refusedPackage(mirror).orElse(init);
+        mirror.layPlaceholders();
+        return phase("init", process, arguments, end);
     }
 
-    /** The engine refused to be set up: because a package is another than its lock entry pins, when one is. */
+    /** Why the engine failed, if it is because a package differs from its lock entry. */
     private static Optional<WrapperResult> refusedPackage(Mirror mirror) throws IOException {
         return mirror.otherPackage().map(why -> WrapperResult.stalled("init", why));
     }

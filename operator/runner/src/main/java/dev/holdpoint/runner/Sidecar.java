@@ -75,6 +75,11 @@ public final class Sidecar implements AutoCloseable {
         return paths.run().resolve(BRIEF + ".taken");
     }
 
+    /** Whether the pod has its assignment, as any of its containers can tell. */
+    public static boolean hasBegun(RunPaths paths) {
+        return Files.exists(runConfig(paths)) || Files.exists(taken(paths));
+    }
+
     /** Returns when the other containers, which wait for the {@link RunConfig}, know what to do. */
     public void start() throws IOException {
         Files.createDirectories(parts.paths().sidecar());

@@ -46,7 +46,7 @@ class MirrorTest {
         String found = PackageHash.of(unpacked());
         Mirror mirror = mirror(PINNED);
 
-        assertThat(mirror.lay()).isEmpty();
+        assertThat(mirror.missing()).isEmpty();
         assertThat(mirror.otherPackage().orElseThrow())
                 .contains(ADDRESS + " 5.100.0", "has the hash " + found, "name " + PINNED, "sign the stack again");
     }
@@ -56,7 +56,7 @@ class MirrorTest {
         String found = PackageHash.of(unpacked());
         Mirror mirror = mirror(found);
 
-        assertThat(mirror.lay()).isEmpty();
+        assertThat(mirror.missing()).isEmpty();
         assertThat(mirror.otherPackage()).isEmpty();
     }
 
@@ -64,7 +64,6 @@ class MirrorTest {
     void the_longest_words_arrive_whole() throws IOException {
         unpacked();
         Mirror mirror = mirror(PINNED);
-        mirror.lay();
         String longest = mirror.otherPackage().orElseThrow() + "x".repeat(253 - ADDRESS.length());
 
         assertThat(WrapperResult.decode(WrapperResult.stalled("init", longest).encode())

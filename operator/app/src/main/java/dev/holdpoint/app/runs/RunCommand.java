@@ -69,6 +69,9 @@ public final class RunCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException, InterruptedException {
         RunPaths paths = new RunPaths(root);
+        if (kind != RunKind.APPLY && root.equals(Path.of("/"))) {
+            RunRehearsal.whenIdle(kind, paths);
+        }
         return switch (as) {
             case COMPANION -> sidecar(paths);
             case RENDER -> engine(paths, true);

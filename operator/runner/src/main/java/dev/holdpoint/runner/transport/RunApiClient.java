@@ -88,12 +88,15 @@ public final class RunApiClient implements RunClient {
     @Override
     public Optional<RunApi.Assignment> assignment() {
         while (true) {
+            long began = sleeper.nanoTime();
             Asked asked = patiently(this::ask);
             if (!asked.again()) {
                 return asked.assignment();
             }
-            // The desk has already waited for a while; this only bounds how often a broken one is asked.
-            rest(PAUSES.getFirst());
+            // After a long poll, a pause would only delay the assignment.
+            if (sleeper.nanoTime() - began < PAUSES.getFirst().toNanos()) {
+                rest(PAUSES.getFirst());
+            }
         }
     }
 
