@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.holdpoint.core.approval.AutoApproval;
 import dev.holdpoint.core.approval.SignedAutoApprovalRule;
 import dev.holdpoint.core.digest.Sha256;
+import dev.holdpoint.core.ledger.ChangeEnded;
+import dev.holdpoint.core.ledger.PlanApproved;
+import dev.holdpoint.core.ledger.PodIntended;
 import dev.holdpoint.testing.Shop;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -95,6 +98,30 @@ class AutoApprovalHistoryTest {
         ledger.sign(ledger.shop().policy(3));
         assertThat(rules(2)).isEmpty();
         assertThat(rules(3)).isEmpty();
+    }
+
+    @Test
+    void uses_that_a_checkpoint_leaves_out_still_count() {
+        ledger.sign(ledger.shop().standing(2, SOON, 3));
+        for (int order = 1; order <= 3; order++) {
+            use(2, order);
+            PlanApproved.Place place = new PlanApproved.Place(Shop.STACK, order);
+            ledger.append(new PodIntended(place, "pod"));
+            ledger.append(new ChangeEnded(
+                    ChangeEnded.End.APPLIED,
+                    new ChangeEnded.Subject("agents/change-" + order, "uid-" + order, 1),
+                    Optional.of(new ChangeEnded.Order(
+                            place, ledger.shop().template(1).pins().plan())),
+                    Optional.empty(),
+                    Optional.empty(),
+                    ""));
+            ledger.checkpoint();
+        }
+
+        assertThat(ledger.history().ended("uid-1")).isFalse();
+        assertThat(rule(2).problem(Shop.NOW)).hasValue("it is used up; people signed it for 3 plans");
+        ledger.sign(ledger.shop().standing(3, LATER, 3));
+        assertThat(rule(3).used()).isZero();
     }
 
     @Test

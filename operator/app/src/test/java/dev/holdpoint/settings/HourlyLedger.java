@@ -1,5 +1,6 @@
 package dev.holdpoint.settings;
 
+import dev.holdpoint.core.ledger.CheckpointNeeds;
 import dev.holdpoint.core.ledger.Fact;
 import dev.holdpoint.core.ledger.History;
 import dev.holdpoint.git.JGitRepository;
@@ -44,6 +45,13 @@ final class HourlyLedger implements AutoCloseable {
     /** In the same hour. */
     void append(Fact fact) {
         history = ledger.append(history, Ledger.Draft.of(hour(hours), fact)).orElseThrow();
+    }
+
+    /** An hour later, a checkpoint that carries as little as it may. */
+    void checkpoint() {
+        hours++;
+        history = ledger.checkpoint(hour(hours), CheckpointNeeds.since(hour(hours)))
+                .orElseThrow();
     }
 
     /** An hour later. */

@@ -152,9 +152,9 @@ final class AttestObserver {
         if (context.change().getStatus().plan != null) {
             facts.apply = facts.order.isPresent() ? applies.of(context, stage, round) : new ApplyRun.NotStarted();
         }
-        facts.endRecorded = context.history().ended(context.uid());
+        facts.endRecorded = context.hasEnded();
         // It was recorded because the merge was seen; the base may have moved on since.
-        facts.mergedSeen = context.history().ended(context.uid()) || merged(context, round);
+        facts.mergedSeen = context.hasEnded() || merged(context, round);
         facts.unmerged = facts.order.isPresent()
                 && new StateView(context.state()).unmerged().equals(facts.order);
         Optional<RoundJudge.Counted> late =

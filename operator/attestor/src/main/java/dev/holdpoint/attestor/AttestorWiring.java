@@ -2,6 +2,8 @@ package dev.holdpoint.attestor;
 
 import dev.holdpoint.api.ChangeRepository;
 import dev.holdpoint.api.InfrastructureChange;
+import dev.holdpoint.attestor.checkpoints.CheckpointSchedule;
+import dev.holdpoint.attestor.checkpoints.CheckpointWriter;
 import dev.holdpoint.attestor.copies.CopyDependencies;
 import dev.holdpoint.attestor.copies.CopySchedule;
 import dev.holdpoint.attestor.copies.StateCopier;
@@ -146,6 +148,16 @@ public final class AttestorWiring {
                                 copier,
                                 copying)),
                 new Housekeeping.Task("versions", expiry),
+                new Housekeeping.Task(
+                        "checkpoints",
+                        new CheckpointSchedule(
+                                parts.lister(),
+                                ports.steady(),
+                                new CheckpointWriter(ports, parts.lister(), changes, ledgers)::writeIfDue,
+                                task -> Thread.ofPlatform()
+                                        .daemon()
+                                        .name("checkpoints")
+                                        .start(task))),
                 new Housekeeping.Task("ends", ends),
                 new Housekeeping.Task("orphans", orphans::runsAndGrants));
         this.watch = new ChangePoller(

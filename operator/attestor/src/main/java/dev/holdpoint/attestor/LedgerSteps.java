@@ -15,6 +15,7 @@ import dev.holdpoint.core.ledger.PlanApproved;
 import dev.holdpoint.core.ledger.ReviewWitnessed;
 import dev.holdpoint.core.ledger.VoteRecorded;
 import dev.holdpoint.ports.Ledger;
+import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.reconcile.Lister;
 import dev.holdpoint.reconcile.Outcome;
 import dev.holdpoint.reconcile.Ports;
@@ -160,6 +161,10 @@ final class LedgerSteps {
 
     /** The stack remembers the new head, so that a ledger that was rolled back is noticed. */
     private void append(ChangeContext context, List<Ledger.Draft> drafts) {
+        if (ChangeContext.isArchived(context.history(), context.change())) {
+            throw new Stalled(
+                    "the ledger says that this change has ended; its status is an older one. Withdraw it, and open a new change");
+        }
         others.demand(context);
         ledgers.apply(context.settings().repository())
                 .append(context.history(), drafts)

@@ -62,6 +62,8 @@ record StagingCheck(Parsed<Comparison> comparison, SortedMap<String, SignedTag> 
         StagingInputs inputs = StagingInputs.of(
                 context, seen.standing().orElseThrow(), seen.plan().orElseThrow(), ledger);
         List<StackApply> applies = new ArrayList<>(StackApply.of(ledger, stack.staging.stack));
+        int unbroken =
+                StackApply.unbroken(context.history(), stack.staging.stack).size();
         if (!applies.isEmpty() && awaitsMerge(applies.getLast(), changes)) {
             applies.add(applies.removeLast().unmerged());
         }
@@ -70,7 +72,7 @@ record StagingCheck(Parsed<Comparison> comparison, SortedMap<String, SignedTag> 
                 applies,
                 StagingGate.judge(
                         inputs.shared(),
-                        applies,
+                        applies.subList(applies.size() - unbroken, applies.size()),
                         apply -> StagingInputs.appliedBy(context.repository(), apply),
                         Soak.of(stack),
                         now)));

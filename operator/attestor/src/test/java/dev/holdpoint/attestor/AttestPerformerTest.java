@@ -26,6 +26,7 @@ import dev.holdpoint.core.flow.LazyFact;
 import dev.holdpoint.core.flow.PreviewCheck;
 import dev.holdpoint.core.flow.Run;
 import dev.holdpoint.core.flow.SettingsStanding;
+import dev.holdpoint.core.ledger.CheckpointNeeds;
 import dev.holdpoint.core.ledger.History;
 import dev.holdpoint.core.verdict.Tier;
 import dev.holdpoint.core.verdict.Verdict;
@@ -181,6 +182,11 @@ class AttestPerformerTest {
             public Optional<History> append(History after, List<Draft> drafts) {
                 pushes.incrementAndGet();
                 return real.append(after, drafts);
+            }
+
+            @Override
+            public Optional<History> checkpoint(Instant now, CheckpointNeeds needs) {
+                return real.checkpoint(now, needs);
             }
         };
 

@@ -125,7 +125,7 @@ final class ControllerObserver {
                 stage, new SettingsStanding.InForce(context.settings().digest().hex()));
         facts.context = Optional.of(context);
         ChangeStatus status = context.change().getStatus();
-        boolean ended = context.history().ended(context.uid());
+        boolean ended = context.hasEnded();
         // The attestor records an applied change when it has seen the merge: what the base becomes later undoes
         // nothing.
         facts.merged = ended || onBase(context, status);

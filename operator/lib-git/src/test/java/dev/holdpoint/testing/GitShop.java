@@ -1,5 +1,6 @@
 package dev.holdpoint.testing;
 
+import dev.holdpoint.core.ledger.CheckpointNeeds;
 import dev.holdpoint.core.ledger.Fact;
 import dev.holdpoint.core.ledger.History;
 import dev.holdpoint.git.GitRemote;
@@ -103,6 +104,15 @@ public final class GitShop {
                 history = ledger.append(history, Ledger.Draft.of(time, fact)).orElseThrow();
             }
             return history;
+        }
+    }
+
+    /** Appends a checkpoint that carries as little as it may. */
+    public History checkpoint(Instant time) {
+        try (JGitRepository repository = repository()) {
+            GitLedger ledger = new GitLedger(repository, shop.root(), shop.key("attestor"));
+            ledger.read(Optional.empty());
+            return ledger.checkpoint(time, CheckpointNeeds.since(time)).orElseThrow();
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.holdpoint.ports;
 
+import dev.holdpoint.core.ledger.CheckpointNeeds;
 import dev.holdpoint.core.ledger.EntryKind;
 import dev.holdpoint.core.ledger.Fact;
 import dev.holdpoint.core.ledger.History;
@@ -27,6 +28,13 @@ public interface Ledger extends LedgerReader {
     default Optional<History> append(History after, Draft draft) {
         return append(after, List.of(draft));
     }
+
+    /**
+     * Appends a checkpoint after the newest entry that this process has read or written.
+     *
+     * @return as {@link #append} does
+     */
+    Optional<History> checkpoint(Instant now, CheckpointNeeds needs);
 
     /** An entry without number and link. */
     record Draft(Instant time, EntryKind kind, Map<String, String> fields, Map<String, byte[]> attachments) {

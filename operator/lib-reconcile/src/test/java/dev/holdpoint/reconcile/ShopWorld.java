@@ -132,7 +132,8 @@ public final class ShopWorld implements AutoCloseable {
                 shop.signed(shop.stack(1), "ada", "ben"),
                 state(Shop.STACK));
         repository = git.repository(RefScope.ofRole("main"));
-        GitLedgerReader ledger = new GitLedgerReader(repository, shop.root());
+        GitLedgerReader ledger = new GitLedgerReader(
+                repository, shop.root(), Optional.of(shop.key("attestor").key()));
         KubeSettings settings = new KubeSettings(kube.client());
         ports = new Ports(
                 settings,

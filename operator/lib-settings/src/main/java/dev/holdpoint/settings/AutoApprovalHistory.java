@@ -57,6 +57,11 @@ public final class AutoApprovalHistory {
         AutoApprovalHistory history = new AutoApprovalHistory();
         for (int i = 0; i < entries.size(); i++) {
             Proven entry = entries.get(i);
+            entry.omittedUses().forEach((rule, count) -> {
+                if (rule.policy().equals(policy)) {
+                    history.used(rule.name(), count);
+                }
+            });
             if (entry.fact() instanceof SettingsRecorded(var document)
                     && document.id().kind().equals("ChangePolicy")
                     && document.id().name().equals(policy)) {
@@ -65,7 +70,7 @@ public final class AutoApprovalHistory {
                 approved.ballot()
                         .cover()
                         .filter(cover -> cover.policy().equals(policy))
-                        .ifPresent(cover -> history.used(cover.rule()));
+                        .ifPresent(cover -> history.used(cover.rule(), 1));
             }
         }
         return history.last
@@ -76,19 +81,7 @@ public final class AutoApprovalHistory {
 
     /** Entries up to the one with this digest; none when it is not among them. */
     public static List<Proven> upTo(List<Proven> entries, Optional<Sha256> head) {
-        if (head.isEmpty() || entries.isEmpty()) {
-            return List.of();
-        }
-        if (entries.getLast().entry().digest().equals(head.get())) {
-            return entries;
-        }
-        // Each entry names the one before, so the digests of all the others are there to read.
-        for (int i = entries.size() - 1; i > 0; i--) {
-            if (entries.get(i).entry().previous().equals(head.get())) {
-                return entries.subList(0, i);
-            }
-        }
-        return List.of();
+        return head.flatMap(it -> Proven.upTo(entries, it)).orElse(List.of());
     }
 
     private void signed(SettingsDocument document, Instant when, List<Proven> before) {
@@ -108,8 +101,9 @@ public final class AutoApprovalHistory {
                 : Set.of();
     }
 
-    private void used(String rule) {
-        lives.replaceAll((signed, life) -> signed.rule().equals(rule) ? new Life(life.since(), life.used() + 1) : life);
+    private void used(String rule, int count) {
+        lives.replaceAll(
+                (signed, life) -> signed.rule().equals(rule) ? new Life(life.since(), life.used() + count) : life);
     }
 
     private List<SignedAutoApprovalRule> rules(SettingsDocument document) {

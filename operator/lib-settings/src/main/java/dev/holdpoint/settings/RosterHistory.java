@@ -4,6 +4,7 @@ import dev.holdpoint.core.approval.Parsed;
 import dev.holdpoint.core.approval.Roster;
 import dev.holdpoint.core.approval.SettingsDocument;
 import dev.holdpoint.core.approval.SignaturePolicy;
+import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.ledger.History;
 import dev.holdpoint.core.ledger.Proven;
 import dev.holdpoint.core.ledger.SettingsRecorded;
@@ -22,14 +23,11 @@ public final class RosterHistory {
      */
     public static Optional<Roster> at(History history, String head) {
         List<Proven> entries = history.proven();
-        int end = 0;
-        // Each entry names the one before, so the one after the head tells where to stop.
-        while (end < entries.size()
-                && head != null
-                && !entries.get(end).entry().previous().hex().equals(head)) {
-            end++;
-        }
-        return last(entries.subList(0, end));
+        return head == null
+                ? Optional.empty()
+                : last(Sha256.tryParse(head)
+                        .flatMap(it -> Proven.upTo(entries, it))
+                        .orElse(entries));
     }
 
     /** The last roster among these entries. */

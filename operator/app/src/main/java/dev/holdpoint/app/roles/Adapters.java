@@ -3,6 +3,7 @@ package dev.holdpoint.app.roles;
 import dev.holdpoint.api.ChangeRepository;
 import dev.holdpoint.app.credentials.GitLogins;
 import dev.holdpoint.app.credentials.RoleCredentials;
+import dev.holdpoint.core.approval.SshPublicKey;
 import dev.holdpoint.core.approval.SshSigner;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.git.GitRemote;
@@ -163,7 +164,12 @@ public final class Adapters {
 
     private GitLedgerReader atSource(ChangeRepository spec) {
         git.logins().check(spec);
-        return readers.computeIfAbsent(key(spec), k -> new GitLedgerReader(source(spec), rosterPin));
+        return readers.computeIfAbsent(
+                key(spec),
+                k -> new GitLedgerReader(
+                        source(spec),
+                        rosterPin,
+                        SshPublicKey.parseLine(spec.getSpec().attestorKey).ok()));
     }
 
     private Repository repository(ChangeRepository spec) {

@@ -3,13 +3,24 @@ package dev.holdpoint.app.main;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdpoint.cli.Cli;
+import dev.holdpoint.cli.clone.Clone;
+import dev.holdpoint.cli.clone.LedgerInClone;
 import dev.holdpoint.cli.ledger.VerifyCommand;
 import dev.holdpoint.cli.settings.SettingsCommand;
+import dev.holdpoint.core.ledger.Chain;
+import dev.holdpoint.core.ledger.Checkpoint;
+import dev.holdpoint.core.ledger.CheckpointNeeds;
+import dev.holdpoint.core.ledger.Entry;
+import dev.holdpoint.core.ledger.History;
+import dev.holdpoint.settings.audit.DecisionAudit;
+import dev.holdpoint.settings.audit.LedgerProof;
 import dev.holdpoint.testing.Processes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -43,6 +54,32 @@ final class ReleasedDataTest {
 
         assertThat(verified.exit()).as(verified.output()).isZero();
         assertThat(verified.output()).contains(release.entries() + " entries");
+    }
+
+    /** The release's attestor key is not at hand, so the checkpoint is not signed. */
+    @ParameterizedTest
+    @MethodSource("dev.holdpoint.app.main.ReleasedData#all")
+    void a_checkpoint_carries_every_entry_of_the_ledger_unchanged(ReleasedData release) throws Clone.Odd {
+        Processes.must(
+                folder,
+                "git",
+                "clone",
+                "-q",
+                "-b",
+                "main",
+                release.file("ledger.bundle").toString(),
+                "clone");
+        Clone clone = new Clone(folder.resolve("clone"));
+        String commit = clone.ledger("origin").orElseThrow();
+        var proven = (LedgerProof.Result.Sound)
+                new LedgerInClone(clone, commit).prove(new LedgerProof(Optional.empty()), Optional.empty());
+        History old = proven.history();
+        Checkpoint checkpoint = Checkpoint.after(old, commit, CheckpointNeeds.since(Instant.EPOCH));
+
+        History after = Chain.expecting(old.compacted(), Instant.EPOCH, List.of(checkpoint));
+
+        assertThat(after.entries()).startsWith(old.entries().toArray(Entry[]::new));
+        assertThat(DecisionAudit.of(after, proven.settings())).isEmpty();
     }
 
     @ParameterizedTest

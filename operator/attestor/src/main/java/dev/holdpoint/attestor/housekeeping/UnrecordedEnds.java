@@ -9,6 +9,7 @@ import dev.holdpoint.core.ledger.PlanApproved;
 import dev.holdpoint.ports.LedgerReader;
 import dev.holdpoint.reconcile.Lister;
 import dev.holdpoint.reconcile.RepositoryTasks;
+import dev.holdpoint.reconcile.context.ChangeContext;
 import dev.holdpoint.reconcile.context.StateView;
 import dev.holdpoint.reconcile.housekeeping.Throttle;
 import java.time.Clock;
@@ -69,6 +70,7 @@ public final class UnrecordedEnds implements Runnable {
         if (!changes.isEmpty()) {
             History history = ledgers.apply(repository).read(Optional.empty());
             changes.stream()
+                    .filter(change -> !ChangeContext.isArchived(history, change))
                     .filter(change -> !history.ended(change.getMetadata().getUid()) || isAwaited(change, history))
                     .forEach(wake);
         }

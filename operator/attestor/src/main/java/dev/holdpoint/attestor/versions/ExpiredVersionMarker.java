@@ -7,7 +7,10 @@ import dev.holdpoint.api.StackState;
 import dev.holdpoint.core.apply.VersionRetention;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.ledger.ChangeEnded;
+import dev.holdpoint.core.ledger.Entry;
+import dev.holdpoint.core.ledger.Fact;
 import dev.holdpoint.core.ledger.History;
+import dev.holdpoint.ports.LedgerReader;
 import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.ports.StateHistory;
 import dev.holdpoint.ports.StateVersions;
@@ -24,9 +27,12 @@ import dev.holdpoint.settings.SettingsVerifier;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
+import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -87,7 +93,8 @@ public final class ExpiredVersionMarker {
         ChangeRepository repository = ports.settings()
                 .repository(stack.getSpec().repository)
                 .orElseThrow(() -> new Stalled("its ChangeRepository is missing"));
-        History ledger = ports.ledgers().apply(repository).read(LedgerHeads.of(state));
+        LedgerReader reader = ports.ledgers().apply(repository);
+        History ledger = reader.read(LedgerHeads.of(state));
         SettingsInForce settings = switch (ports.settingsVerifier().settings(name, ledger::settings)) {
             case SettingsVerifier.Finding.Missing<SettingsInForce>(var why) -> throw new Stalled(why);
             case SettingsVerifier.Finding.InForce<SettingsInForce>(var found) -> found;
@@ -106,7 +113,7 @@ public final class ExpiredVersionMarker {
         VersionRetention.Expired<StoredVersion> expired = retention
                 .get()
                 .expired(
-                        former(history, recordedSerials(ledger, name), open.secrets()),
+                        former(history, recordedSerials(reader, name, history), open.secrets()),
                         history.current().orElseThrow().stored(),
                         open.since(),
                         now);
@@ -123,17 +130,28 @@ public final class ExpiredVersionMarker {
                 .min(Comparator.naturalOrder());
     }
 
-    /** The serials at which an apply began or ended. They are final, whatever the Secrets' metadata suggests. */
-    private static Set<Long> recordedSerials(History ledger, String stack) {
+    /** The serials at which an apply began or ended. They are final, whatever the Secrets' metadata suggests. The ledger is read back to the oldest intermediate version. */
+    private static Set<Long> recordedSerials(LedgerReader ledger, String stack, StateHistory history) {
         Set<Long> serials = new HashSet<>();
-        ledger.proven().forEach(proven -> {
-            if (proven.fact() instanceof ChangeEnded end
-                    && end.order()
-                            .filter(it -> it.place().stack().equals(stack))
-                            .isPresent()) {
-                end.state().ifPresent(move -> serials.addAll(List.of(move.serialBefore(), move.serialAfter())));
+        Optional<Long> oldest = history.versions().stream()
+                .filter(version -> history.kind(version) == StateHistory.Kind.INTERMEDIATE)
+                .flatMap(version -> version.serial().stream())
+                .min(Comparator.naturalOrder());
+        Iterator<Entry> entries = oldest.isEmpty()
+                ? Collections.emptyIterator()
+                : ledger.newestFirst().iterator();
+        while (entries.hasNext()) {
+            Optional<ChangeEnded.StateMove> move = Optional.of(entries.next())
+                    .filter(entry -> entry.field("Stack").equals(stack)
+                            && entry.attachments().isEmpty())
+                    .flatMap(entry -> Fact.of(entry, Map.of()).orThrow() instanceof ChangeEnded end
+                            ? end.state()
+                            : Optional.empty());
+            move.ifPresent(it -> serials.addAll(List.of(it.serialBefore(), it.serialAfter())));
+            if (move.filter(it -> it.serialBefore() < oldest.orElseThrow()).isPresent()) {
+                break;
             }
-        });
+        }
         return serials;
     }
 

@@ -9,6 +9,7 @@ import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.StateRetentionSpec;
 import dev.holdpoint.api.StateSource;
 import dev.holdpoint.api.StateVersion;
+import dev.holdpoint.core.approval.AutoApproval;
 import dev.holdpoint.core.ledger.ChangeEnded;
 import dev.holdpoint.core.ledger.PlanApproved;
 import dev.holdpoint.core.ledger.PodIntended;
@@ -223,7 +224,7 @@ final class StateRetentionTest {
     }
 
     @Test
-    void a_serial_at_which_the_ledger_ends_an_apply_counts_as_final() {
+    void a_serial_at_which_the_ledger_ends_an_apply_counts_as_final_also_before_a_checkpoint() {
         PlanApproved.Place place = new PlanApproved.Place(Shop.STACK, 1);
         world.git.append(
                 world.shop.vote("ada", "approve", 1),
@@ -237,6 +238,21 @@ final class StateRetentionTest {
                         Optional.of(new ChangeEnded.StateMove("a-lineage", 2, 3)),
                         Optional.empty(),
                         "applied"));
+        PlanApproved.Place next = new PlanApproved.Place(Shop.STACK, 2);
+        world.git.append(
+                world.shop.covered(
+                        world.shop.template("next", "next", 1), 2, new AutoApproval("default", 1, "any", Shop.NOW)),
+                new PodIntended(next, "a-pod"),
+                new ChangeEnded(
+                        ChangeEnded.End.APPLIED,
+                        new ChangeEnded.Subject("agents/next", "next", 1),
+                        Optional.of(new ChangeEnded.Order(
+                                next, world.shop.template(1).pins().plan())),
+                        Optional.of(new ChangeEnded.StateMove("a-lineage", 4, 6)),
+                        Optional.empty(),
+                        "applied"));
+        assertThat(world.git.checkpoint(Shop.NOW.plusSeconds(1)).ended(ShopWorld.UID))
+                .isFalse();
         optIn();
 
         assertThat(serialsAfter(Duration.ofDays(999))).containsExactly(2L, 3L, 4L, 6L);

@@ -78,18 +78,22 @@ public record ChangeRemote(Clone local, String name) {
      */
     public Optional<Roster> roster() {
         return fetch(LedgerFolder.BRANCH.substring("refs/heads/".length()))
-                .flatMap(commit -> git().attempt(
-                                "grep",
-                                "--no-color",
-                                "--full-name",
-                                "-lE",
-                                "^Settings-Kind: " + SignaturePolicy.ROSTER + "$",
-                                commit,
-                                "--",
-                                ":(top,glob)" + LedgerFolder.ENTRIES + "/*-settings.txt")
-                        .output()
-                        .lines()
-                        .max(Comparator.naturalOrder()))
+                .flatMap(commit -> rosterEntry(commit).or(() -> new LedgerInClone(local, commit).carriedRoster()));
+    }
+
+    private Optional<Roster> rosterEntry(String commit) {
+        return git().attempt(
+                        "grep",
+                        "--no-color",
+                        "--full-name",
+                        "-lE",
+                        "^Settings-Kind: " + SignaturePolicy.ROSTER + "$",
+                        commit,
+                        "--",
+                        ":(top,glob)" + LedgerFolder.ENTRIES + "/*-settings.txt")
+                .output()
+                .lines()
+                .max(Comparator.naturalOrder())
                 .map(entry -> git().bytes("show", entry.replaceFirst("\\.txt$", "/" + SettingsRecorded.TEXT)))
                 .flatMap(canonical -> new CanonicalSettings().roster(canonical).ok());
     }

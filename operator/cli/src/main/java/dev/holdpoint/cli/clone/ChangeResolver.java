@@ -4,7 +4,6 @@ import dev.holdpoint.cli.ChangeName;
 import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.PullRequestName;
 import dev.holdpoint.cli.UserError;
-import dev.holdpoint.core.ledger.LedgerFolder;
 import dev.holdpoint.kubernetes.Namespaces;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -145,19 +144,7 @@ public record ChangeResolver(Clone local, String remote, Consumer<String> notes)
     private Set<String> recorded(PullRequestName pull) {
         String line = "^Change: " + Namespaces.AGENTS + "/(" + pull.number() + "|pr-" + pull.number() + "-.*)$";
         return local.ledger(remote).stream()
-                .flatMap(commit -> local.git()
-                        .attempt(
-                                "grep",
-                                "--no-color",
-                                "--no-line-number",
-                                "--no-column",
-                                "-hE",
-                                line,
-                                commit,
-                                "--",
-                                ":(top,glob)" + LedgerFolder.ENTRIES + "/*.txt")
-                        .output()
-                        .lines())
+                .flatMap(commit -> new LedgerInClone(local, commit).grep(line))
                 .map(found -> found.substring("Change: ".length()))
                 .collect(Collectors.toSet());
     }

@@ -6,6 +6,7 @@ import dev.holdpoint.cli.TemporaryFolder;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.clone.Clone;
 import dev.holdpoint.cli.clone.GitWork;
+import dev.holdpoint.cli.clone.LedgerInClone;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.ledger.LedgerFolder;
 import dev.holdpoint.settings.audit.DecisionAudit;
@@ -42,8 +43,7 @@ public final class FetchedLedger {
             git.run("init", "--quiet", "--bare");
             // A pattern, so that a missing branch is not an error of the fetch.
             String refs = LedgerFolder.BRANCH + "*";
-            GitWork.Result fetched =
-                    git.attempt("fetch", "--quiet", "--no-tags", "--depth=1", "--", url, refs + ":" + refs);
+            GitWork.Result fetched = git.attempt("fetch", "--quiet", "--no-tags", "--", url, refs + ":" + refs);
             if (fetched.exit() != 0) {
                 throw new UserError(
                         Exit.UNAVAILABLE,
@@ -60,13 +60,10 @@ public final class FetchedLedger {
 
     private static LedgerProof.Result.Sound verified(Clone clone, String commit, Sha256 root) {
         try {
-            return switch (LedgerFolder.read(clone.files(commit))) {
-                case LedgerFolder.Reading.Broken(var file, var why) -> throw broken(file, why);
-                case LedgerFolder.Reading.Entries(var entries) ->
-                    switch (new LedgerProof(Optional.of(root)).prove(entries, Optional.empty())) {
-                        case LedgerProof.Result.Broken(var file, var why) -> throw broken(file, why);
-                        case LedgerProof.Result.Sound sound -> audited(sound);
-                    };
+            return switch (new LedgerInClone(clone, commit)
+                    .prove(new LedgerProof(Optional.of(root)), Optional.empty())) {
+                case LedgerProof.Result.Broken(var file, var why) -> throw broken(file, why);
+                case LedgerProof.Result.Sound sound -> audited(sound);
             };
         } catch (Clone.Odd e) {
             throw broken(e.file(), e.getMessage());

@@ -5,6 +5,7 @@ import dev.holdpoint.core.approval.AutoApproval;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.ledger.ChangeEnded;
 import dev.holdpoint.core.ledger.ChangeRefused;
+import dev.holdpoint.core.ledger.Checkpoint;
 import dev.holdpoint.core.ledger.PlanApproved;
 import dev.holdpoint.core.ledger.PodIntended;
 import dev.holdpoint.core.ledger.Proven;
@@ -68,6 +69,10 @@ final class LedgerTable {
                                 .map(plan -> ", plan " + runConfig(plan))
                                 .orElse("") + ": refused by "
                         + String.join(", ", refused.rules());
+            case Checkpoint checkpoint ->
+                "carries the entries since " + checkpoint.horizon()
+                        + " and the older ones that are still needed; the rest is in commit "
+                        + checkpoint.archive().substring(0, SHORT);
             case PodIntended intended ->
                 "order " + intended.place().order() + " of " + intended.place().stack() + " goes to the pod "
                         + intended.podUid();

@@ -3,9 +3,9 @@ package dev.holdpoint.cli.ledger;
 import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.Results;
 import dev.holdpoint.cli.clone.Clone;
+import dev.holdpoint.cli.clone.LedgerInClone;
 import dev.holdpoint.cli.settings.SettingsInput;
 import dev.holdpoint.core.digest.Sha256;
-import dev.holdpoint.core.ledger.LedgerFolder;
 import dev.holdpoint.core.ledger.Proven;
 import dev.holdpoint.settings.audit.ApprovalProof;
 import dev.holdpoint.settings.audit.DecisionAudit;
@@ -82,13 +82,9 @@ public final class VerifyCommand implements Callable<Integer> {
                 .orElseThrow(() -> input.wrong("there is no branch holdpoint-ledger in " + folder
                         + "; fetch it: git fetch " + remote + " holdpoint-ledger"));
         try {
-            return switch (LedgerFolder.read(clone.files(commit))) {
-                case LedgerFolder.Reading.Broken(var file, var why) -> broken(file, why);
-                case LedgerFolder.Reading.Entries(var entries) ->
-                    switch (new LedgerProof(pinned).prove(entries, noted)) {
-                        case LedgerProof.Result.Broken(var file, var why) -> broken(file, why);
-                        case LedgerProof.Result.Sound sound -> sound(sound, pinned, noted);
-                    };
+            return switch (new LedgerInClone(clone, commit).prove(new LedgerProof(pinned), noted)) {
+                case LedgerProof.Result.Broken(var file, var why) -> broken(file, why);
+                case LedgerProof.Result.Sound sound -> sound(sound, pinned, noted);
             };
         } catch (Clone.Odd e) {
             return broken(e.file(), e.getMessage());

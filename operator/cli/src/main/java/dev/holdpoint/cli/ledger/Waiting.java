@@ -9,6 +9,7 @@ import dev.holdpoint.core.approval.VoteVerifier;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.ledger.ChangeEnded;
 import dev.holdpoint.core.ledger.ChangeRefused;
+import dev.holdpoint.core.ledger.Checkpoint;
 import dev.holdpoint.core.ledger.Fact;
 import dev.holdpoint.core.ledger.PlanApproved;
 import dev.holdpoint.core.ledger.PodIntended;
@@ -125,6 +126,7 @@ final class Waiting {
             case ReviewWitnessed review -> Optional.empty();
             case PlanApproved approved -> Optional.empty();
             case PodIntended intended -> Optional.empty();
+            case Checkpoint checkpoint -> Optional.empty();
             case SettingsRecorded settings -> Optional.empty();
         };
     }

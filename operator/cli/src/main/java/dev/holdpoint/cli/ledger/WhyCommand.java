@@ -7,6 +7,7 @@ import dev.holdpoint.cli.Results;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.clone.ChangeResolver;
 import dev.holdpoint.cli.clone.Clone;
+import dev.holdpoint.cli.clone.LedgerInClone;
 import dev.holdpoint.cli.settings.SettingsInput;
 import dev.holdpoint.core.approval.ApprovalStatement;
 import dev.holdpoint.core.approval.Parsed;
@@ -154,10 +155,7 @@ public final class WhyCommand implements Callable<Integer> {
         LedgerProof proof = new LedgerProof(pinned);
         return commit.isEmpty()
                 ? proof.prove(List.of(), Optional.empty())
-                : switch (LedgerFolder.read(clone.files(commit.get()))) {
-                    case LedgerFolder.Reading.Broken(var file, var why) -> new LedgerProof.Result.Broken(file, why);
-                    case LedgerFolder.Reading.Entries(var entries) -> proof.prove(entries, Optional.empty());
-                };
+                : new LedgerInClone(clone, commit.get()).prove(proof, Optional.empty());
     }
 
     private Optional<Waiting.Round> round(SettingsInput input, Clone clone, ChangeName name) throws Clone.Odd {

@@ -1,6 +1,7 @@
 package dev.holdpoint.console.data;
 
 import dev.holdpoint.core.digest.Sha256;
+import dev.holdpoint.core.ledger.Checkpoint;
 import dev.holdpoint.core.ledger.Entry;
 import dev.holdpoint.core.ledger.History;
 import dev.holdpoint.core.ledger.LedgerFolder;
@@ -34,20 +35,35 @@ public record GitSnapshot(Optional<Fetched> fetched, Optional<String> problem) {
 
     /** The review on a change's branch, if it has the digest that the change's status names. */
     public Optional<String> reviewOnBranch(String change, String digest) {
-        return file("refs/heads/holdpoint/" + change, ".holdpoint/changes/" + change + "/REVIEW.md", digest);
+        return file(head("refs/heads/holdpoint/" + change), ".holdpoint/changes/" + change + "/REVIEW.md", digest);
     }
 
     /** The review that an approval or a refusal has as its attachment. */
     public Optional<String> reviewInLedger(Entry entry) {
         String folder = LedgerFolder.fileOf(entry).replaceFirst("[.]txt$", "/");
         return Optional.ofNullable(entry.attachments().get(PlanApproved.REVIEW))
-                .flatMap(digest -> file(LedgerFolder.BRANCH, folder + PlanApproved.REVIEW, digest.hex()));
+                .flatMap(digest -> file(
+                        archiveOf(entry).or(() -> head(LedgerFolder.BRANCH)),
+                        folder + PlanApproved.REVIEW,
+                        digest.hex()));
     }
 
-    private Optional<String> file(String ref, String path, String digest) {
-        return fetched.filter(it -> !it.refs().unread().containsKey(ref))
-                .flatMap(it ->
-                        it.refs().at(ref).flatMap(commit -> it.repository().file(commit, path)))
+    /** The next checkpoint has removed an entry's files from the branch, and names the commit that has them. */
+    private Optional<String> archiveOf(Entry entry) {
+        return entries().stream()
+                .skip(entry.number())
+                .flatMap(later -> Checkpoint.archiveOf(later.entry()).stream())
+                .findFirst();
+    }
+
+    private Optional<String> head(String ref) {
+        return fetched.map(Fetched::refs)
+                .filter(refs -> !refs.unread().containsKey(ref))
+                .flatMap(refs -> refs.at(ref));
+    }
+
+    private Optional<String> file(Optional<String> commit, String path, String digest) {
+        return fetched.flatMap(it -> commit.flatMap(id -> it.repository().file(id, path)))
                 .filter(bytes -> Sha256.of(bytes).hex().equals(digest))
                 .map(bytes -> new String(bytes, StandardCharsets.UTF_8));
     }

@@ -4,6 +4,7 @@ import dev.holdpoint.core.approval.AutoApproval;
 import dev.holdpoint.core.approval.Decision;
 import dev.holdpoint.core.ledger.ChangeEnded;
 import dev.holdpoint.core.ledger.ChangeRefused;
+import dev.holdpoint.core.ledger.Checkpoint;
 import dev.holdpoint.core.ledger.Entry;
 import dev.holdpoint.core.ledger.PlanApproved;
 import dev.holdpoint.core.ledger.PodIntended;
@@ -36,7 +37,7 @@ record LedgerItem(
                     case APPROVED, APPLIED -> Badge.good(kind);
                     case REFUSED, FAILED -> Badge.bad(kind);
                     case VOTE, REVIEW -> Badge.busy(kind);
-                    case SETTINGS, INTENT, ENDED -> Badge.plain(kind);
+                    case SETTINGS, INTENT, ENDED, CHECKPOINT -> Badge.plain(kind);
                 },
                 sentence(proven),
                 entry.field("Change"),
@@ -59,6 +60,7 @@ record LedgerItem(
                         : it.person() + verb(it.review().decision()) + round + " on the pull request";
             case PlanApproved it -> "Plan of" + round + " approved " + by(it.ballot());
             case ChangeRefused it -> "Refused in" + round + ": " + String.join(", ", it.rules());
+            case Checkpoint it -> "Checkpoint: applies verify the ledger from here on";
             case PodIntended it -> "Apply " + it.place().order() + " granted to its pod";
             case ChangeEnded it ->
                 it.end().phase()

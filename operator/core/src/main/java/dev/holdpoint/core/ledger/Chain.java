@@ -31,7 +31,7 @@ public final class Chain {
 
     /** The history of a ledger that was never written to. */
     public static History empty() {
-        return new ProvenHistory();
+        return ProvenHistory.empty(true);
     }
 
     /**
@@ -42,7 +42,7 @@ public final class Chain {
      * @param head a head that was noted elsewhere; it must be in the chain, and makes it anchored
      */
     public static Result verify(List<SignedEntry> entries, BiPredicate<byte[], String> signed, Optional<Sha256> head) {
-        return goOn(new Replay(), entries, signed, head);
+        return goOn(new Replay(ProvenHistory.empty(true)), entries, signed, head);
     }
 
     /**
@@ -55,7 +55,37 @@ public final class Chain {
         if (!(proven instanceof ProvenHistory before)) {
             throw new IllegalArgumentException("this history was not proven here");
         }
-        return goOn(Replay.after(before), more, signed, Optional.empty());
+        return goOn(new Replay(before), more, signed, Optional.empty());
+    }
+
+    /** Starts a history at a checkpoint, and believes what it carries. The caller must verify its signature. */
+    public static Result resume(SignedEntry raw) {
+        Optional<Entry> entry = Entry.parse(raw.bytes());
+        if (entry.isEmpty()) {
+            return new Result.Broken(raw.file(), "it is no ledger entry of version 1");
+        }
+        Parsed<Fact> read = attachments(entry.get(), raw)
+                .<Parsed<Fact>>map(Parsed.Bad::new)
+                .orElseGet(() -> Fact.of(entry.get(), raw.attachments()));
+        return switch (read) {
+            case Parsed.Bad<Fact>(var reason) -> new Result.Broken(raw.file(), reason);
+            case Parsed.Ok<Fact>(var fact) ->
+                followsWhatItCarries(entry.get(), fact)
+                        ? new Result.Sound(ProvenHistory.empty(false).with(new Proven(entry.get(), fact)), false)
+                        : new Result.Broken(raw.file(), "it is no checkpoint that carries the entry before it");
+        };
+    }
+
+    private static boolean followsWhatItCarries(Entry entry, Fact fact) {
+        return fact instanceof Checkpoint checkpoint
+                && checkpoint
+                        .contents()
+                        .map(Checkpoint.Contents::carried)
+                        .filter(carried -> !carried.isEmpty())
+                        .map(carried -> carried.getLast().entry())
+                        .filter(last -> last.number() + 1 == entry.number()
+                                && last.digest().equals(entry.previous()))
+                        .isPresent();
     }
 
     /**
@@ -92,10 +122,14 @@ public final class Chain {
             anchored |= head.isPresent() && head.get().equals(replay.history().head());
         }
         if (head.isPresent() && !anchored) {
-            return new Result.Broken(
-                    "(chain)", "the head " + head.get().hex() + " is not in it: it was rewritten or cut");
+            return lacks(head.get());
         }
         return new Result.Sound(replay.history(), anchored);
+    }
+
+    /** The result for a chain that does not contain a head that was noted elsewhere. */
+    public static Result.Broken lacks(Sha256 head) {
+        return new Result.Broken("(chain)", "the head " + head.hex() + " is not in it: it was rewritten or cut");
     }
 
     private static Optional<String> take(

@@ -49,7 +49,7 @@ public record ChangeRefused(
                 in.text("Stack"),
                 in.optional("Plan-SHA256").map(any -> in.digest("Plan-SHA256")),
                 List.of(in.text("Rules").split(COMMA, -1)),
-                in.optionalAttachment(REVIEW).map(Enclosed::of));
+                in.enclosed(REVIEW));
     }
 
     @Override

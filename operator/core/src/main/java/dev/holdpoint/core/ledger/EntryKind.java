@@ -23,7 +23,9 @@ public enum EntryKind {
     /** A change failed. */
     FAILED,
     /** A change ended without an apply. */
-    ENDED;
+    ENDED,
+    /** The earlier entries that later decisions need. */
+    CHECKPOINT;
 
     /** The word in the entry. */
     public String word() {

@@ -9,7 +9,14 @@ import java.util.Map;
  * creates a fact, and a reader gets the same fact back, or the reason that the entry is invalid.
  */
 public sealed interface Fact
-        permits SettingsRecorded, VoteRecorded, ReviewWitnessed, ChangeRefused, PlanApproved, PodIntended, ChangeEnded {
+        permits SettingsRecorded,
+                VoteRecorded,
+                ReviewWitnessed,
+                ChangeRefused,
+                PlanApproved,
+                PodIntended,
+                ChangeEnded,
+                Checkpoint {
 
     /** Which kind of entry holds it. */
     EntryKind kind();
@@ -42,6 +49,7 @@ public sealed interface Fact
                 case APPROVED -> PlanApproved.read(in);
                 case INTENT -> PodIntended.read(in);
                 case APPLIED, FAILED, ENDED -> ChangeEnded.read(in);
+                case CHECKPOINT -> Checkpoint.read(in);
             };
             // One spelling: what would be written differently, or says more, is not what we wrote.
             if (!fact.fields().equals(entry.fields())

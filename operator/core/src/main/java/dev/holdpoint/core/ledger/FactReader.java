@@ -67,6 +67,12 @@ final class FactReader {
         return Optional.ofNullable(attachments.get(file));
     }
 
+    /** An attachment for human readers. An entry that a checkpoint carries has only its digest. */
+    Optional<Enclosed> enclosed(String file) {
+        return Optional.ofNullable(entry.attachments().get(file))
+                .map(digest -> new Enclosed(digest, optionalAttachment(file)));
+    }
+
     static void demand(boolean holds, String otherwise) {
         if (!holds) {
             throw new IllegalArgumentException(otherwise);

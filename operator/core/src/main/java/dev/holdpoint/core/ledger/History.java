@@ -14,12 +14,24 @@ import java.util.TreeMap;
 /**
  * A verified ledger and the queries on it. Having one means that its links, numbers, signatures and attachments were
  * verified; the answers are pure functions of the entries.
+ *
+ * <p>A role's history has only the entries that the last {@link Checkpoint} carries, and all since. Code that reads the
+ * entries of finished changes needs a rule in {@link Compaction} or an item in {@link CheckpointNeeds}.
  */
 public interface History {
-    /** All entries with what they say, oldest first. */
+    /** The entries with what they say, oldest first. Before a checkpoint, their numbers may have gaps. */
     List<Proven> proven();
 
-    /** All entries, oldest first. */
+    /** The same without the entries that the last checkpoint left out. */
+    History compacted();
+
+    /** The number of the last checkpoint; 0 when there is none. */
+    long checkpoint();
+
+    /** The horizon of the last checkpoint; {@link Instant#MIN} when there is none. */
+    Instant horizon();
+
+    /** The entries, oldest first. */
     List<Entry> entries();
 
     /** Number of the newest entry; 0 when there is none. */
@@ -28,7 +40,7 @@ public interface History {
     /** Digest of the newest entry; {@link Entry#ROOT} when there is none. */
     Sha256 head();
 
-    /** Whether this was the digest of the newest entry once; {@link Entry#ROOT} was always. */
+    /** Whether one of its entries has this digest; {@link Entry#ROOT} always counts. */
     boolean contains(Sha256 head);
 
     /**
@@ -71,8 +83,15 @@ public interface History {
     /** Whether it is recorded that this round was refused. */
     boolean refused(String changeUid, int round);
 
-    /** Whether the end of this change is recorded. */
+    /** Whether one of its entries is the end of this change. Enough for a change that has an entry; else see {@link #isArchived}. */
     boolean ended(String changeUid);
+
+    /**
+     * Whether the last checkpoint says that this change has ended, and has left out its entries.
+     *
+     * @param created by the API server's clock
+     */
+    boolean isArchived(String changeUid, Instant created);
 
     /** The settings of this kind and name that came into force last. */
     Optional<SettingsDocument> settings(String kind, String name);

@@ -74,11 +74,14 @@ public record KeepRules(History history, VoteContext earlier, VoteContext curren
     }
 
     private List<ChangeEnded> appliesBetween() {
-        return history.proven().stream()
-                .dropWhile(it ->
-                        !it.entry().previous().equals(earlier.template().pins().ledger()))
-                .takeWhile(it ->
-                        !it.entry().previous().equals(current.template().pins().ledger()))
+        List<Proven> all = history.proven();
+        int from =
+                Proven.upTo(all, earlier.template().pins().ledger()).orElse(all).size();
+        int to = Proven.upTo(all, current.template().pins().ledger())
+                .filter(it -> it.size() >= from)
+                .orElse(all)
+                .size();
+        return all.subList(from, to).stream()
                 .flatMap(it -> it.fact() instanceof ChangeEnded end ? Stream.of(end) : Stream.empty())
                 .filter(end -> end.end() == ChangeEnded.End.APPLIED
                         && end.order()

@@ -13,7 +13,8 @@ import java.util.regex.Pattern;
 
 /**
  * How the ledger lies in the branch {@code holdpoint-ledger}: {@code entries/00000001-vote.txt}, its signature
- * {@code entries/00000001-vote.sig}, what is attached in {@code entries/00000001-vote/}, and a README. Nothing else.
+ * {@code entries/00000001-vote.sig}, what is attached in {@code entries/00000001-vote/}, and a README. Nothing else, except that
+ * a {@link Checkpoint} replaces all earlier files with {@code checkpoint.txt}, {@code checkpoint.sig} and {@code checkpoint/}.
  */
 public final class LedgerFolder {
     /** Full name of the branch. */
@@ -21,6 +22,9 @@ public final class LedgerFolder {
 
     /** The folder of the entries. */
     public static final String ENTRIES = "entries";
+
+    /** The text of the last checkpoint. Its name sorts before those of the entries that follow it. */
+    public static final String CHECKPOINT = "checkpoint.txt";
 
     /** The file that says what the branch is. */
     public static final String README = "README.md";
@@ -32,7 +36,7 @@ public final class LedgerFolder {
             Every decision about changes of this repository, in order: settings that came into force, votes, approvals,
             which pod might apply, and how each change ended. Each file in `entries/` names the digest of the one before
             it and is signed by the attestor (SSHSIG, namespace `holdpoint-ledger`); votes, templates and reviews lie
-            beside it.
+            beside it. If there is a `checkpoint.txt`, earlier entries are in the commit that it names.
 
             Do not edit, merge or rebase this branch: Holdpoint stops when a link does not hold.
 
@@ -48,8 +52,11 @@ public final class LedgerFolder {
     /** Most attachments of one entry. */
     public static final int MAX_ATTACHMENTS = 8;
 
-    private static final Pattern PATH =
-            Pattern.compile("entries/([0-9]{8}-[a-z]{1,16})(?:([.]txt)|([.]sig)|/([A-Za-z0-9][A-Za-z0-9._-]{0,127}))");
+    /** A checkpoint is split into files of a few megabytes. */
+    private static final int MAX_CHECKPOINT_FILES = 64;
+
+    private static final Pattern PATH = Pattern.compile(
+            "(checkpoint|entries/[0-9]{8}-[a-z]{1,16})(?:([.]txt)|([.]sig)|/([A-Za-z0-9][A-Za-z0-9._-]{0,127}))");
 
     private LedgerFolder() {}
 
@@ -64,7 +71,7 @@ public final class LedgerFolder {
 
     /** {@code entries/00000001-vote.txt}. */
     public static String fileOf(Entry entry) {
-        return stem(entry) + ".txt";
+        return entry.kind() == EntryKind.CHECKPOINT ? CHECKPOINT : stem(entry) + ".txt";
     }
 
     private static String stem(Entry entry) {
@@ -75,7 +82,7 @@ public final class LedgerFolder {
     /** The entry whose text, signature or attachment lies at this path; empty when none can. */
     public static Optional<String> entryOf(String path) {
         Matcher matcher = PATH.matcher(path);
-        return matcher.matches() ? Optional.of(ENTRIES + "/" + matcher.group(1) + ".txt") : Optional.empty();
+        return matcher.matches() ? Optional.of(matcher.group(1) + ".txt") : Optional.empty();
     }
 
     /** An entry with its signature and attachments, as it will lie in the folder. */
@@ -121,7 +128,7 @@ public final class LedgerFolder {
     private static Reading together(SortedMap<String, Parts> byStem) {
         List<SignedEntry> entries = new ArrayList<>();
         for (Map.Entry<String, Parts> named : byStem.entrySet()) {
-            String stem = ENTRIES + "/" + named.getKey();
+            String stem = named.getKey();
             Parts parts = named.getValue();
             if (parts.text == null) {
                 return new Reading.Broken(stem + ".txt", "it is missing, and what belongs to it is there");
@@ -129,8 +136,9 @@ public final class LedgerFolder {
             if (parts.signature == null) {
                 return new Reading.Broken(stem + ".txt", "its signature " + stem + ".sig is missing");
             }
-            if (parts.attachments.size() > MAX_ATTACHMENTS) {
-                return new Reading.Broken(stem + ".txt", "it has more than " + MAX_ATTACHMENTS + " attachments");
+            int most = CHECKPOINT.equals(stem + ".txt") ? MAX_CHECKPOINT_FILES : MAX_ATTACHMENTS;
+            if (parts.attachments.size() > most) {
+                return new Reading.Broken(stem + ".txt", "it has more than " + most + " attachments");
             }
             entries.add(new SignedEntry(
                     stem + ".txt",

@@ -174,7 +174,8 @@ public record PlanApproved(
                         names.equals(NOBODY) ? List.of() : List.of(names.split(COMMA, -1)),
                         cover(in),
                         KeptRound.read(in)),
-                Enclosed.of(in.attachment(REVIEW)),
+                in.enclosed(REVIEW)
+                        .orElseThrow(() -> new IllegalArgumentException("it lacks the attachment " + REVIEW)),
                 RecoveryEvidence.read(in),
                 StagingRecord.read(in),
                 ProviderPermission.read(in),

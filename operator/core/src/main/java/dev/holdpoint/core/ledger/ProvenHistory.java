@@ -8,171 +8,169 @@ import dev.holdpoint.core.digest.Sha256;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Answers from entries that {@link Chain} has proven. Nobody adds to it after that. */
+/** Answers from entries that {@link Chain} has proven. Immutable. */
 final class ProvenHistory implements History {
+
     /** Two attestors' clocks may differ by so much, while one takes over from the other. */
     private static final Duration CLOCK_TOLERANCE = Duration.ofMinutes(5);
 
-    private final List<Proven> proven = new ArrayList<>();
-    private final Map<Round, Notes> rounds = new HashMap<>();
-    private final Map<Round, List<ReviewWitnessed>> reviews = new HashMap<>();
-    private final Map<String, List<VoteContext>> polls = new HashMap<>();
-    private final Map<OrderKey, Long> orders = new HashMap<>();
-    private final Map<PlanApproved.Place, PlanApproved> approvals = new HashMap<>();
-    private final Map<PlanApproved.Place, String> intents = new HashMap<>();
-    private final Map<String, Long> lastOrders = new HashMap<>();
-    private final Set<String> ended = new HashSet<>();
-    private final Set<Round> refused = new HashSet<>();
-    private final Map<String, ChangeEnded.StateMove> lastStates = new HashMap<>();
-    private final Map<String, SettingsDocument> settings = new HashMap<>();
-    private Sha256 head = Entry.ROOT;
-    private Instant latest = Instant.EPOCH;
+    /** The entries of the last checkpoint, and all since. */
+    private final EntryLog current;
 
-    ProvenHistory() {}
+    /** Present in a history that forgets nothing at a checkpoint. */
+    private final Optional<EntryLog> whole;
 
-    /** One that may be added to without touching this one: what is in the collections never changes. */
-    ProvenHistory(ProvenHistory before) {
-        proven.addAll(before.proven);
-        rounds.putAll(before.rounds);
-        reviews.putAll(before.reviews);
-        polls.putAll(before.polls);
-        orders.putAll(before.orders);
-        approvals.putAll(before.approvals);
-        intents.putAll(before.intents);
-        lastOrders.putAll(before.lastOrders);
-        ended.addAll(before.ended);
-        refused.addAll(before.refused);
-        lastStates.putAll(before.lastStates);
-        settings.putAll(before.settings);
-        head = before.head;
-        latest = before.latest;
+    private final Cut cut;
+    private final Sha256 head;
+    private final Instant latest;
+
+    /** The last checkpoint. */
+    private record Cut(long number, Instant horizon, Set<String> open) {}
+
+    private ProvenHistory(EntryLog current, Optional<EntryLog> whole, Cut cut, Sha256 head, Instant latest) {
+        this.current = current;
+        this.whole = whole;
+        this.cut = cut;
+        this.head = head;
+        this.latest = latest;
     }
 
-    private record Round(String changeUid, int round) {}
-
-    private record OrderKey(String changeUid, int round, Sha256 plan) {}
-
-    /** What is recorded about the votes of one round. */
-    private record Notes(Set<Sha256> votes, Set<String> approved, Set<String> rejected, Set<String> withdrawn) {
-        static final Notes NONE = new Notes(Set.of(), Set.of(), Set.of(), Set.of());
-
-        Notes with(VoteRecorded vote) {
-            Set<Sha256> now = and(votes, vote.digest());
-            return switch (vote.decision()) {
-                case APPROVE -> new Notes(now, and(approved, vote.person()), rejected, withdrawn);
-                case REJECT -> new Notes(now, approved, and(rejected, vote.person()), withdrawn);
-                case WITHDRAW -> new Notes(now, approved, rejected, and(withdrawn, vote.person()));
-            };
-        }
-
-        private static <T> Set<T> and(Set<T> some, T one) {
-            Set<T> more = new HashSet<>(some);
-            more.add(one);
-            return Set.copyOf(more);
-        }
+    /** @param whole whether entries that a checkpoint leaves out stay in the history */
+    static ProvenHistory empty(boolean whole) {
+        return new ProvenHistory(
+                new EntryLog(),
+                whole ? Optional.of(new EntryLog()) : Optional.empty(),
+                new Cut(0, Instant.MIN, Set.of()),
+                Entry.ROOT,
+                Instant.EPOCH);
     }
 
-    void add(Proven next) {
-        Fact fact = next.fact().remembered();
-        proven.add(new Proven(next.entry(), fact));
-        head = next.entry().digest();
-        latest = latest.isAfter(next.entry().time()) ? latest : next.entry().time();
-        switch (fact) {
-            case SettingsRecorded it -> {
-                SettingsDocument.Id id = it.document().id();
-                settings.put(settingsKey(id.kind(), id.name()), it.document());
-            }
-            case VoteRecorded it -> {
-                Round round = new Round(
-                        it.poll().template().subject().uid(),
-                        it.poll().template().round());
-                rounds.put(round, rounds.getOrDefault(round, Notes.NONE).with(it));
-                add(it.poll());
-            }
-            case ReviewWitnessed it -> add(it);
-            case PlanApproved it -> {
-                orders.put(
-                        new OrderKey(
-                                it.template().subject().uid(), it.template().round(), it.plan()),
-                        it.place().order());
-                approvals.put(it.place(), it);
-                lastOrders.put(it.place().stack(), it.place().order());
-            }
-            case PodIntended it -> intents.put(it.place(), it.podUid());
-            case ChangeRefused it ->
-                refused.add(new Round(it.subject().uid(), it.subject().round()));
-            case ChangeEnded it -> add(it);
+    ProvenHistory with(Proven next) {
+        Entry entry = next.entry();
+        Proven remembered = new Proven(entry, next.fact().remembered());
+        EntryLog before = current;
+        Cut last = cut;
+        Instant time = later(latest, entry.time());
+        if (next.fact() instanceof Checkpoint checkpoint) {
+            Checkpoint.Contents contents = checkpoint.contents().orElseThrow();
+            before = EntryLog.of(contents.carried());
+            last = new Cut(
+                    entry.number(),
+                    checkpoint.horizon(),
+                    Set.copyOf(contents.needs().open()));
+            time = contents.carried().stream().map(it -> it.entry().time()).reduce(time, ProvenHistory::later);
         }
+        return new ProvenHistory(
+                before.with(remembered), whole.map(log -> log.with(remembered)), last, entry.digest(), time);
     }
 
-    private void add(VoteContext poll) {
-        String uid = poll.template().subject().uid();
-        SortedMap<Integer, VoteContext> byRound = new TreeMap<>();
-        polls(uid).forEach(it -> byRound.put(it.template().round(), it));
-        byRound.put(poll.template().round(), poll);
-        polls.put(uid, List.copyOf(byRound.values()));
+    private static Instant later(Instant one, Instant other) {
+        return one.isAfter(other) ? one : other;
+    }
+
+    private EntryLog log() {
+        return whole.orElse(current);
+    }
+
+    @Override
+    public ProvenHistory compacted() {
+        return new ProvenHistory(current, Optional.empty(), cut, head, latest);
+    }
+
+    @Override
+    public long checkpoint() {
+        return cut.number;
+    }
+
+    @Override
+    public Instant horizon() {
+        return cut.horizon;
+    }
+
+    /** Oldest first. */
+    private <T extends Fact> List<T> of(String changeUid, Class<T> type) {
+        return log().newest(new EntryLog.Key.Change(changeUid), type).toList().reversed();
+    }
+
+    private List<VoteRecorded> votes(String changeUid, int round) {
+        return of(changeUid, VoteRecorded.class).stream()
+                .filter(vote -> vote.poll().template().round() == round)
+                .toList();
     }
 
     @Override
     public List<VoteContext> polls(String changeUid) {
-        return polls.getOrDefault(changeUid, List.of());
-    }
-
-    private void add(ReviewWitnessed seen) {
-        add(seen.poll());
-        String uid = seen.poll().template().subject().uid();
-        int round = seen.poll().template().round();
-        List<ReviewWitnessed> standing = new ArrayList<>(reviews(uid, round));
-        standing.removeIf(
-                before -> before.review().digest().equals(seen.review().digest()));
-        if (!seen.review().dismissed()) {
-            standing.add(seen);
+        SortedMap<Integer, VoteContext> byRound = new TreeMap<>();
+        for (Fact fact : of(changeUid, Fact.class)) {
+            if (fact instanceof VoteRecorded vote) {
+                byRound.put(vote.poll().template().round(), vote.poll());
+            } else if (fact instanceof ReviewWitnessed seen) {
+                byRound.put(seen.poll().template().round(), seen.poll());
+            }
         }
-        reviews.put(new Round(uid, round), List.copyOf(standing));
+        return List.copyOf(byRound.values());
     }
 
     @Override
     public List<ReviewWitnessed> reviews(String changeUid, int round) {
-        return reviews.getOrDefault(new Round(changeUid, round), List.of());
-    }
-
-    private void add(ChangeEnded end) {
-        ended.add(end.subject().uid());
-        if (end.order().isPresent() && end.state().isPresent()) {
-            lastStates.merge(
-                    end.order().get().place().stack(),
-                    end.state().get(),
-                    (before, now) -> now.serialAfter() > before.serialAfter() ? now : before);
+        List<ReviewWitnessed> standing = new ArrayList<>();
+        for (ReviewWitnessed seen : of(changeUid, ReviewWitnessed.class)) {
+            if (seen.poll().template().round() == round) {
+                standing.removeIf(
+                        before -> before.review().digest().equals(seen.review().digest()));
+                if (!seen.review().dismissed()) {
+                    standing.add(seen);
+                }
+            }
         }
+        return List.copyOf(standing);
     }
 
     @Override
-    public Optional<PlanApproved> approval(PlanApproved.Place place) {
-        return Optional.ofNullable(approvals.get(place));
+    public Recorded recorded(String changeUid, int round) {
+        Set<Sha256> votes = new HashSet<>();
+        Set<String> rejected = new HashSet<>();
+        Set<String> withdrawn = new HashSet<>();
+        for (VoteRecorded vote : votes(changeUid, round)) {
+            votes.add(vote.digest());
+            switch (vote.decision()) {
+                case APPROVE -> {}
+                case REJECT -> rejected.add(vote.person());
+                case WITHDRAW -> withdrawn.add(vote.person());
+            }
+        }
+        for (ReviewWitnessed seen : reviews(changeUid, round)) {
+            votes.add(seen.review().digest());
+            if (seen.review().decision() == Decision.REJECT) {
+                rejected.add(seen.person());
+            }
+        }
+        return new Recorded(votes, rejected, withdrawn);
     }
 
     /** People whose recorded approve nobody took back. */
     Set<String> standingApprovals(String changeUid, int round) {
-        Notes notes = rounds.getOrDefault(new Round(changeUid, round), Notes.NONE);
-        Set<String> standing = new HashSet<>(notes.approved);
+        Set<String> standing = new HashSet<>();
+        votes(changeUid, round).stream()
+                .filter(vote -> vote.decision() == Decision.APPROVE)
+                .forEach(vote -> standing.add(vote.person()));
         reviews(changeUid, round).forEach(seen -> standing.add(seen.person()));
-        standing.removeAll(notes.withdrawn);
-        standing.removeAll(recorded(changeUid, round).rejected());
+        Recorded recorded = recorded(changeUid, round);
+        standing.removeAll(recorded.withdrawn());
+        standing.removeAll(recorded.rejected());
         return standing;
     }
 
-    private static String settingsKey(String kind, String name) {
-        return kind + " " + name;
+    @Override
+    public Optional<PlanApproved> approval(PlanApproved.Place place) {
+        return log().newest(new EntryLog.Key.Order(place), PlanApproved.class).findFirst();
     }
 
     /** The latest time that any entry bears. */
@@ -182,23 +180,22 @@ final class ProvenHistory implements History {
 
     @Override
     public Instant timeOfNext(Instant now) {
-        Instant earliest = latest.minus(CLOCK_TOLERANCE);
-        return now.isBefore(earliest) ? earliest : now;
+        return later(now, latest.minus(CLOCK_TOLERANCE));
     }
 
     @Override
     public List<Proven> proven() {
-        return Collections.unmodifiableList(proven);
+        return log().all();
     }
 
     @Override
     public List<Entry> entries() {
-        return proven.stream().map(Proven::entry).toList();
+        return proven().stream().map(Proven::entry).toList();
     }
 
     @Override
     public long number() {
-        return proven.size();
+        return proven().isEmpty() ? 0 : proven().getLast().entry().number();
     }
 
     @Override
@@ -206,60 +203,65 @@ final class ProvenHistory implements History {
         return head;
     }
 
-    /** Each entry names the one before it. Whoever asks mostly has a head that is not old. */
     @Override
     public boolean contains(Sha256 other) {
-        return other.equals(head)
-                || proven.reversed().stream()
-                        .anyMatch(one -> one.entry().previous().equals(other));
-    }
-
-    @Override
-    public Recorded recorded(String changeUid, int round) {
-        Notes notes = rounds.getOrDefault(new Round(changeUid, round), Notes.NONE);
-        Set<Sha256> votes = new HashSet<>(notes.votes);
-        Set<String> rejected = new HashSet<>(notes.rejected);
-        for (ReviewWitnessed seen : reviews(changeUid, round)) {
-            votes.add(seen.review().digest());
-            if (seen.review().decision() == Decision.REJECT) {
-                rejected.add(seen.person());
-            }
-        }
-        return new Recorded(votes, rejected, notes.withdrawn);
+        return other.equals(Entry.ROOT) || log().has(new EntryLog.Key.Digest(other));
     }
 
     @Override
     public Optional<Long> order(String changeUid, int round, Sha256 plan) {
-        return Optional.ofNullable(orders.get(new OrderKey(changeUid, round, plan)));
+        return of(changeUid, PlanApproved.class).stream()
+                .filter(it -> it.template().round() == round && it.plan().equals(plan))
+                .map(it -> it.place().order())
+                .findFirst();
     }
 
     @Override
     public long lastOrder(String stack) {
-        return lastOrders.getOrDefault(stack, 0L);
+        return log().newest(new EntryLog.Key.Orders(stack), PlanApproved.class)
+                .map(it -> it.place().order())
+                .findFirst()
+                .orElse(0L);
     }
 
     @Override
     public Optional<ChangeEnded.StateMove> lastState(String stack) {
-        return Optional.ofNullable(lastStates.get(stack));
+        return log().newest(new EntryLog.Key.Ends(stack), ChangeEnded.class)
+                .flatMap(end -> end.state().stream())
+                .reduce((later, earlier) -> later.serialAfter() > earlier.serialAfter() ? later : earlier);
     }
 
     @Override
     public Optional<String> intent(String stack, long order) {
-        return order < 1 ? Optional.empty() : Optional.ofNullable(intents.get(new PlanApproved.Place(stack, order)));
+        return order < 1
+                ? Optional.empty()
+                : log().newest(new EntryLog.Key.Order(new PlanApproved.Place(stack, order)), PodIntended.class)
+                        .map(PodIntended::podUid)
+                        .findFirst();
     }
 
     @Override
     public boolean refused(String changeUid, int round) {
-        return refused.contains(new Round(changeUid, round));
+        return of(changeUid, ChangeRefused.class).stream()
+                .anyMatch(it -> it.subject().round() == round);
     }
 
     @Override
     public boolean ended(String changeUid) {
-        return ended.contains(changeUid);
+        return !of(changeUid, ChangeEnded.class).isEmpty();
+    }
+
+    @Override
+    public boolean isArchived(String changeUid, Instant created) {
+        return created.isBefore(cut.horizon)
+                && !cut.open.contains(changeUid)
+                && !current.has(new EntryLog.Key.Change(changeUid));
     }
 
     @Override
     public Optional<SettingsDocument> settings(String kind, String name) {
-        return Optional.ofNullable(settings.get(settingsKey(kind, name)));
+        return log().newest(new EntryLog.Key.Settings(kind, name), SettingsRecorded.class)
+                .map(SettingsRecorded::document)
+                .findFirst();
     }
 }

@@ -8,6 +8,7 @@ import dev.holdpoint.core.approval.SettingsDocument;
 import dev.holdpoint.core.approval.VoteContext;
 import dev.holdpoint.core.digest.Sha256;
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
@@ -17,19 +18,10 @@ import java.util.Set;
  * malicious attestor; these checks do, for every reader.
  */
 final class Replay {
-    private final ProvenHistory history;
+    private ProvenHistory history;
 
-    Replay() {
-        this(new ProvenHistory());
-    }
-
-    private Replay(ProvenHistory history) {
+    Replay(ProvenHistory history) {
         this.history = history;
-    }
-
-    /** Goes on where this one ended, and leaves it as it is. */
-    static Replay after(ProvenHistory before) {
-        return new Replay(new ProvenHistory(before));
     }
 
     ProvenHistory history() {
@@ -50,11 +42,27 @@ final class Replay {
             case PodIntended it -> intent(it);
             case ChangeRefused it -> refused(it);
             case ChangeEnded it -> ended(it);
+            case Checkpoint it -> checkpoint(it, time);
         };
         if (problem.isEmpty()) {
-            history.add(next);
+            history = history.with(next);
         }
         return problem;
+    }
+
+    private Optional<String> checkpoint(Checkpoint checkpoint, Instant time) {
+        if (checkpoint.horizon().isBefore(history.horizon())
+                || checkpoint.horizon().isAfter(time)) {
+            return Optional.of("its horizon is before that of the previous checkpoint, or after its own time");
+        }
+        return wrongUnless(
+                checkpoint
+                        .contents()
+                        .filter(contents -> Arrays.equals(
+                                CarriedEntries.render(contents.carried()),
+                                CarriedEntries.render(Compaction.carried(history, contents.needs()))))
+                        .isPresent(),
+                "the entries that it carries are not those that follow from the ledger before it");
     }
 
     private Optional<String> settings(SettingsDocument document) {
@@ -125,8 +133,9 @@ final class Replay {
         if (earlier.isEmpty()) {
             return Optional.of("no vote on that plan is recorded");
         }
+        // The attestor decided on the entries that it had.
         KeepRules rules = new KeepRules(
-                history, earlier.get(), approved.poll(earlier.get().origin()));
+                history.compacted(), earlier.get(), approved.poll(earlier.get().origin()));
         if (rules.carryover() instanceof Parsed.Bad<Carryover>(var reason)) {
             return Optional.of(reason);
         }

@@ -59,6 +59,19 @@ public record StackApply(PlanApproved approved, SettingsDocument settings, Resul
         return List.copyOf(started.values());
     }
 
+    /** The same back to the first order that a checkpoint left out, because an apply before that gap may have been undone in it. */
+    public static List<StackApply> unbroken(History history, String stack) {
+        long first = history.lastOrder(stack);
+        while (first > 1
+                && history.approval(new PlanApproved.Place(stack, first - 1)).isPresent()) {
+            first--;
+        }
+        long from = history.checkpoint() == 0 ? 0 : first;
+        return of(history.proven(), stack).stream()
+                .filter(apply -> apply.approved.place().order() >= from)
+                .toList();
+    }
+
     /** Empty if the engine never started: a change that is being applied can only succeed or fail. */
     private Optional<StackApply> ended(Proven proven, ChangeEnded.End end) {
         return switch (end) {

@@ -15,6 +15,7 @@ import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.verdict.Finding;
 import dev.holdpoint.core.verdict.Severity;
 import dev.holdpoint.core.verdict.Tier;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -136,6 +137,29 @@ class KeptRoundsTest {
                 .containsEntry("Kept-1-Plan-SHA256", digest("plan 1").hex())
                 .containsEntry("Kept-1-Approvers", "ada");
         assertThat(book.history().approval(Book.place(2)).orElseThrow().basis()).isEqualTo(second.basis());
+    }
+
+    @Test
+    void a_checkpoint_carries_the_applies_since_an_approval_that_may_be_kept() {
+        anotherIsApplied();
+        VoteContext third = round("third", 1, Tier.NORMAL, AFTER, basis("theirs", "later", "none"));
+        book.add(order(third, 2, List.of(), List.of()))
+                .add(new PodIntended(Book.place(2), "pod"))
+                .add(new ChangeEnded(
+                        ChangeEnded.End.APPLIED,
+                        new ChangeEnded.Subject("agents/third", "third", 1),
+                        Optional.of(new ChangeEnded.Order(Book.place(2), digest("plan 1"))),
+                        Optional.of(new ChangeEnded.StateMove("lineage", 1, 2)),
+                        Optional.empty(),
+                        ""));
+        Instant later = Book.NOON.plusSeconds(1);
+        book.add(Checkpoint.after(book.history(), "a".repeat(40), CheckpointNeeds.since(later)), later);
+        VoteContext second = round(Book.UID, 2, Tier.NORMAL, new State.At("lineage", 2), basis("later", "all", "none"));
+
+        assertThat(new KeepRules(book.history().compacted(), first, second)
+                        .carryover()
+                        .ok())
+                .isPresent();
     }
 
     @Test

@@ -4,6 +4,8 @@ import dev.holdpoint.core.approval.SshPublicKey;
 import dev.holdpoint.core.approval.SshSigner;
 import dev.holdpoint.core.change.TreeEntry;
 import dev.holdpoint.core.digest.Sha256;
+import dev.holdpoint.core.ledger.Checkpoint;
+import dev.holdpoint.core.ledger.CheckpointNeeds;
 import dev.holdpoint.core.ledger.Entry;
 import dev.holdpoint.core.ledger.EntryKind;
 import dev.holdpoint.core.ledger.History;
@@ -19,11 +21,13 @@ import dev.holdpoint.ports.Repository;
 import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.settings.audit.LedgerProof;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * The attestor's ledger of one repository: one commit per entry, entry and commit signed with the attestor's key. Safe
@@ -41,7 +45,7 @@ public final class GitLedger implements Ledger {
      * @param signer holds the attestor's key
      */
     public GitLedger(Repository repository, Sha256 root, SshSigner signer) {
-        this(new LedgerBranch(repository, root), signer);
+        this(new LedgerBranch(repository, root, LedgerProof::nothingToKeep, Optional.of(signer.key())), signer);
     }
 
     GitLedger(LedgerBranch branch, SshSigner signer) {
@@ -71,6 +75,20 @@ public final class GitLedger implements Ledger {
         });
     }
 
+    @Override
+    public synchronized Optional<History> checkpoint(Instant now, CheckpointNeeds needs) {
+        return branch.proven()
+                .flatMap(state -> state.commit()
+                        .flatMap(commit -> push(
+                                state,
+                                commit(state, Draft.of(now, Checkpoint.after(state.history(), commit, needs))))));
+    }
+
+    @Override
+    public Stream<Entry> newestFirst() {
+        return branch.newestFirst();
+    }
+
     private LedgerBranch.State commit(LedgerBranch.State state, Draft draft) {
         demandOurKey(state, draft.kind());
         SignedEntry entry = signed(state, draft);
@@ -80,10 +98,11 @@ public final class GitLedger implements Ledger {
                         "nothing was recorded, because no such entry can follow: " + file + ": " + why);
             case LedgerProof.Result.Sound sound -> sound;
         };
+        Optional<String> tree = state.commit().filter(any -> draft.kind() != EntryKind.CHECKPOINT);
         String commit = repository.write(new CommitDraft(
                 state.commit().map(List::of).orElse(List.of()),
-                state.commit(),
-                writes(state, entry),
+                tree,
+                writes(tree, entry),
                 ATTESTOR,
                 ATTESTOR,
                 draft.time().truncatedTo(ChronoUnit.SECONDS),
@@ -122,11 +141,11 @@ public final class GitLedger implements Ledger {
         };
     }
 
-    private static SortedMap<String, CommitDraft.FileWrite> writes(LedgerBranch.State state, SignedEntry entry) {
+    private static SortedMap<String, CommitDraft.FileWrite> writes(Optional<String> tree, SignedEntry entry) {
         SortedMap<String, CommitDraft.FileWrite> writes = new TreeMap<>();
         LedgerFolder.files(entry)
                 .forEach((path, bytes) -> writes.put(path, new CommitDraft.FileWrite.Put(bytes, TreeEntry.REGULAR)));
-        if (state.commit().isEmpty()) {
+        if (tree.isEmpty()) {
             byte[] readme = LedgerFolder.README_TEXT.getBytes(StandardCharsets.UTF_8);
             writes.put(LedgerFolder.README, new CommitDraft.FileWrite.Put(readme, TreeEntry.REGULAR));
         }

@@ -1,11 +1,13 @@
 package dev.holdpoint.git.ledger;
 
 import dev.holdpoint.core.digest.Sha256;
+import dev.holdpoint.core.ledger.Entry;
 import dev.holdpoint.core.ledger.History;
 import dev.holdpoint.ports.LedgerReader;
 import dev.holdpoint.ports.Refs;
 import dev.holdpoint.ports.Repository;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Reads the ledger through briefly cached refs, but never raises an alarm on them, because the cluster may know a head
@@ -29,5 +31,10 @@ public final class LedgerAtSource implements LedgerReader {
     @Override
     public History read(Refs fetched, Optional<Sha256> known) {
         return source.read(fetched, known);
+    }
+
+    @Override
+    public Stream<Entry> newestFirst() {
+        return source.newestFirst();
     }
 }

@@ -1,8 +1,12 @@
 package dev.holdpoint.git.ledger;
 
+import dev.holdpoint.core.approval.SshPublicKey;
 import dev.holdpoint.core.digest.Sha256;
+import dev.holdpoint.core.ledger.Entry;
+import dev.holdpoint.core.ledger.EntryKind;
 import dev.holdpoint.core.ledger.History;
 import dev.holdpoint.core.ledger.LedgerFolder;
+import dev.holdpoint.core.ledger.Proven;
 import dev.holdpoint.core.ledger.SignedEntry;
 import dev.holdpoint.ports.Refs;
 import dev.holdpoint.ports.Repository;
@@ -11,6 +15,9 @@ import dev.holdpoint.settings.audit.LedgerProof;
 import dev.holdpoint.settings.audit.RecordedSettings;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Reads and verifies the ledger branch. A commit's id covers its whole history, so a verified commit stays verified: an
@@ -18,20 +25,28 @@ import java.util.Optional;
  * files stay in Git. Thread-safe.
  */
 final class LedgerBranch {
-    private static final String ADVICE =
-            " Nothing is approved or applied until an administrator has compared the branch "
-                    + LedgerFolder.BRANCH
-                    + " with an older clone (`holdpoint verify` names what does not hold) and put it back; it is never force-pushed"
-                    + " by Holdpoint.";
-
     private final Repository repository;
     private final LedgerPages pages;
     private final LedgerProof proof;
+    private final LedgerArchive archive;
+    private final Supplier<LedgerProof.Result.Sound> nothing;
+    private final Optional<SshPublicKey> attestor;
     private Optional<State> proven = Optional.empty();
 
-    LedgerBranch(Repository repository, Sha256 root) {
+    /**
+     * @param nothing the empty ledger, whose kind decides whether entries are forgotten at a checkpoint
+     * @param attestor the key under which the first read may start at a checkpoint
+     */
+    LedgerBranch(
+            Repository repository,
+            Sha256 root,
+            Supplier<LedgerProof.Result.Sound> nothing,
+            Optional<SshPublicKey> attestor) {
+        this.nothing = nothing;
+        this.attestor = attestor;
         this.repository = repository;
         this.pages = new LedgerPages(repository);
+        this.archive = new LedgerArchive(repository, pages);
         this.proof = new LedgerProof(Optional.of(root));
     }
 
@@ -79,7 +94,28 @@ final class LedgerBranch {
         return repository;
     }
 
-    private synchronized Optional<State> proven() {
+    /** See {@link LedgerReader#newestFirst}. */
+    Stream<Entry> newestFirst() {
+        History history = read(Optional.empty()).history();
+        Stream<Entry> recent =
+                history.entries().reversed().stream().takeWhile(entry -> entry.number() >= history.checkpoint());
+        return Stream.concat(recent, checkpoint(history).map(archive::before).orElseGet(Stream::empty));
+    }
+
+    private static Optional<Entry> checkpoint(History history) {
+        return history.proven().reversed().stream()
+                .map(Proven::entry)
+                .filter(entry -> entry.kind() == EntryKind.CHECKPOINT)
+                .findFirst();
+    }
+
+    /** A checkpoint carries the heads that the cluster remembered then. A cluster that was restored from a backup has older ones. */
+    private boolean contains(History history, Sha256 head) {
+        return history.contains(head)
+                || checkpoint(history).filter(it -> archive.contains(it, head)).isPresent();
+    }
+
+    synchronized Optional<State> proven() {
         return proven;
     }
 
@@ -88,9 +124,9 @@ final class LedgerBranch {
                 && (proven.isEmpty() || !proven.get().commit().equals(seen))) {
             proven = Optional.of(prove(seen));
         }
-        if (known.isPresent() && !proven.get().history().contains(known.get())) {
+        if (known.isPresent() && !contains(proven.get().history(), known.get())) {
             throw new Stalled("the ledger does not contain the head " + known.get()
-                    + " that the cluster remembers: it was rewritten, cut or rolled back." + ADVICE);
+                    + " that the cluster remembers: it was rewritten, cut or rolled back." + LedgerPages.ADVICE);
         }
         return proven.get();
     }
@@ -125,40 +161,66 @@ final class LedgerBranch {
         Optional<String> before = proven.flatMap(State::commit);
         if (commit.isEmpty()) {
             if (before.isPresent()) {
-                throw new Stalled("the branch of the ledger is gone; it stood at " + before.get() + "." + ADVICE);
+                throw new Stalled(
+                        "the branch of the ledger is gone; it stood at " + before.get() + "." + LedgerPages.ADVICE);
             }
-            return new State(commit, LedgerProof.nothing());
+            return new State(commit, nothing.get());
         }
         if (before.isPresent() && !repository.contains(commit.get(), before.get())) {
             throw new Stalled("the ledger was rewritten: its branch does not contain " + before.get()
-                    + " any more, which it pointed at earlier." + ADVICE);
+                    + " any more, which it pointed at earlier." + LedgerPages.ADVICE);
         }
-        Growth growth = new Growth(proven.map(State::sound).orElseGet(LedgerProof::nothing));
-        try {
-            pages.read(before, commit.get(), growth::add);
-        } catch (LedgerPages.Broken e) {
-            throw broken(e.file(), e.getMessage());
+        Optional<LedgerProof.Result.Sound> resumed = before.isEmpty() ? resume(commit.get()) : Optional.empty();
+        return new State(commit, resumed.orElseGet(() -> replay(before, commit.get())));
+    }
+
+    /**
+     * A retired key could sign a checkpoint that omits its own retirement. A checkpoint is therefore believed only if the current
+     * key signed the newest entry, whose hash links cover it.
+     */
+    private Optional<LedgerProof.Result.Sound> resume(String commit) {
+        if (attestor.isEmpty() || archive.checkpointOf(commit).isEmpty()) {
+            return Optional.empty();
         }
-        return new State(commit, growth.sound);
+        Growth growth = new Growth(Optional.empty());
+        pages.read(Optional.empty(), commit, growth::add);
+        return growth.sound.filter(
+                sound -> sound.settings().signersOf(sound.history().number()).equals(Set.of(attestor.get())));
+    }
+
+    /** Verifies every entry that is not proven yet, and recomputes the checkpoints among them. */
+    private LedgerProof.Result.Sound replay(Optional<String> before, String commit) {
+        LedgerProof.Result.Sound start = proven.map(State::sound).orElseGet(nothing);
+        Growth growth = new Growth(Optional.of(start));
+        Optional<String> from = before;
+        for (String part : archive.commits(commit, start.history().number())) {
+            pages.read(from, part, growth::add);
+            from = Optional.empty();
+        }
+        return growth.sound.orElseThrow();
     }
 
     /** A ledger that is proven page by page. */
     private final class Growth {
-        private LedgerProof.Result.Sound sound;
+        /** Empty before the checkpoint that the proof starts at. */
+        private Optional<LedgerProof.Result.Sound> sound;
 
-        private Growth(LedgerProof.Result.Sound before) {
+        private Growth(Optional<LedgerProof.Result.Sound> before) {
             this.sound = before;
         }
 
         private void add(List<SignedEntry> page) {
-            sound = switch (proof.further(sound, page)) {
-                case LedgerProof.Result.Broken(var file, var why) -> throw broken(file, why);
-                case LedgerProof.Result.Sound next -> next;
-            };
+            LedgerProof.Result next = sound.isPresent()
+                    ? proof.further(sound.get(), page)
+                    : proof.further(sound(proof.resume(page.getFirst())), page.subList(1, page.size()));
+            sound = Optional.of(sound(next));
         }
     }
 
-    private static Stalled broken(String file, String why) {
-        return new Stalled("the ledger does not hold at " + file + ": " + why + "." + ADVICE);
+    private static LedgerProof.Result.Sound sound(LedgerProof.Result result) {
+        return switch (result) {
+            case LedgerProof.Result.Broken(var file, var why) -> throw LedgerPages.broken(file, why);
+            case LedgerProof.Result.Sound sound -> sound;
+        };
     }
 }

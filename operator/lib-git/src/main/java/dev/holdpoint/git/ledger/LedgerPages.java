@@ -5,7 +5,7 @@ import dev.holdpoint.core.ledger.LedgerFolder;
 import dev.holdpoint.core.ledger.SignedEntry;
 import dev.holdpoint.ports.CommitDraft;
 import dev.holdpoint.ports.Repository;
-import java.io.Serial;
+import dev.holdpoint.ports.Stalled;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -30,28 +30,20 @@ record LedgerPages(Repository repository, int most) {
         this(repository, Repository.MAX_TOUCHED);
     }
 
-    /** What does not hold, and where. */
-    static final class Broken extends RuntimeException {
-        @Serial
-        private static final long serialVersionUID = 1L;
+    static final String ADVICE = " Nothing is approved or applied until an administrator has compared the branch "
+            + LedgerFolder.BRANCH
+            + " with an older clone (`holdpoint verify` names what does not hold) and put it back; it is never force-pushed"
+            + " by Holdpoint.";
 
-        private final String file;
-
-        Broken(String file, String why) {
-            super(why);
-            this.file = file;
-        }
-
-        String file() {
-            return file;
-        }
+    static Stalled broken(String file, String why) {
+        return new Stalled("the ledger does not hold at " + file + ": " + why + "." + ADVICE);
     }
 
     /**
      * Gives out all entries that one commit has and an earlier one has not, in their order.
      *
      * @param before empty: all that the later one has
-     * @throws Broken for a file that went, changed its kind, is missing or does not belong; one that changed shows as an entry
+     * @throws Stalled for a file that went, changed its kind, is missing or does not belong; one that changed shows as an entry
      *     that does not link
      */
     void read(Optional<String> before, String commit, Consumer<List<SignedEntry>> next) {
@@ -62,7 +54,7 @@ record LedgerPages(Repository repository, int most) {
             // They come in order, so only the last entry may lack some of its files.
             SortedMap<String, Integer> whole = came.headMap(stem(came.lastKey()));
             if (whole.isEmpty()) {
-                throw new Broken(came.lastKey(), "its entry has more than " + most + " files");
+                throw broken(came.lastKey(), "its entry has more than " + most + " files");
             }
             read(whole, commit, next);
             rest = repository.write(draft(Optional.of(rest), without(whole)));
@@ -100,7 +92,7 @@ record LedgerPages(Repository repository, int most) {
 
     private static void demandRegular(String path, int mode) {
         if (mode != TreeEntry.REGULAR) {
-            throw new Broken(path, mode == 0 ? "it was removed" : "it is no regular file");
+            throw broken(path, mode == 0 ? "it was removed" : "it is no regular file");
         }
     }
 
@@ -108,11 +100,11 @@ record LedgerPages(Repository repository, int most) {
         SortedMap<String, byte[]> files = repository.files(commit, paths);
         for (String path : paths) {
             if (!files.containsKey(path)) {
-                throw new Broken(path, "it cannot be read");
+                throw broken(path, "it cannot be read");
             }
         }
         return switch (LedgerFolder.read(files)) {
-            case LedgerFolder.Reading.Broken(var file, var why) -> throw new Broken(file, why);
+            case LedgerFolder.Reading.Broken(var file, var why) -> throw broken(file, why);
             case LedgerFolder.Reading.Entries(var entries) -> entries;
         };
     }

@@ -1,6 +1,8 @@
 package dev.holdpoint.git.ledger;
 
 import dev.holdpoint.core.digest.Sha256;
+import dev.holdpoint.core.ledger.CheckpointNeeds;
+import dev.holdpoint.core.ledger.Entry;
 import dev.holdpoint.core.ledger.History;
 import dev.holdpoint.ports.Ledger;
 import dev.holdpoint.ports.Refs;
@@ -10,6 +12,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Refuses to append while the local clock is ahead of the cluster's. An entry cannot be taken back, and all later ones
@@ -38,19 +41,30 @@ public final class PunctualLedger implements Ledger {
 
     @Override
     public Optional<History> append(History after, List<Draft> drafts) {
-        drafts.forEach(this::demandPunctual);
+        drafts.forEach(draft -> demandPunctual(draft.time()));
         return ledger.append(after, drafts);
     }
 
-    private void demandPunctual(Draft draft) {
+    @Override
+    public Optional<History> checkpoint(Instant now, CheckpointNeeds needs) {
+        demandPunctual(now);
+        return ledger.checkpoint(now, needs);
+    }
+
+    @Override
+    public Stream<Entry> newestFirst() {
+        return ledger.newestFirst();
+    }
+
+    private void demandPunctual(Instant now) {
         Instant there = server.now()
                 .orElseThrow(() -> new Stalled(
                         "nothing is written into the ledger, because no answer of the API server said what time"
                                 + " it is there: see that no proxy in front of it takes the header Date away"));
-        if (draft.time().isAfter(there.plus(AHEAD))) {
+        if (now.isAfter(there.plus(AHEAD))) {
             throw new Stalled(
                     "nothing is written into the ledger, because the clock of the attestor's node is ahead: it says "
-                            + draft.time() + ", the API server's says " + there
+                            + now + ", the API server's says " + there
                             + ". Set the one that is wrong (see that NTP runs on both nodes); the attestor then goes on by itself");
         }
     }

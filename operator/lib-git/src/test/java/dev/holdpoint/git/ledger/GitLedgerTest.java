@@ -115,8 +115,8 @@ class GitLedgerTest {
         assertThat(remote.fetches).isEqualTo(fetches + 1);
         append(ledger, shop.vote("ada", "approve", 1));
         assertThat(reader.read(Optional.empty()).number()).isEqualTo(4);
-        // The entry, its signature, tag, template and origin.
-        assertThat(remote.filesRead - files).isEqualTo(5);
+        // The entry, its signature, tag, template and origin, and a look for a new checkpoint.
+        assertThat(remote.filesRead - files).isEqualTo(6);
     }
 
     /** What the first one saw is older than what is known by then, and looks like a ledger that was cut. */

@@ -12,6 +12,7 @@ import dev.holdpoint.core.ledger.History;
 import dev.holdpoint.core.ledger.LedgerFolder;
 import dev.holdpoint.core.ledger.SignedEntry;
 import dev.holdpoint.ports.Ledger;
+import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.testing.Shop;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -102,7 +103,7 @@ class LedgerPagesTest {
         remote.refs.put(LedgerFolder.BRANCH, remote.put(List.of(commit()), tree));
 
         assertThatThrownBy(() -> files(10, Optional.empty()))
-                .isInstanceOf(LedgerPages.Broken.class)
+                .isInstanceOf(Stalled.class)
                 .hasMessageContaining("more than 10 files");
     }
 }

@@ -96,6 +96,19 @@ public record ChangeContext(
         return change.getMetadata().getUid();
     }
 
+    /** Whether the ledger records the change's end, in an entry or through a checkpoint. */
+    public boolean hasEnded() {
+        return history.ended(uid()) || isArchived(history, change);
+    }
+
+    /** See {@link History#isArchived}. */
+    public static boolean isArchived(History history, InfrastructureChange change) {
+        return history.checkpoint() > 0
+                && history.isArchived(
+                        change.getMetadata().getUid(),
+                        Instant.parse(change.getMetadata().getCreationTimestamp()));
+    }
+
     /** Name of the change's stack. */
     public String stack() {
         return settings.stack().getMetadata().getName();

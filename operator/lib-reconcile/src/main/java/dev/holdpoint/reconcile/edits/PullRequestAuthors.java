@@ -8,8 +8,7 @@ import dev.holdpoint.core.approval.ForgeAccount;
 import dev.holdpoint.core.approval.Roster;
 import dev.holdpoint.core.approval.VoteContext;
 import dev.holdpoint.core.ledger.Proven;
-import dev.holdpoint.core.ledger.ReviewWitnessed;
-import dev.holdpoint.core.ledger.VoteRecorded;
+import dev.holdpoint.ports.Repository;
 import dev.holdpoint.reconcile.commits.ChangeMessage;
 import dev.holdpoint.reconcile.commits.CommitText;
 import dev.holdpoint.reconcile.commits.PullRequestCommits;
@@ -48,6 +47,17 @@ public final class PullRequestAuthors {
                         .isPresent();
     }
 
+    /** The changes of one of Holdpoint's branches, as namespace/name. The branch is named after the first, and its commits name the revisions. */
+    public static Set<String> changesOn(Repository repository, String base, String branch, String head) {
+        Set<String> changes = new HashSet<>(
+                Set.of(branch.replaceFirst("^holdpoint/(_pr/)?", "").replaceFirst("_.*", "")));
+        new PullRequestCommits(repository, base)
+                .own(head)
+                .forEach(
+                        commit -> changes.addAll(CommitText.trailers(repository.commit(commit), ChangeMessage.CHANGE)));
+        return changes;
+    }
+
     /** The requester and authors of the split change or, from the ledger, the failed change whose branch a pull request has. */
     static Set<String> inherited(ChangeContext context, String base) {
         PullRequestSource pull = context.change().getSpec().source.pullRequest;
@@ -56,18 +66,10 @@ public final class PullRequestAuthors {
         if (pull == null || pull.branch == null || pull.parent != null || !pull.branch.startsWith("holdpoint/")) {
             return authors;
         }
-        // The branch has the name of its first change, and the commits name the revisions.
-        Set<String> changes = new HashSet<>(
-                Set.of(pull.branch.replaceFirst("^holdpoint/(_pr/)?", "").replaceFirst("_.*", "")));
-        new PullRequestCommits(context.repository(), base)
-                .own(pull.commit)
-                .forEach(commit ->
-                        changes.addAll(CommitText.trailers(context.repository().commit(commit), ChangeMessage.CHANGE)));
+        Set<String> changes = changesOn(context.repository(), base, pull.branch, pull.commit);
         for (Proven entry : context.history().proven()) {
-            Optional<VoteContext> round = entry.fact() instanceof VoteRecorded vote
-                    ? Optional.of(vote.poll())
-                    : entry.fact() instanceof ReviewWitnessed review ? Optional.of(review.poll()) : Optional.empty();
-            round.filter(it -> changes.contains(it.template().subject().namespace() + "/"
+            entry.poll()
+                    .filter(it -> changes.contains(it.template().subject().namespace() + "/"
                             + it.template().subject().name()))
                     .map(VoteContext::origin)
                     .ifPresent(origin -> {

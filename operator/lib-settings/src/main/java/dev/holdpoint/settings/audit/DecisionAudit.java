@@ -17,6 +17,7 @@ import dev.holdpoint.core.approval.VoteVerifier;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.ledger.ChangeEnded;
 import dev.holdpoint.core.ledger.ChangeRefused;
+import dev.holdpoint.core.ledger.Checkpoint;
 import dev.holdpoint.core.ledger.History;
 import dev.holdpoint.core.ledger.KeptRound;
 import dev.holdpoint.core.ledger.PlanApproved;
@@ -110,6 +111,7 @@ public final class DecisionAudit {
             case PodIntended it -> Optional.empty();
             case ChangeRefused it -> Optional.empty();
             case ChangeEnded it -> Optional.empty();
+            case Checkpoint it -> Optional.empty();
         };
     }
 

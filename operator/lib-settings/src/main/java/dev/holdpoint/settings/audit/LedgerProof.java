@@ -52,6 +52,23 @@ public record LedgerProof(Optional<Sha256> root) {
         return new Result.Sound(Chain.empty(), RecordedSettings.none(), List.of(), false);
     }
 
+    /** The same for a reader that forgets, at each checkpoint, the entries that it leaves out. */
+    public static Result.Sound nothingToKeep() {
+        return new Result.Sound(Chain.empty().compacted(), RecordedSettings.none(), List.of(), false);
+    }
+
+    /**
+     * A ledger from a checkpoint on. The settings that it carries are verified from the pinned roster, and name the key that must
+     * have signed it. All else that it carries rests on that signature.
+     */
+    public Result resume(SignedEntry checkpoint) {
+        return switch (Chain.resume(checkpoint)) {
+            case Chain.Result.Broken(var file, var why) -> new Result.Broken(file, why);
+            case Chain.Result.Sound(var history, var anchored) ->
+                signed(nothing(), history.proven(), List.of(checkpoint), history, anchored);
+        };
+    }
+
     /**
      * A whole ledger.
      *
@@ -61,7 +78,8 @@ public record LedgerProof(Optional<Sha256> root) {
         // Who had to sign follows from what the chain says; so first what it says, then who signed it.
         return switch (Chain.verify(entries, (bytes, signature) -> true, head)) {
             case Chain.Result.Broken(var file, var why) -> new Result.Broken(file, why);
-            case Chain.Result.Sound(var history, var anchored) -> signed(nothing(), entries, history, anchored);
+            case Chain.Result.Sound(var history, var anchored) ->
+                signed(nothing(), history.proven(), entries, history, anchored);
         };
     }
 
@@ -72,13 +90,16 @@ public record LedgerProof(Optional<Sha256> root) {
     public Result further(Result.Sound before, List<SignedEntry> more) {
         return switch (Chain.extend(before.history(), more, (bytes, signature) -> true)) {
             case Chain.Result.Broken(var file, var why) -> new Result.Broken(file, why);
-            case Chain.Result.Sound(var history, var anchored) -> signed(before, more, history, false);
+            case Chain.Result.Sound(var history, var anchored) -> {
+                // A checkpoint is the first file of its commit, so it never leaves out an entry of the same call.
+                List<Proven> proven = history.proven();
+                yield signed(before, proven.subList(proven.size() - more.size(), proven.size()), more, history, false);
+            }
         };
     }
 
-    private Result signed(Result.Sound before, List<SignedEntry> more, History history, boolean anchored) {
-        List<Proven> proven = history.proven();
-        List<Proven> came = proven.subList(proven.size() - more.size(), proven.size());
+    private Result signed(
+            Result.Sound before, List<Proven> came, List<SignedEntry> more, History history, boolean anchored) {
         return switch (RecordedSettings.extend(before.settings(), came, root.orElseGet(() -> ownRoot(history)))) {
             case RecordedSettings.Result.Broken(var number, var why) ->
                 new Result.Broken(fileOf(history, (int) number), why);
@@ -88,7 +109,12 @@ public record LedgerProof(Optional<Sha256> root) {
     }
 
     private static String fileOf(History history, int number) {
-        return LedgerFolder.fileOf(history.proven().get(number - 1).entry());
+        return history.proven().stream()
+                .map(Proven::entry)
+                .filter(entry -> entry.number() == number)
+                .map(LedgerFolder::fileOf)
+                .findFirst()
+                .orElseThrow();
     }
 
     private static Sha256 ownRoot(History history) {

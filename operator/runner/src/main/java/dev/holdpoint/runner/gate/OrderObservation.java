@@ -100,7 +100,7 @@ final class OrderObservation {
     private Look look(ChangeContext context, byte[] planJson) {
         isImport = ChangeOperation.of(context.change()).storesState();
         // The status may be that of a restored etcd; the ledger is not restored with it.
-        if (context.history().ended(subject.uid())) {
+        if (context.hasEnded()) {
             return Look.stops("the ledger says that this change has ended; its status is an older one");
         }
         Optional<InfrastructurePlan> plan = ports.plans().find(subject.uid(), subject.round());

@@ -1,0 +1,2 @@
+/** Writes the ledger's checkpoints, and finds out what they must carry. */
+package dev.holdpoint.attestor.checkpoints;
