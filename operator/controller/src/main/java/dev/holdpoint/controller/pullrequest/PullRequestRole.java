@@ -102,6 +102,10 @@ public final class PullRequestRole implements Role {
         }
         Optional<PullRequestStatus> known =
                 Optional.ofNullable(status.pullRequest).filter(pull -> pull.number != null);
+        if (status.phase == Phase.Pending && isQueued(change) && !PlanHeads.isOnSource(change)) {
+            // It has no pull request before its turn.
+            return RequeueIntervals.IDLE;
+        }
         boolean ended = Phases.stage(status.phase).isEnd();
         if (!namesForge(change)
                 || (ended
@@ -154,6 +158,13 @@ public final class PullRequestRole implements Role {
         return ended ? endings.finish(context, forge, pull) : update(context, forge, pull);
     }
 
+    private static boolean isQueued(InfrastructureChange change) {
+        return Optional.ofNullable(change.getStatus())
+                .map(status -> status.queue)
+                .map(queue -> queue.position)
+                .isPresent();
+    }
+
     /** Spares installations without a forge the fetch of a full reconcile. */
     private boolean namesForge(InfrastructureChange change) {
         return ports.settings()
@@ -183,13 +194,15 @@ public final class PullRequestRole implements Role {
 
     /** The earlier comment stays, so that the discussion below it keeps its subject. */
     private Duration handOver(ChangeContext context, Forge forge, InfrastructureChange heir) {
-        if (Revisions.number(heir).isEmpty()) {
+        boolean taken = Revisions.number(heir).isPresent();
+        if (!taken && !isQueued(heir)) {
             return RequeueIntervals.AGAIN;
         }
+        // While the revision waits in the plan queue, the comment must not go on asking for approvals.
         if (!ParentChanges.isSplit(context.change())) {
             PullRequestDisplay.comment(context, forge, context.change().getStatus().pullRequest.number, "");
         }
-        return endings.finished(context, PullRequestState.Detached, Optional.empty());
+        return taken ? endings.finished(context, PullRequestState.Detached, Optional.empty()) : RequeueIntervals.BEHIND;
     }
 
     private Duration open(ChangeContext context, Forge forge) {

@@ -8,6 +8,7 @@ import dev.holdpoint.api.ChangeStatus;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.PlanStatus;
+import dev.holdpoint.api.QueueStatus;
 import dev.holdpoint.api.VoteStatus;
 import dev.holdpoint.core.approval.Roster;
 import java.util.List;
@@ -51,6 +52,23 @@ class PullRequestTextTest {
         change.getSpec().title = title;
 
         assertThat(new PullRequestText(change).title()).isEqualTo(shown);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "1,position 1",
+        "3,position 3",
+        "4,between positions 4 and 10",
+        "30,between positions 11 and 30",
+        "31,beyond position 30"
+    })
+    void a_waiting_change_shows_its_place_in_the_plan_queue(int position, String place) {
+        InfrastructureChange change = change("prod", Phase.Planning);
+        change.getStatus().queue = new QueueStatus();
+        assertThat(comment(change)).doesNotContain("queue");
+
+        change.getStatus().queue.position = position;
+        assertThat(comment(change)).contains("\nWaiting in the plan queue: " + place + ".\n");
     }
 
     @Test
